@@ -56,7 +56,7 @@ final class NaiveModel {
         if (request instanceof Request.Compact compact) {
             return compact(compact);
         }
-        EtcdError error = request instanceof Request.Put put ? firstOf(lease(put), key(put)) : check((Op) request);
+        EtcdError error = check((Op) request);
         return error == null ? new Outcome.Done(run((Op) request, next, changed, true)) : new Outcome.Refused(error);
     }
 
@@ -90,7 +90,7 @@ final class NaiveModel {
 
     private EtcdError check(Op op) {
         if (op instanceof Request.Put put) {
-            return firstOf(key(put), lease(put));
+            return firstOf(lease(put), key(put));
         }
         if (op instanceof Request.Txn txn) {
             for (Op inner : holds(txn) ? txn.success() : txn.failure()) {
