@@ -111,10 +111,11 @@ final class AnswerLimitTest {
                 .setRangeEnd(ALL.getRangeEnd())
                 .setPrevKv(true)
                 .build();
-        sleep("etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.getDefaultInstance());
-        sleep("etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.getDefaultInstance());
-        sleep("etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.getDefaultInstance());
-        await(() -> held() / MEBIBYTE == 9); // more while an answer becomes a message
+        // One at a time: while an answer becomes a message it takes so much that the next delete is refused.
+        for (int mebibytes : List.of(3, 6, 9)) {
+            sleep("etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.getDefaultInstance());
+            await(() -> held() / MEBIBYTE == mebibytes);
+        }
         int submitted = fixture.member.submitted.size();
 
         assertThat(client.refusal("etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.getDefaultInstance())
