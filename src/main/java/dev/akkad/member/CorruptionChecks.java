@@ -45,7 +45,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
 
     record Answered(long from, HashAnswer answer) implements Command {}
 
-    private enum Timer implements Command {
+    enum Timer implements Command {
         COMPARE,
         COMPARE_COMPACTIONS,
         REPEAT
@@ -228,6 +228,12 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
     private Behavior<Command> onOwnHash(OwnHash hash) {
         Comparison of = hash.comparison();
         if (of != comparison) {
+            return this;
+        }
+        if (of.machine != member.opened) {
+            // A reopened machine starts at its durable state: healthy members would seem to be ahead of a quorum.
+            LOG.info("corruption check abandoned: the store was reopened");
+            comparison = null;
             return this;
         }
         if (!(hash.outcome() instanceof Outcome.Done done) || !(done.response() instanceof Response.HashKv kv)) {

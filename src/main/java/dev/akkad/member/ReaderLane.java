@@ -1,6 +1,7 @@
 package dev.akkad.member;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import java.util.Queue;
@@ -19,8 +20,12 @@ final class ReaderLane {
     static ReaderLane spawn(
             ActorContext<?> context, Supervision supervision, String name, MemberContext member, Props props) {
         ReaderLane lane = member.readerLanes.computeIfAbsent(name, unused -> new ReaderLane());
-        lane.servedBy(supervision.spawn(context, name, Reader.create(member, lane.work), props));
+        lane.servedBy(supervision.spawn(context, name, lane.reader(member), props));
         return lane;
+    }
+
+    Behavior<Reader.Command> reader(MemberContext member) {
+        return Reader.create(member, work);
     }
 
     /** From now on this one is told. Each piece needs its message: one too few, and every read waits for the next. */
