@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore.Bucket;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +46,17 @@ final class StateHashes {
     }
 
     private static long hash(Bucket bucket, Bytes key, Bytes value) {
-        long hash = add(add(bucket.ordinal() + 1L, key), value);
+        long hash = add(add(bucket.ordinal() + 1L, key), bucket == Bucket.MEMBERS ? replicated(value) : value);
         // Or the sum of many alike records would have little to say.
         hash = (hash ^ hash >>> 33) * 0xff51afd7ed558ccdL;
         hash = (hash ^ hash >>> 33) * 0xc4ceb9fe1a85ec53L;
         return hash ^ hash >>> 33;
+    }
+
+    /** Until a founder has published itself, its name comes from each member's own flags, which need not agree. */
+    private static Bytes replicated(Bytes member) {
+        MemberRecord record = MemberRecord.decode(member);
+        return record.clientUrls().isEmpty() ? record.published("", List.of()).encode() : member;
     }
 
     private static long add(long hash, Bytes bytes) {

@@ -54,4 +54,16 @@ final class StateHashTest {
         steady.done(new Request.LeaseGrant(7, 60));
         assertThat(steady.machine.stateHash().hash()).isEqualTo(before);
     }
+
+    @Test
+    void theNameOfAFounderCountsOnlyOnceItHasPublishedIt() {
+        List<String> urls = List.of("http://127.0.0.1:2380");
+        steady.machine.bootstrapMembers(List.of(new MemberRecord(9, "c", urls, List.of(), false)));
+        other.machine.bootstrapMembers(List.of(new MemberRecord(9, "third", urls, List.of(), false)));
+        assertThat(other.machine.stateHash()).isEqualTo(steady.machine.stateHash());
+
+        steady.done(new Request.PublishMember(9, "c", urls));
+        other.done(new Request.PublishMember(9, "third", urls));
+        assertThat(other.machine.stateHash()).isNotEqualTo(steady.machine.stateHash());
+    }
 }
