@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class RecentRevisions {
     static final int REVISIONS_MAX = 4096;
     static final long BYTES_MAX = 8L << 20;
+    /** So many times more revisions are kept while joins wait, within the same bytes. */
+    private static final int STRETCH = 4;
 
     private static final class Recent {
         private final long revision;
@@ -35,6 +37,8 @@ final class RecentRevisions {
     private final long bytesMax;
     private final Deque<Recent> revisions = new ArrayDeque<>();
     private long bytes;
+    private boolean isStretched;
+    private long scanned;
 
     RecentRevisions() {
         this(REVISIONS_MAX, BYTES_MAX);
@@ -47,6 +51,29 @@ final class RecentRevisions {
 
     long bytes() {
         return bytes;
+    }
+
+    /** Events that {@link #select} has looked at so far. */
+    long scanned() {
+        return scanned;
+    }
+
+    /** Writes go on while joins wait; what those have missed costs far more to read from the store. */
+    void stretch(boolean joinsWait) {
+        isStretched = joinsWait;
+    }
+
+    /** Whether more than {@code eventsMax} events are here from that revision on; takes at most as many steps. */
+    boolean hasMoreThan(int eventsMax, long fromRevision) {
+        long events = 0;
+        for (Iterator<Recent> newest = revisions.descendingIterator(); newest.hasNext() && events <= eventsMax; ) {
+            Recent recent = newest.next();
+            if (recent.revision < fromRevision) {
+                break;
+            }
+            events += recent.events.size();
+        }
+        return events > eventsMax;
     }
 
     void add(long revision, List<SharedEvent> events) {
@@ -66,7 +93,7 @@ final class RecentRevisions {
     }
 
     private void trim() {
-        while (revisions.size() > revisionsMax || bytes > bytesMax) {
+        while (revisions.size() > (isStretched ? STRETCH : 1) * revisionsMax || bytes > bytesMax) {
             bytes -= revisions.removeFirst().bytes;
         }
     }
@@ -92,6 +119,7 @@ final class RecentRevisions {
                 break;
             }
             missed.addFirst(recent);
+            scanned += recent.events.size();
         }
         List<WatcherEvents> selected = new ArrayList<>();
         long told = 0;

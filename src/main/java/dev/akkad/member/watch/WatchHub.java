@@ -7,12 +7,14 @@ import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Watchers;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * #flush} once a batch, {@link #compacted} at every compaction, {@link #handle} for every {@link HubCommand}. When the
  * state it stands on is replaced (restart, installed snapshot), build a new one and tell {@link WatchSessions} {@link
  * HubStarted}.
+ *
+ * <p>A join that has missed many events waits, and its session's later commands wait behind it. The owner works them
+ * off by {@link #takeTurn}, a bounded amount at a time, and applies entries in between.
  *
  * <p>Invariant: before a session is told revision R, it was told every event up to R of its registered watchers.
  */
@@ -37,6 +42,12 @@ public final class WatchHub {
 
     /** Former values that may be told in one flush; what comes after them is read from history. */
     static final long FORMER_BYTES_MAX = 8L << 20;
+
+    /** A join that has missed no more events is carried out at once. */
+    static final int IMMEDIATE_EVENTS_MAX = 16;
+
+    /** A turn ends with the command that brings it to so many scanned events. */
+    static final int TURN_EVENTS = 4096;
 
     /** A session with at least one registered watcher, and what it is to be told next. */
     private static final class Session {
@@ -75,6 +86,9 @@ public final class WatchHub {
     private final long formerBytesMax;
     private final List<Registration> matched = new ArrayList<>();
     private final List<Session> untold = new ArrayList<>();
+    /** Commands that wait, by session; the sessions take turns. */
+    private final Map<HubSubscriber, Queue<HubCommand>> waiting = new LinkedHashMap<>();
+
     private long currentRevision;
     private long compactRevision;
     /** Of the former values that were looked up since the last {@link #flush}. */
@@ -183,11 +197,54 @@ public final class WatchHub {
         }
     }
 
-    /** Carries out a command unless it was meant for an earlier hub. */
-    public void handle(HubCommand command) {
+    /**
+     * Carries out or queues a command, unless it was meant for an earlier hub.
+     *
+     * @return whether it is the first to wait: then the owner must schedule {@link #takeTurn}
+     */
+    public boolean handle(HubCommand command) {
         if (command.hub() != token) {
-            return;
+            return false;
         }
+        Queue<HubCommand> earlier = waiting.get(command.session());
+        if (earlier == null && !isCostly(command)) {
+            carryOut(command);
+            return false;
+        }
+        if (earlier != null && command instanceof HubCommand.Close) {
+            earlier.clear();
+        }
+        boolean isFirst = waiting.isEmpty();
+        waiting.computeIfAbsent(command.session(), session -> new ArrayDeque<>())
+                .add(command);
+        recent.stretch(true);
+        return isFirst;
+    }
+
+    /** Carries out some of the commands that wait. @return whether another turn must be scheduled */
+    public boolean takeTurn() {
+        long end = recent.scanned() + TURN_EVENTS;
+        while (!waiting.isEmpty() && recent.scanned() < end) {
+            Queue<HubCommand> commands = waiting.values().iterator().next();
+            HubCommand command = commands.remove();
+            waiting.remove(command.session());
+            if (!commands.isEmpty()) {
+                waiting.put(command.session(), commands);
+            }
+            carryOut(command);
+            end -= IMMEDIATE_EVENTS_MAX; // a command that scans nothing is not free either
+        }
+        recent.stretch(!waiting.isEmpty());
+        return !waiting.isEmpty();
+    }
+
+    private boolean isCostly(HubCommand command) {
+        return command instanceof HubCommand.Join join
+                && recent.reachBackTo(join.nextRevision())
+                && recent.hasMoreThan(IMMEDIATE_EVENTS_MAX, join.nextRevision());
+    }
+
+    private void carryOut(HubCommand command) {
         flush();
         HANDLE.apply(this, command).ifPresent(command.session()::tell);
     }

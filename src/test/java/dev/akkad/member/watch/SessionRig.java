@@ -27,6 +27,7 @@ final class SessionRig {
     boolean sendFails;
     SessionState.Next next = SessionState.Next.GO_ON;
     final SessionState state;
+    private boolean isTurnDue;
 
     SessionRig(int fragmentBytesMax, int eventsMax, int recentMax) {
         world = new World(recentMax);
@@ -87,7 +88,10 @@ final class SessionRig {
     boolean stepHub() {
         HubCommand command = toHub.poll();
         if (command != null) {
-            world.hub.handle(command);
+            isTurnDue |= world.hub.handle(command);
+        } else if (isTurnDue) {
+            isTurnDue = world.hub.takeTurn();
+            return true;
         }
         return command != null;
     }

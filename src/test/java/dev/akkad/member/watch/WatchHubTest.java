@@ -248,8 +248,48 @@ class WatchHubTest {
         assertThatThrownBy(() -> world.hub.publish(3, List.of())).isInstanceOf(AssertionError.class);
     }
 
+    @Test
+    void joinsThatMissedMuchTakeTurnsWithWritesAndMissNothing() {
+        for (int i = 0; i < RecentRevisions.REVISIONS_MAX; i++) {
+            world.put("a", "x");
+        }
+        for (int ticket = 1; ticket <= 3; ticket++) {
+            assertThat(world.hub.handle(new HubCommand.Join(world.hub.token(), session, ticket, key("a"), 2, false)))
+                    .isEqualTo(ticket == 1);
+        }
+        world.hub.handle(new HubCommand.ReadRevision(world.hub.token(), session, 9));
+        assertThat(told).isEmpty();
+
+        for (int ticket = 1; ticket <= 3; ticket++) {
+            world.put("a", "y");
+            told.clear();
+            assertThat(world.hub.takeTurn()).isTrue();
+            assertThat(told).hasSize(1);
+            assertThat(((HubReply.Joined) told.get(0)).missed()).hasSize(RecentRevisions.REVISIONS_MAX + ticket);
+        }
+        assertThat(world.hub.takeTurn()).isFalse();
+        assertThat(told).last().isInstanceOf(HubReply.RevisionRead.class);
+    }
+
+    @Test
+    void aWaitingJoinDelaysNoOtherSessionAndEndsWithItsOwn() {
+        for (int i = 0; i <= WatchHub.IMMEDIATE_EVENTS_MAX; i++) {
+            world.put("a", "x");
+        }
+        List<HubReply> other = new ArrayList<>();
+        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 1, key("a"), 2, false));
+        world.hub.handle(new HubCommand.Join(world.hub.token(), other::add, 1, key("a"), 3, false));
+        assertThat(other).singleElement().isInstanceOf(HubReply.Joined.class);
+
+        world.hub.handle(new HubCommand.Close(world.hub.token(), session));
+        assertThat(world.hub.takeTurn()).isFalse();
+        assertThat(told).isEmpty();
+        assertThat(world.hub.watcherCount()).isEqualTo(1);
+    }
+
     private void join(long ticket, EventSelection selection, long nextRevision) {
         world.hub.handle(new HubCommand.Join(world.hub.token(), session, ticket, selection, nextRevision, false));
+        world.hub.takeTurn();
     }
 
     private List<WatcherEvents> events(int index) {
