@@ -102,6 +102,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     /** Fault injection: dies as if a bug had struck. */
     record Crash(String reason) implements Command {}
 
+    private enum HubTurn implements Command {
+        INSTANCE
+    }
+
     private enum Seal implements Command {
         INSTANCE
     }
@@ -276,6 +280,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
                 .onMessage(Apply.class, this::onApply)
                 .onMessage(ReadAt.class, this::onReadAt)
                 .onMessage(ToHub.class, this::onToHub)
+                .onMessageEquals(HubTurn.INSTANCE, this::onHubTurn)
                 .onMessageEquals(Seal.INSTANCE, this::onSeal)
                 .onMessage(StoreWritten.class, this::onStoreWritten)
                 .onMessageEquals(CompactSome.INSTANCE, this::onCompactSome)
@@ -436,8 +441,15 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     }
 
     private Behavior<Command> onToHub(ToHub message) {
-        if (hub != null) {
-            hub.handle(message.command());
+        if (hub != null && hub.handle(message.command())) {
+            getContext().getSelf().tell(HubTurn.INSTANCE);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onHubTurn() {
+        if (hub != null && hub.takeTurn()) {
+            getContext().getSelf().tell(HubTurn.INSTANCE);
         }
         return this;
     }
