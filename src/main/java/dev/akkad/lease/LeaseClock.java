@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * When each lease runs out, in logical milliseconds that the caller passes in.
  *
  * <p>Only the leader decides that a lease ran out. Everywhere else leases never do: a follower keeps the facts ready
- * and arms every lease anew, with its whole TTL, when it is promoted. Running out is not the end of a lease; it ends
- * with its revocation, which goes through the log. Until then {@link #expired} names it again after a while.
+ * and arms every lease anew, with its whole TTL or from a checkpoint, when it is promoted. Running out is not the end
+ * of a lease; it ends with its revocation, which goes through the log. Until then {@link #expired} names it again after
+ * a while.
  */
 public final class LeaseClock {
     /** Answer of {@link #renew} and {@link #remainingSeconds} where no such lease is known. */
@@ -81,11 +82,17 @@ public final class LeaseClock {
 
     /** This member leads now: every lease is armed with its whole TTL plus {@code extensionMillis}. */
     public void promote(long nowMillis, long extensionMillis) {
+        promote(nowMillis, extensionMillis, Map.of());
+    }
+
+    /** @param checkpoints by lease, the seconds that count instead of its whole TTL */
+    public void promote(long nowMillis, long extensionMillis, Map<Long, Long> checkpoints) {
         demote();
         promoted = true;
         List<Timer> armed = new ArrayList<>(timers.values());
         for (Timer timer : armed) {
-            long remaining = Defect.LEASE_NOT_REARMED.isOn() ? 0 : millis(timer.lease.ttlSeconds());
+            long seconds = checkpoints.getOrDefault(timer.lease.id(), timer.lease.ttlSeconds());
+            long remaining = Defect.LEASE_NOT_REARMED.isOn() ? 0 : millis(seconds);
             timer.expiresAtMillis = nowMillis + extensionMillis + remaining;
         }
         armed.sort(BY_EXPIRY);
@@ -182,6 +189,16 @@ public final class LeaseClock {
             return timer.lease.ttlSeconds();
         }
         return Math.max(0, timer.expiresAtMillis - nowMillis) / MILLIS_PER_SECOND;
+    }
+
+    /** Seconds left, rounded up; 0 unless the lease is armed, alive and has less than its whole TTL. */
+    long checkpointSeconds(long id, long nowMillis) {
+        Timer timer = timers.get(id);
+        if (timer == null || timer.expiresAtMillis == NEVER || timer.expiresAtMillis <= nowMillis) {
+            return 0;
+        }
+        long seconds = (timer.expiresAtMillis - nowMillis + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND;
+        return seconds < timer.lease.ttlSeconds() ? seconds : 0;
     }
 
     public @Nullable Lease find(long id) {

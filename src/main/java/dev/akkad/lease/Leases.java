@@ -20,15 +20,31 @@ public final class Leases {
     /** Longest TTL that may be granted, in seconds (semantics 8.1). */
     public static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-    private record Holder(Lease lease, ConcurrentSkipListSet<Bytes> keys) {}
+    private record Holder(Lease lease, ConcurrentSkipListSet<Bytes> keys, long startIndex) {}
 
     private final ConcurrentNavigableMap<Long, Holder> holders = new ConcurrentSkipListMap<>();
     /** Only looked up, never walked. */
     private final Map<Bytes, Long> leaseOfKey = new HashMap<>();
 
     public void grant(Lease lease) {
-        Holder before = holders.put(lease.id(), new Holder(lease, new ConcurrentSkipListSet<>()));
+        grant(lease, 0);
+    }
+
+    /** @param index of the entry that grants it */
+    public void grant(Lease lease, long index) {
+        Holder before = holders.put(lease.id(), new Holder(lease, new ConcurrentSkipListSet<>(), index));
         Checks.check(before == null, "lease %d granted twice", lease.id());
+    }
+
+    /** The entry at {@code index} tells of a renewal. */
+    public void renewed(long id, long index) {
+        holders.computeIfPresent(id, (same, holder) -> new Holder(holder.lease(), holder.keys(), index));
+    }
+
+    /** Whether a lease exists and no entry after {@code index} has granted or renewed it. */
+    public boolean isUnchangedSince(long id, long index) {
+        Holder holder = holders.get(id);
+        return holder != null && holder.startIndex() <= index;
     }
 
     /** Forgets a lease; its keys must have been detached. */

@@ -15,13 +15,15 @@ final class LeaseApplier {
     private final Keyspace keyspace;
     private final Leases leases;
     private final KvApplier kv;
+    private final LeaseCheckpoints checkpoints;
     private List<LeaseChange> changes = new ArrayList<>();
 
-    LeaseApplier(MachineStore store, Keyspace keyspace, Leases leases, KvApplier kv) {
+    LeaseApplier(MachineStore store, Keyspace keyspace, Leases leases, KvApplier kv, LeaseCheckpoints checkpoints) {
         this.store = store;
         this.keyspace = keyspace;
         this.leases = leases;
         this.kv = kv;
+        this.checkpoints = checkpoints;
     }
 
     Outcome grant(Request.LeaseGrant grant) {
@@ -32,7 +34,7 @@ final class LeaseApplier {
             return new Outcome.Refused(EtcdError.LEASE_EXISTS);
         }
         Lease lease = new Lease(grant.id(), grant.ttlSeconds(), 0);
-        leases.grant(lease);
+        leases.grant(lease, checkpoints.index());
         store.put(Bucket.LEASE, lease.key(), lease.encode());
         changes.add(new LeaseChange.Granted(lease));
         return new Outcome.Done(new Response.LeaseGrant(keyspace.writeRevision(), lease.id(), lease.ttlSeconds()));
@@ -47,9 +49,16 @@ final class LeaseApplier {
         List<Bytes> keys = leases.keys(lease.id());
         kv.delete(Defect.LEASE_LEAVES_KEY.isOn() && keys.size() > 1 ? keys.subList(1, keys.size()) : keys);
         leases.revoke(lease.id());
+        checkpoints.drop(lease.id());
         store.delete(Bucket.LEASE, lease.key());
         changes.add(new LeaseChange.Revoked(lease.id()));
         return new Outcome.Done(new Response.LeaseRevoke(keyspace.writeRevision()));
+    }
+
+    Outcome checkpoint(Request.LeaseCheckpoint request) {
+        return checkpoints.apply(request)
+                ? new Outcome.Done(new Response.Done(keyspace.writeRevision()))
+                : new Outcome.Refused(EtcdError.LEADER_CHANGED);
     }
 
     /** What happened since the last call. */

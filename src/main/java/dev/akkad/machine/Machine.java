@@ -14,6 +14,7 @@ import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.KeyspaceHash;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
@@ -37,6 +38,7 @@ public final class Machine {
     private final Members members;
     private final KvApplier kv;
     private final LeaseApplier leaseApplier;
+    private final LeaseCheckpoints leaseCheckpoints;
     private final AuthApplier auth;
     private final AuthRules rules;
     private final AuthLayer guard;
@@ -62,7 +64,8 @@ public final class Machine {
         this.alarms = new Alarms(records);
         this.members = new Members(records, settings.learnersMax());
         this.kv = new KvApplier(keyspace, leases);
-        this.leaseApplier = new LeaseApplier(records, keyspace, leases, kv);
+        this.leaseCheckpoints = new LeaseCheckpoints(store, leases);
+        this.leaseApplier = new LeaseApplier(records, keyspace, leases, kv, leaseCheckpoints);
         this.auth = new AuthApplier(records, keyspace);
         this.rules = rules.apply(leases);
         Applier lowest = new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth);
@@ -142,6 +145,7 @@ public final class Machine {
 
     /** Ends the batch: what was staged is the effect of everything applied so far. */
     public void applied() {
+        leaseCheckpoints.endBatch();
         store.applied(appliedIndex, appliedTerm);
     }
 
@@ -201,6 +205,7 @@ public final class Machine {
     private void advance(long index, long term) {
         appliedIndex = index;
         appliedTerm = term;
+        leaseCheckpoints.advance(index, term);
     }
 
     // Any thread: before a request goes into the log.
@@ -421,6 +426,11 @@ public final class Machine {
 
     public @Nullable Lease lease(long id) {
         return leases.find(id);
+    }
+
+    /** Remaining seconds by lease from the term before; none unless the last entry applied is of {@code term}. */
+    public Map<Long, Long> inheritedCheckpoints(long term) {
+        return leaseCheckpoints.inheritedBy(term);
     }
 
     /** The keys on a lease in key order. */

@@ -13,7 +13,10 @@ import java.util.Optional;
 public enum Protocol {
     /** Of the first release. Its members tell no number. */
     FIRST("3.7.0"),
-    /** Members tell their protocol, the log says which one all speak, and transactions may be 128 levels deep. */
+    /**
+     * Members tell their protocol, the log says which one all speak, transactions may be 128 levels deep, and leases
+     * may have checkpoints.
+     */
     SECOND("3.7.0");
 
     /** What this program speaks. */

@@ -1,6 +1,7 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.lease.Checkpoint;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 
@@ -93,6 +94,13 @@ public sealed interface Request {
     record LeaseGrant(long id, long ttlSeconds) implements Request {}
 
     record LeaseRevoke(long id) implements Request {}
+
+    /**
+     * Sets or clears remaining times of leases. Only a leader proposes it.
+     *
+     * @param seenIndex up to which the leader knew the log: a lease that was granted or renewed later is not meant
+     */
+    record LeaseCheckpoint(long seenIndex, List<Checkpoint> checkpoints) implements Request {}
 
     /** Raises, clears or lists alarms; listing goes through the log like the rest. */
     record Alarm(Action action, long memberId, AlarmType type) implements Request {

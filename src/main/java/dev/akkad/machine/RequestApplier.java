@@ -15,6 +15,7 @@ final class RequestApplier implements Applier {
                     .on(Request.Compact.class, RequestApplier::compact)
                     .on(Request.LeaseGrant.class, (applier, grant) -> applier.leases.grant(grant))
                     .on(Request.LeaseRevoke.class, (applier, revoke) -> applier.leases.revoke(revoke))
+                    .on(Request.LeaseCheckpoint.class, (applier, request) -> applier.leases.checkpoint(request))
                     .on(Request.Alarm.class, RequestApplier::alarm)
                     .onEach(AuthRequest.Change.class, (applier, change) -> applier.auth.apply(change))
                     .onEach(AuthRequest.Query.class, (applier, query) -> notForTheLog(query))

@@ -61,7 +61,7 @@ final class StoreHash {
 
     private void addRecords(MachineStore store, Bucket bucket) {
         store.scan(bucket, (key, value) -> {
-            if (bucket != Bucket.META || !LEFT_OUT.contains(key)) {
+            if (bucket != Bucket.META || !(LEFT_OUT.contains(key) || LeaseCheckpoints.isRecord(key))) {
                 add(key);
                 add(value);
             }

@@ -81,7 +81,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     /** Fault injection: dies as if a bug had struck. */
     record Crash(String reason) implements Command {}
 
-    private enum Check implements Command {
+    enum Check implements Command {
         INSTANCE
     }
 
@@ -95,8 +95,14 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     private record Confirmed(long barrier, long from, Command command, long term, boolean inTime, boolean leads)
             implements Command {}
 
-    /** A keep-alive that came after its lease ran out, and is answered when that is revoked. */
-    private record Late(long from, KeepAlive keepAlive) {}
+    /** @param from 0 = a client of this member */
+    record Renewal(long from, KeepAlive keepAlive) {}
+
+    /** Every change of leases up to {@code seenIndex} was told before this. */
+    record CheckpointsDue(long seenIndex) implements Command {}
+
+    /** An entry is applied that clears what was checkpointed of these leases up to that round of that term. */
+    record Cleared(long term, long round, List<Long> ids) implements Command {}
 
     /** What this actor has begun and not ended. It outlives the actor; one life uses it at a time. */
     static final class Unfinished {
@@ -106,7 +112,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         private volatile @Nullable ActorRef<Command> manager;
 
         private final SortedMap<Long, Command> forwarded = new TreeMap<>();
-        private final SortedMap<Long, List<Late>> late = new TreeMap<>();
+        private final LeaseCheckpointer.Kept checkpoints = new LeaseCheckpointer.Kept();
+        /** Keep-alives that came after their lease ran out, and are answered when that is revoked. */
+        private final SortedMap<Long, List<Renewal>> late = new TreeMap<>();
+
         private final List<ListLeases> lists = new ArrayList<>();
         /** Leases whose revocation was proposed in this term: none of them may be renewed any more. */
         private final Set<Long> revoking = new TreeSet<>();
@@ -146,6 +155,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     private final ActorRef<RaftMember.Command> raft;
     private final Unfinished unfinished;
     private final HeardTime time;
+    private final LeaseCheckpointer checkpoints;
     /** How many renewals of a lease are under way that came in time. */
     private final Map<Long, Integer> renewing = new HashMap<>();
     /** Reads that are to confirm leadership, by the request id of each. */
@@ -174,6 +184,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         this.member = member;
         this.raft = raft;
         this.unfinished = member.leaseWork;
+        this.checkpoints = new LeaseCheckpointer(member, unfinished.checkpoints, context.getSelf(), raft);
         this.time = new HeardTime(member.clock().monotonicMillis(), CHECK_INTERVAL.toMillis());
         timers.startTimerWithFixedDelay(Check.INSTANCE, CHECK_INTERVAL);
     }
@@ -190,6 +201,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
                 .onMessage(Facts.class, this::onFacts)
                 .onMessage(LeadershipChanged.class, this::onLeadershipChanged)
                 .onMessageEquals(Check.INSTANCE, this::onCheck)
+                .onMessage(CheckpointsDue.class, this::onCheckpointsDue)
+                .onMessage(Cleared.class, this::onCleared)
                 .onMessage(Crash.class, this::onCrash)
                 .build();
     }
@@ -218,7 +231,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     }
 
     private void answerRevoked(long leaseId) {
-        List<Late> waiting = unfinished.late.remove(leaseId);
+        List<Renewal> waiting = unfinished.late.remove(leaseId);
         if (waiting != null) {
             waiting.forEach(query -> answerKeepAlive(query.from(), query.keepAlive(), 0));
         }
@@ -235,8 +248,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         for (LeaseChange change : changed.changes()) {
             if (change instanceof LeaseChange.Granted granted) {
                 clock.granted(granted.lease(), now);
+                checkpoints.granted(granted.id(), now);
             } else if (change instanceof LeaseChange.Revoked revoked) {
                 clock.revoked(revoked.id());
+                checkpoints.revoked(revoked.id());
                 answerRevoked(revoked.id());
             }
         }
@@ -249,6 +264,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         established = change.established() || isSame && established;
         term = change.term();
         leads = change.leads();
+        if (!isSame) {
+            checkpoints.leadershipChanged(term, leads).forEach(held -> notLeading(held.from(), held.keepAlive()));
+        }
         if (promoted) {
             promote();
         } else if (!established && !Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
@@ -256,7 +274,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
             // longer than a lease lasts; whoever leads now answers at once.
             List.copyOf(barriers).forEach(barrier -> member.refuse(barrier, EtcdError.LEADER_CHANGED));
             clock.demote();
-            List<Late> late =
+            List<Renewal> late =
                     unfinished.late.values().stream().flatMap(List::stream).toList();
             unfinished.late.clear();
             late.forEach(query -> notLeading(query.from(), query.keepAlive()));
@@ -265,9 +283,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     }
 
     private void promote() {
-        // The time since the last keep-alive is known only to the former leader: every lease starts anew.
+        // Only the former leader knows of the last keep-alive: without a checkpoint a lease starts anew.
         long now = now();
-        clock.promote(now, member.settings().timing().electionTimeout().toMillis());
+        Map<Long, Long> remaining = informed ? checkpoints.arm(clock, now) : Map.of();
+        clock.promote(now, member.settings().timing().electionTimeout().toMillis(), remaining);
         if (!Defect.LEASE_REVIVED.isOn()) {
             clock.runOut(unfinished.revokingIn(term), now);
         }
@@ -336,7 +355,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     private Behavior<Command> onConfirmed(Confirmed confirmed) {
         barriers.remove(confirmed.barrier());
         // Without the facts every lease would seem to be gone: asked again by the next check, like by a follower.
-        boolean answers = informed && confirmed.leads() && leads && confirmed.term() == term && member.leads();
+        boolean answers = informed && confirmed.leads() && leadsIn(confirmed.term());
         if (confirmed.command() instanceof KeepAlive keepAlive) {
             if (confirmed.inTime()) {
                 renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
@@ -344,6 +363,25 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
             renew(confirmed.from(), keepAlive, confirmed.inTime(), answers);
         } else if (confirmed.command() instanceof TimeToLive query) {
             answerTimeToLive(confirmed.from(), query, answers);
+        }
+        return this;
+    }
+
+    /** Raft may be in a later term than this actor has heard of. */
+    private boolean leadsIn(long asked) {
+        return leads && asked == term && member.leads() && member.raftView.term() == term;
+    }
+
+    private Behavior<Command> onCheckpointsDue(CheckpointsDue due) {
+        if (informed) {
+            checkpoints.proposeDue(due.seenIndex(), clock, now());
+        }
+        return this;
+    }
+
+    private Behavior<Command> onCleared(Cleared cleared) {
+        for (Renewal held : checkpoints.cleared(cleared)) {
+            renew(held.from(), held.keepAlive(), true, leadsIn(cleared.term()));
         }
         return this;
     }
@@ -358,13 +396,16 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
                 ? clock.renewInTime(keepAlive.leaseId(), now())
                 : clock.renew(keepAlive.leaseId(), now());
         if (ttlSeconds > 0) {
+            if (checkpoints.holdsBack(new Renewal(from, keepAlive), now())) {
+                return;
+            }
             member.meters.leases().renewed.increment();
         }
         if (ttlSeconds == LeaseClock.RAN_OUT) {
             unfinished
                     .late
                     .computeIfAbsent(keepAlive.leaseId(), id -> new ArrayList<>())
-                    .add(new Late(from, keepAlive));
+                    .add(new Renewal(from, keepAlive));
         } else {
             answerKeepAlive(from, keepAlive, ttlSeconds == LeaseClock.UNKNOWN ? 0 : ttlSeconds);
         }
@@ -459,8 +500,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
             endAsDeposed();
         }
         if (leads && member.leads()) {
+            checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
-            for (long id : clock.expired(now(), REVOKES_MAX, renewing::containsKey)) {
+            for (long id : clock.expired(
+                    now(), REVOKES_MAX, lease -> renewing.containsKey(lease) || checkpoints.isHeld(lease))) {
                 unfinished.revoking(term, id);
                 revokes.add(EntryCodec.encode(member.nextId(), Asker.SELF, new Request.LeaseRevoke(id)));
             }

@@ -85,6 +85,7 @@ public record MemberSettings(
      * @param compareCompactionsEvery by what compactions left behind, while it leads; 0 = never
      * @param compactionBatch revisions removed in one go
      * @param defragmentAbove bytes that can be given back at the start, above which they are; 0 = never
+     * @param leaseCheckpointEvery how often a leader records what is left of a lease that is not renewed; 0 = never
      */
     public record Upkeep(
             boolean compareFirst,
@@ -92,14 +93,17 @@ public record MemberSettings(
             Duration compareCompactionsEvery,
             int compactionBatch,
             Duration compactionPause,
-            long defragmentAbove) {
+            long defragmentAbove,
+            Duration leaseCheckpointEvery) {
         /** etcd's own pace: a thousand revisions, then a pause. */
         public static final int COMPACTION_BATCH = 1000;
 
         public static final Duration COMPACTION_PAUSE = Duration.ofMillis(10);
 
+        public static final Duration LEASE_CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
+
         public static final Upkeep DEFAULT =
-                new Upkeep(false, Duration.ZERO, Duration.ZERO, COMPACTION_BATCH, COMPACTION_PAUSE, 0);
+                new Upkeep(false, Duration.ZERO, Duration.ZERO, COMPACTION_BATCH, COMPACTION_PAUSE, 0, Duration.ZERO);
 
         public Upkeep {
             require(compactionBatch > 0, "compactionBatch: %d (expected: > 0)", compactionBatch);

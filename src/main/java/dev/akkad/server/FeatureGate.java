@@ -45,7 +45,10 @@ public enum FeatureGate {
 
     /** Whether anything here depends on it; the others are accepted as etcd's names. */
     boolean hasEffect() {
-        return this == INITIAL_CORRUPT_CHECK || this == COMPACT_HASH_CHECK;
+        return this == INITIAL_CORRUPT_CHECK
+                || this == COMPACT_HASH_CHECK
+                || this == LEASE_CHECKPOINT
+                || this == LEASE_CHECKPOINT_PERSIST;
     }
 
     /**

@@ -318,7 +318,10 @@ final class SettingsReader {
                 gates.getOrDefault(FeatureGate.COMPACT_HASH_CHECK, false) ? compactions : Duration.ZERO,
                 batch > 0 ? (int) Math.min(batch, Integer.MAX_VALUE) : MemberSettings.Upkeep.COMPACTION_BATCH,
                 pause.isZero() || pause.isNegative() ? MemberSettings.Upkeep.COMPACTION_PAUSE : pause,
-                values.number("bootstrap-defrag-threshold-megabytes") << 20);
+                values.number("bootstrap-defrag-threshold-megabytes") << 20,
+                gates.getOrDefault(FeatureGate.LEASE_CHECKPOINT, false)
+                        ? MemberSettings.Upkeep.LEASE_CHECKPOINT_INTERVAL
+                        : Duration.ZERO);
     }
 
     private long inRange(String name, long min, long max) {

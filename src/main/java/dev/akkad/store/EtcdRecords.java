@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.LeaseCheckpoints;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Protocol;
@@ -57,7 +58,7 @@ final class EtcdRecords {
         Bucket bucket = StoreFormat.bucket(key);
         byte[] name = StoreFormat.bucketName(key);
         if (bucket == Bucket.META) {
-            if (!Protocol.RECORD.equals(Bytes.wrap(name))) {
+            if (!Protocol.RECORD.equals(Bytes.wrap(name)) && !LeaseCheckpoints.isRecord(Bytes.wrap(name))) {
                 meta.put(Bytes.wrap(name), value);
             }
             return;

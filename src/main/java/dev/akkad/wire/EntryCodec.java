@@ -209,6 +209,9 @@ public final class EntryCodec {
         if (entry.hasLeaseGrant()) {
             return Requests.of(entry.getLeaseGrant());
         }
+        if (entry.hasLeaseCheckpoint()) { // before the revocation, which such an entry has too
+            return CheckpointEntries.of(entry.getLeaseCheckpoint());
+        }
         if (entry.hasLeaseRevoke()) {
             return Requests.of(entry.getLeaseRevoke());
         }

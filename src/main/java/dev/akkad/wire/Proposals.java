@@ -37,6 +37,7 @@ final class Proposals {
                     .on(Request.Compact.class, (entry, compact) -> entry.setCompaction(of(compact)))
                     .on(Request.LeaseGrant.class, (entry, grant) -> entry.setLeaseGrant(of(grant)))
                     .on(Request.LeaseRevoke.class, (entry, revoke) -> entry.setLeaseRevoke(of(revoke)))
+                    .on(Request.LeaseCheckpoint.class, CheckpointEntries::into)
                     .on(Request.Alarm.class, (entry, alarm) -> entry.setAlarm(of(alarm)))
                     .onEach(AuthRequest.Change.class, AuthEntries::into)
                     .onEach(AuthRequest.Query.class, (entry, query) -> refuseQuery(query))

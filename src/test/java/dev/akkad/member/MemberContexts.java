@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** What the actors of a member share, for tests of one of them: time stands still, and what is sent is kept. */
 final class MemberContexts {
-    private static final Clock STANDING = new Clock() {
+    static final Clock STANDING = new Clock() {
         @Override
         public long monotonicNanos() {
             return 0;
@@ -44,14 +44,15 @@ final class MemberContexts {
 
     private static MemberSettings settings(
             long memberId, AutoCompaction autoCompaction, MemberSettings.Reconfiguration reconfiguration) {
-        return settings(memberId, List.of(), autoCompaction, reconfiguration);
+        return settings(memberId, List.of(), autoCompaction, reconfiguration, MemberSettings.Upkeep.DEFAULT);
     }
 
     private static MemberSettings settings(
             long memberId,
             List<MemberInfo> founders,
             AutoCompaction autoCompaction,
-            MemberSettings.Reconfiguration reconfiguration) {
+            MemberSettings.Reconfiguration reconfiguration,
+            MemberSettings.Upkeep upkeep) {
         return new MemberSettings(
                 "m",
                 Path.of("unused"),
@@ -62,7 +63,7 @@ final class MemberContexts {
                 new MemberSettings.Timing(Duration.ofMillis(20), 5, 50, Duration.ofMinutes(10), Duration.ofMillis(100)),
                 new MemberSettings.Limits(0, 1, 1, 1, 1, 1),
                 autoCompaction,
-                MemberSettings.Upkeep.DEFAULT,
+                upkeep,
                 AuthSettings.DEFAULT,
                 reconfiguration);
     }
@@ -84,10 +85,21 @@ final class MemberContexts {
         return of(settings(memberId, AutoCompaction.OFF), sent, clock);
     }
 
+    static MemberContext of(long memberId, List<PeerMessage> sent, Clock clock, MemberSettings.Upkeep upkeep) {
+        return of(
+                settings(memberId, List.of(), AutoCompaction.OFF, MemberSettings.Reconfiguration.DEFAULT, upkeep),
+                sent,
+                clock);
+    }
+
     /** Of a member that founds a cluster with {@code founders}, itself among them. */
     static MemberContext founding(long memberId, List<MemberInfo> founders, List<PeerMessage> sent) {
-        MemberSettings settings =
-                settings(memberId, founders, AutoCompaction.OFF, MemberSettings.Reconfiguration.DEFAULT);
+        MemberSettings settings = settings(
+                memberId,
+                founders,
+                AutoCompaction.OFF,
+                MemberSettings.Reconfiguration.DEFAULT,
+                MemberSettings.Upkeep.DEFAULT);
         return of(settings, sent, STANDING);
     }
 

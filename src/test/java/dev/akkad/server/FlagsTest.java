@@ -35,7 +35,18 @@ class FlagsTest {
                 + " --compaction-sleep-interval=1s --bootstrap-defrag-threshold-megabytes=3";
         assertThat(of(all).upkeep())
                 .isEqualTo(new dev.akkad.member.MemberSettings.Upkeep(
-                        true, Duration.ofHours(1), Duration.ofMinutes(2), 10, Duration.ofSeconds(1), 3L << 20));
+                        true,
+                        Duration.ofHours(1),
+                        Duration.ofMinutes(2),
+                        10,
+                        Duration.ofSeconds(1),
+                        3L << 20,
+                        Duration.ZERO));
+        for (String flags : List.of(
+                "--feature-gates=LeaseCheckpoint=true",
+                "--experimental-enable-lease-checkpoint --experimental-enable-lease-checkpoint-persist")) {
+            assertThat(of(flags).upkeep().leaseCheckpointEvery()).isEqualTo(Duration.ofMinutes(5));
+        }
         assertThatThrownBy(() -> of("--compact-hash-check-time=0s"))
                 .hasMessageContaining("--compact-hash-check-time must be >0 (set to 0s)");
     }
@@ -288,9 +299,10 @@ class FlagsTest {
 
     @Test
     void gatesWithoutEffectAreWarnedOf() {
-        assertThat(of("--feature-gates=LeaseCheckpoint=true,InitialCorruptCheck=true,PriorityRequest=false")
+        assertThat(of("--feature-gates=LeaseCheckpoint=true,SetMemberLocalAddr=true,"
+                                + "InitialCorruptCheck=true,PriorityRequest=false")
                         .warnings())
-                .containsExactly("feature gate LeaseCheckpoint is accepted and has no effect");
+                .containsExactly("feature gate SetMemberLocalAddr is accepted and has no effect");
     }
 
     @Test

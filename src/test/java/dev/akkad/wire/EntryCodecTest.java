@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.UnknownFieldSet;
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
+import dev.akkad.lease.Checkpoint;
 import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Downgrade;
@@ -53,6 +54,7 @@ final class EntryCodecTest {
                 new Request.Compact(7, true),
                 new Request.LeaseGrant(-9, 60),
                 new Request.LeaseRevoke(Long.MAX_VALUE),
+                new Request.LeaseCheckpoint(9, List.of(new Checkpoint(-7, 30), Checkpoint.clearing(8))),
                 new Request.Alarm(Request.Alarm.Action.DEACTIVATE, -1, Request.AlarmType.CORRUPT),
                 new Request.Alarm(Request.Alarm.Action.GET, 0, Request.AlarmType.NONE),
                 new Request.Alarm(Request.Alarm.Action.GET, 0, Request.AlarmType.UNRECOGNIZED),
@@ -265,5 +267,13 @@ final class EntryCodecTest {
                         .setIgnoreValue(put.ignoreValue())
                         .setIgnoreLease(put.ignoreLease()))
                 .build();
+    }
+
+    @Test
+    void theFirstReleaseReadsACheckpointAsTheRevocationOfNoLease() throws Exception {
+        Bytes payload = EntryCodec.encode(1, new Request.LeaseCheckpoint(9, List.of(new Checkpoint(7, 30))));
+        assertThat(InternalRaftRequest.parseFrom(payload.unsafeArray()).hasLeaseRevoke())
+                .isTrue();
+        assertThat(EntryCodec.revokedLease(payload)).isZero();
     }
 }

@@ -1,0 +1,118 @@
+package dev.akkad.lease;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+
+/**
+ * A leader's bookkeeping of lease checkpoints in one term: which are due, and which may be in the log.
+ *
+ * <p>A checkpoint counts only for the next term. So a leader proposes the inherited ones again, and has to clear only
+ * its own before it acknowledges a renewal.
+ */
+public final class CheckpointPlan {
+    /** When each lease was last armed, renewed or checkpointed, oldest first. */
+    private final Map<Long, Long> idleSince = new LinkedHashMap<>();
+    /** Inherited seconds that are still to be proposed in this term. */
+    private final TreeMap<Long, Long> carried = new TreeMap<>();
+    /** Leases that may have a checkpoint in the log, with the round that last proposed one. */
+    private final Map<Long, Long> proposed = new HashMap<>();
+
+    private final Set<Long> renewedBeforeArming = new HashSet<>();
+    private boolean wasArmed;
+    private long round;
+
+    /**
+     * All leases are about to be armed.
+     *
+     * @param inherited remaining seconds that the previous term left
+     * @return those that still hold; none the second time, for renewals since the first are not remembered
+     */
+    public Map<Long, Long> arm(Collection<Long> leases, Map<Long, Long> inherited, long nowMillis) {
+        idleSince.clear();
+        leases.forEach(id -> idleSince.put(id, nowMillis));
+        proposed.keySet().retainAll(idleSince.keySet());
+        carried.clear();
+        if (!wasArmed) {
+            carried.putAll(inherited);
+            renewedBeforeArming.forEach(carried::remove);
+            renewedBeforeArming.clear();
+            wasArmed = true;
+        }
+        return Map.copyOf(carried);
+    }
+
+    public void granted(long id, long nowMillis) {
+        if (wasArmed) {
+            requeue(id, nowMillis);
+        }
+    }
+
+    public void revoked(long id) {
+        idleSince.remove(id);
+        carried.remove(id);
+        proposed.remove(id);
+    }
+
+    /** @return whether a checkpoint must be cleared before this renewal is acknowledged */
+    public boolean renewed(long id, long nowMillis) {
+        if (!wasArmed) {
+            renewedBeforeArming.add(id);
+        }
+        carried.remove(id);
+        requeue(id, nowMillis);
+        return proposed.containsKey(id);
+    }
+
+    /**
+     * Up to {@code max} checkpoints, which count as proposed from now on: the inherited ones, then those of leases that
+     * went a whole interval without a renewal or a checkpoint.
+     *
+     * @param isRenewing leases that wait for another interval
+     */
+    public List<Checkpoint> due(
+            LeaseClock clock, long nowMillis, long intervalMillis, int max, LongPredicate isRenewing) {
+        List<Checkpoint> due = new ArrayList<>();
+        while (due.size() < max && !carried.isEmpty()) {
+            Map.Entry<Long, Long> inherited = carried.pollFirstEntry();
+            due.add(new Checkpoint(inherited.getKey(), inherited.getValue()));
+        }
+        while (due.size() < max && !idleSince.isEmpty()) {
+            Map.Entry<Long, Long> oldest = idleSince.entrySet().iterator().next();
+            if (nowMillis - oldest.getValue() < Math.max(1, intervalMillis)) {
+                break;
+            }
+            long id = oldest.getKey();
+            requeue(id, nowMillis);
+            long seconds = clock.checkpointSeconds(id, nowMillis);
+            if (seconds > 0 && !isRenewing.test(id)) {
+                due.add(new Checkpoint(id, seconds));
+            }
+        }
+        round++;
+        due.forEach(checkpoint -> proposed.put(checkpoint.leaseId(), round));
+        return due;
+    }
+
+    /** Counts the calls of {@link #due}. */
+    public long round() {
+        return round;
+    }
+
+    /** An entry was applied that clears this lease's checkpoints up to that {@link #round}. */
+    public void cleared(long id, long upToRound) {
+        proposed.computeIfPresent(id, (same, last) -> last <= upToRound ? null : last);
+    }
+
+    private void requeue(long id, long nowMillis) {
+        idleSince.remove(id);
+        idleSince.put(id, nowMillis);
+    }
+}
