@@ -294,7 +294,8 @@ final class SimMember {
                         compareEvery,
                         options.count(Setting.COMPACTION_BATCH),
                         MemberSettings.Upkeep.COMPACTION_PAUSE,
-                        0),
+                        0,
+                        Duration.ZERO),
                 AuthSettings.DEFAULT,
                 new MemberSettings.Reconfiguration(options.of(Setting.STRICT) != 0, LEARNERS_MAX, false));
     }
