@@ -70,8 +70,7 @@ final class KvApplier {
 
     Outcome txn(Request.Txn txn) {
         TxnPath path = TxnPath.choose(txn, compares, keyspace.writeRevision());
-        EtcdError error = checkPuts(path);
-        error = error == null ? checkRanges(path) : error;
+        EtcdError error = checkOps(path);
         if (error != null) {
             return new Outcome.Refused(error);
         }
@@ -107,29 +106,16 @@ final class KvApplier {
         if (op instanceof Request.Put put) {
             return checkPut(put);
         }
+        if (op instanceof Request.Range range) {
+            return checkRevision(range.revision(), keyspace.writeRevision(), keyspace.compactRevision());
+        }
         return op instanceof Request.Missing ? EtcdError.KEY_NOT_FOUND : null;
     }
 
-    private @Nullable EtcdError checkPuts(TxnPath path) {
+    private @Nullable EtcdError checkOps(TxnPath path) {
         for (int i = 0; i < path.ops().size(); i++) {
             TxnPath nested = path.nested().get(i);
-            EtcdError error = nested == null ? checkOp(path.ops().get(i)) : checkPuts(nested);
-            if (error != null) {
-                return error;
-            }
-        }
-        return null;
-    }
-
-    private @Nullable EtcdError checkRanges(TxnPath path) {
-        for (int i = 0; i < path.ops().size(); i++) {
-            TxnPath nested = path.nested().get(i);
-            EtcdError error = null;
-            if (nested != null) {
-                error = checkRanges(nested);
-            } else if (path.ops().get(i) instanceof Request.Range range) {
-                error = checkRevision(range.revision(), keyspace.writeRevision(), keyspace.compactRevision());
-            }
+            EtcdError error = nested == null ? checkOp(path.ops().get(i)) : checkOps(nested);
             if (error != null) {
                 return error;
             }

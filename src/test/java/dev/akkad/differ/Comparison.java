@@ -9,9 +9,14 @@ import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
+import io.grpc.Status;
+import java.util.Set;
 
 /** Holds two answers to one call against each other, and knows the intended differences between single answers. */
 final class Comparison {
+    private static final Set<String> PUT_ERRORS =
+            Set.of("etcdserver: key not found", "etcdserver: requested lease not found");
+
     private final Side judgeSide;
     private final Side akkadSide;
     private final State state;
@@ -37,9 +42,19 @@ final class Comparison {
             }
             throw new Difference(where, "%n  etcd:  %s%n  akkad: %s".formatted(Text.of(expected), Text.of(actual)));
         }
-        if (!judgeAnswer.equals(akkadAnswer)) {
+        if (!judgeAnswer.equals(akkadAnswer) && !isOlderOrderOfChecks(request, judgeAnswer, akkadAnswer)) {
             throw new Difference(where, "%n  etcd:  %s%n  akkad: %s".formatted(judgeAnswer, akkadAnswer));
         }
+    }
+
+    /** In a transaction etcd 3.5 checks all puts before any range, and the key of a put before its lease. */
+    private static boolean isOlderOrderOfChecks(Message request, Answer judgeAnswer, Answer akkadAnswer) {
+        return Judge.present() == Judge.ETCD_3_5
+                && request instanceof TxnRequest
+                && judgeAnswer instanceof Answer.Refused theirs
+                && akkadAnswer instanceof Answer.Refused ours
+                && PUT_ERRORS.contains(theirs.text())
+                && (ours.code() == Status.Code.OUT_OF_RANGE || ours.code() == Status.Code.NOT_FOUND);
     }
 
     /** What the judge would have said if it were as new as akkad. */

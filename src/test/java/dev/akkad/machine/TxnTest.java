@@ -172,8 +172,9 @@ class TxnTest {
     }
 
     @Test
-    void putsAreCheckedBeforeRanges() {
-        assertThat(kit.refused(then(get(key("a"), 99), put("c", "1", 99)))).isEqualTo(EtcdError.LEASE_NOT_FOUND);
+    void theFirstFailingOpNamesTheError() {
+        assertThat(kit.refused(then(put("c", "1", 99), get(key("a"), 99)))).isEqualTo(EtcdError.LEASE_NOT_FOUND);
+        assertThat(kit.refused(then(get(key("a"), 99), put("c", "1", 99)))).isEqualTo(EtcdError.FUTURE_REVISION);
     }
 
     @Test
