@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
@@ -133,15 +134,18 @@ final class AuthCalls {
 
     static void userChangePassword(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         AuthUserChangePasswordRequest request = AuthUserChangePasswordRequest.parseFrom(message);
-        call.member()
-                .changePassword(
-                        request.getName(),
-                        request.getPassword(),
-                        done(
-                                call,
-                                header -> AuthUserChangePasswordResponse.newBuilder()
-                                        .setHeader(header)
-                                        .build()));
+        Function<ResponseHeader, MessageLite> response = header ->
+                AuthUserChangePasswordResponse.newBuilder().setHeader(header).build();
+        if (!request.getPassword().isEmpty() || request.getHashedPassword().isEmpty()) {
+            call.member().changePassword(request.getName(), request.getPassword(), done(call, response));
+            return;
+        }
+        Bytes hash = AuthMessages.hash(request.getHashedPassword());
+        if (hash == null) {
+            call.refuse(EtcdError.INVALID_AUTH_MANAGEMENT);
+        } else {
+            submit(call, new AuthRequest.UserChangePassword(request.getName(), hash), response);
+        }
     }
 
     static void userGrantRole(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {

@@ -1,6 +1,7 @@
 package dev.akkad.wire;
 
 import dev.akkad.auth.Permission;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
@@ -10,11 +11,26 @@ import dev.akkad.wire.pb.etcdserverpb.AuthRoleRevokePermissionRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserDeleteRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserRevokeRoleRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The Auth service's messages to machine requests; those that carry a password are the member's own affair. */
 public final class AuthMessages {
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[abxy]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
+
     private AuthMessages() {}
+
+    /** Decodes a client's {@code hashedPassword}; null unless it is a bcrypt hash in Base64. */
+    public static @Nullable Bytes hash(String hashedPassword) {
+        try {
+            byte[] hash = Base64.getDecoder().decode(hashedPassword);
+            return BCRYPT.matcher(new String(hash, StandardCharsets.ISO_8859_1)).matches() ? Bytes.wrap(hash) : null;
+        } catch (IllegalArgumentException notBase64) {
+            return null;
+        }
+    }
 
     public static AuthRequest.UserDelete of(AuthUserDeleteRequest request) {
         return new AuthRequest.UserDelete(request.getName());

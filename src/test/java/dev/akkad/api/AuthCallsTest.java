@@ -1,6 +1,7 @@
 package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.MethodDescriptor;
@@ -25,6 +26,8 @@ import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserAddResponse;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGetResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthenticateRequest;
@@ -36,8 +39,10 @@ import dev.akkad.wire.pb.v3electionpb.V3ElectionProto;
 import dev.akkad.wire.pb.v3lockpb.V3LockProto;
 import io.grpc.Status;
 import java.lang.reflect.Proxy;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +86,39 @@ final class AuthCallsTest {
         client.withHeader("token", "abc.1").withHeader("authorization", "Bearer def.2");
 
         assertThat(caller().token()).isEqualTo("abc.1");
+    }
+
+    @Test
+    void aPasswordIsChangedToAWellFormedHashIfNoPasswordIsGiven() {
+        List<Bytes> stored = new CopyOnWriteArrayList<>();
+        fixture.member.machine = request -> {
+            stored.add(((AuthRequest.UserChangePassword) request).hash());
+            return FakeMember.done(new Response.Done(3));
+        };
+        String hash = "$2a$04$" + "a".repeat(53);
+
+        changePassword("", base64(hash));
+        changePassword("secret", base64(hash));
+
+        assertThat(stored).containsExactly(Bytes.utf8(hash), Bytes.utf8("secret"));
+        for (String malformed : List.of(hash, base64("secret"), base64(hash.replace("04", "99")))) {
+            assertThatThrownBy(() -> changePassword("", malformed)).hasMessageContaining("invalid auth management");
+        }
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(Bytes.utf8(text).unsafeArray());
+    }
+
+    private void changePassword(String password, String hash) {
+        client.unary(
+                "etcdserverpb.Auth/UserChangePassword",
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName("alice")
+                        .setPassword(password)
+                        .setHashedPassword(hash)
+                        .build(),
+                AuthUserChangePasswordResponse.getDefaultInstance());
     }
 
     @Test
