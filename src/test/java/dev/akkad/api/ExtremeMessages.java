@@ -7,32 +7,38 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Messages as no usual client writes them, from a seed: numbers at their ends, odd and long bytes, many and no
  * elements, fields that are missing, doubled, unknown or outside their enum, and messages in each other as deep as can
  * be.
  */
-final class ExtremeMessages {
+public final class ExtremeMessages {
     private static final long[] NUMBERS = {0, 1, 2, 3, -1, 9_000_000_000L, Long.MAX_VALUE, Long.MIN_VALUE};
     private static final int[] ENUMS = {0, 1, 2, 3, 4, 99, -1};
     private static final int[] COUNTS = {0, 1, 1, 1, 2, 3, 20, 128, 129};
     private static final int[] LEVELS = {2, 3, 49, 50, 51, 127, 128, 129, 130, 300};
     private static final int UNKNOWN_FIELD = 1234;
     private static final int LONG_BYTES = 70_000;
+    /** Fields for which most values get a request refused. */
+    private static final Set<String> RISKY = Set.of("lease", "revision", "ignore_value", "ignore_lease");
 
     private final Random random;
+    /** Whether the message being written avoids mistakes. Without that, hardly any large transaction is accepted. */
+    private boolean isCareful;
 
-    ExtremeMessages(long seed) {
+    public ExtremeMessages(long seed) {
         this.random = new Random(seed);
     }
 
-    int next(int bound) {
+    public int next(int bound) {
         return random.nextInt(bound);
     }
 
     /** One message of this type, encoded. */
-    ByteString next(Descriptor type) {
+    public ByteString next(Descriptor type) {
+        isCareful = random.nextBoolean();
         try {
             boolean isDeep = type.getName().equals("TxnRequest") && random.nextInt(4) == 0;
             return isDeep ? deep(type) : message(type, 3);
@@ -44,7 +50,7 @@ final class ExtremeMessages {
     private ByteString deep(Descriptor txn) throws IOException {
         FieldDescriptor branch = txn.findFieldByName(random.nextBoolean() ? "success" : "failure");
         FieldDescriptor nested = branch.getMessageType().findFieldByName("request_txn");
-        ByteString inner = message(txn, 1);
+        ByteString inner = message(txn, isCareful ? 2 : 1);
         for (int level = LEVELS[random.nextInt(LEVELS.length)]; level > 1; level--) {
             inner = field(branch, field(nested, inner));
         }
@@ -67,17 +73,34 @@ final class ExtremeMessages {
                 !type.getOneofs().isEmpty() && type.getOneofs().get(0).getFieldCount() == fields.size();
         FieldDescriptor chosen = isChoice ? fields.get(random.nextInt(fields.size())) : null;
         for (FieldDescriptor field : fields) {
-            boolean isWritten = isChoice ? field == chosen : random.nextInt(3) > 0;
-            int times = field.isRepeated() ? COUNTS[random.nextInt(depth > 1 ? 6 : COUNTS.length)] : doubled();
+            boolean isWritten = isChoice ? field == chosen : isWritten(field);
+            int times = field.isRepeated() ? count(depth) : doubled();
             for (int i = 0; isWritten && i < times; i++) {
                 write(coded, field, depth);
             }
         }
         if (random.nextInt(10) == 0) {
-            unknown(coded);
+            unknown(coded, fields.size());
         }
         coded.flush();
         return out.toByteString();
+    }
+
+    private boolean isWritten(FieldDescriptor field) {
+        if (isCareful && RISKY.contains(field.getName())) {
+            return random.nextInt(12) == 0;
+        }
+        if (isCareful && field.getName().equals("range_end")) {
+            return random.nextInt(6) == 0;
+        }
+        return isCareful && field.getName().equals("key") || random.nextInt(3) > 0;
+    }
+
+    private int count(int depth) {
+        if (isCareful) {
+            return depth < 2 ? 0 : COUNTS[random.nextInt(depth > 2 ? COUNTS.length : 5)];
+        }
+        return COUNTS[random.nextInt(depth > 1 ? 6 : COUNTS.length)];
     }
 
     private int doubled() {
@@ -89,7 +112,10 @@ final class ExtremeMessages {
         switch (field.getJavaType()) {
             case INT, LONG -> out.writeInt64(number, NUMBERS[random.nextInt(NUMBERS.length)]);
             case BOOLEAN -> out.writeBool(number, random.nextBoolean());
-            case ENUM -> out.writeEnum(number, ENUMS[random.nextInt(ENUMS.length)]);
+            case ENUM ->
+                out.writeEnum(
+                        number,
+                        ENUMS[next(isCareful ? field.getEnumType().getValues().size() : ENUMS.length)]);
             case STRING ->
                 out.writeString(
                         number,
@@ -102,8 +128,13 @@ final class ExtremeMessages {
     }
 
     private ByteString bytes() {
+        if (isCareful && random.nextInt(4) > 0) {
+            byte[] odd = new byte[1 + random.nextInt(8)];
+            random.nextBytes(odd);
+            return ByteString.copyFrom(odd);
+        }
         return switch (random.nextInt(12)) {
-            case 0 -> ByteString.EMPTY;
+            case 0 -> isCareful ? ByteString.copyFromUtf8("k") : ByteString.EMPTY;
             case 1 -> ByteString.copyFrom(new byte[1]);
             case 2 -> ByteString.copyFrom(new byte[] {-1, -1});
             case 3 -> ByteString.copyFrom(new byte[random.nextInt(LONG_BYTES)]);
@@ -111,10 +142,11 @@ final class ExtremeMessages {
         };
     }
 
-    private void unknown(CodedOutputStream out) throws IOException {
-        switch (random.nextInt(3)) {
+    private void unknown(CodedOutputStream out, int knownFields) throws IOException {
+        switch (random.nextInt(4)) {
             case 0 -> out.writeInt64(UNKNOWN_FIELD, -1);
             case 1 -> out.writeBytes(UNKNOWN_FIELD, bytes());
+            case 2 -> out.writeFixed32(1 + random.nextInt(knownFields + 1), -1); // no field has this wire type
             default -> {
                 int groups = random.nextInt(90);
                 for (int i = 0; i < groups; i++) {

@@ -67,12 +67,7 @@ final class Side implements AutoCloseable {
         this.name = name;
         this.member = member;
         for (int i = 0; i < CLIENTS; i++) {
-            channels.add(NettyChannelBuilder.forTarget("dns:///" + member.endpoint())
-                    .usePlaintext()
-                    .directExecutor()
-                    .maxInboundMessageSize(MESSAGE_BYTES_MAX)
-                    .disableRetry()
-                    .build());
+            channels.add(connect());
         }
         Answer status = await(send(0, Rpc.STATUS, StatusRequest.getDefaultInstance()));
         if (!(status instanceof Answer.Given given)) {
@@ -83,6 +78,23 @@ final class Side implements AutoCloseable {
         memberId = header.getMemberId();
         keepAlives.open(ClientCalls.asyncBidiStreamingCall(
                 channels.get(0).newCall(KEEP_ALIVE, CallOptions.DEFAULT), keepAlives));
+    }
+
+    /** A connection that the caller closes. */
+    ManagedChannel connect() {
+        return NettyChannelBuilder.forTarget("dns:///" + member.endpoint())
+                .usePlaintext()
+                .directExecutor()
+                .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .disableRetry()
+                .build();
+    }
+
+    /** The same member in a new process, with new connections; it replaces this side. */
+    Side restarted(boolean isOrderly) {
+        channels.forEach(ManagedChannel::shutdownNow);
+        member.restart(isOrderly);
+        return new Side(name, member);
     }
 
     String name() {
@@ -105,6 +117,10 @@ final class Side implements AutoCloseable {
     Future<? extends Message> send(int client, Rpc rpc, Message request) {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         return ClientCalls.futureUnaryCall(channels.get(client).newCall(rpc.method(), options), request);
+    }
+
+    Future<Message> send(RawCall call) {
+        return call.send(channels.get(0));
     }
 
     Answer await(Future<? extends Message> answer) {

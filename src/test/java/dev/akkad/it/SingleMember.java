@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A fresh cluster of one member that serves, of akkad or of etcd itself, gone without a trace when closed.
  *
  * <p>Its data lies in memory where the system has a place for that: nobody pulls the plug here, and many such members
- * come and go.
+ * come and go. Those for large data use the disk.
  */
 public final class SingleMember implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -32,10 +32,11 @@ public final class SingleMember implements AutoCloseable {
     private final int peerPort;
     private AutoCloseable running = () -> {};
     private @Nullable ActorMember here;
+    private @Nullable MemberProcess process;
 
-    private SingleMember() {
+    private SingleMember(boolean isSmall) {
         try {
-            directory = Files.isWritable(MEMORY)
+            directory = isSmall && Files.isWritable(MEMORY)
                     ? Files.createTempDirectory(MEMORY, "akkad-it-")
                     : Files.createTempDirectory("akkad-it-");
         } catch (IOException e) {
@@ -48,17 +49,27 @@ public final class SingleMember implements AutoCloseable {
 
     /** etcd itself. */
     public static SingleMember etcd(String... flags) {
-        return process(Program.ETCD, flags);
+        return process(new SingleMember(true), Program.ETCD, Map.of(), flags);
     }
 
     /** akkad as a process of its own. */
     public static SingleMember akkadProcess(String... flags) {
-        return process(Program.AKKAD, flags);
+        return process(new SingleMember(true), Program.AKKAD, Map.of(), flags);
+    }
+
+    /** etcd itself, for large data. */
+    public static SingleMember etcdOnDisk(String... flags) {
+        return process(new SingleMember(false), Program.ETCD, Map.of(), flags);
+    }
+
+    /** akkad as a process of its own, for large data. */
+    public static SingleMember akkadOnDisk(String javaOptions, String... flags) {
+        return process(new SingleMember(false), Program.AKKAD, Map.of("AKKAD_JAVA_OPTS", javaOptions), flags);
     }
 
     /** akkad inside this JVM. */
     public static SingleMember akkadHere(String... flags) {
-        SingleMember member = new SingleMember();
+        SingleMember member = new SingleMember(true);
         List<String> arguments = new ArrayList<>(List.of(
                 "--name=" + NAME,
                 "--data-dir=" + member.directory.resolve(NAME),
@@ -86,10 +97,12 @@ public final class SingleMember implements AutoCloseable {
         }
     }
 
-    private static SingleMember process(Program program, String... flags) {
-        SingleMember member = new SingleMember();
+    private static SingleMember process(
+            SingleMember member, Program program, Map<String, String> environment, String... flags) {
         MemberProcess process =
                 new MemberProcess(program, NAME, member.directory, member.clientPort, member.peerPort).flags(flags);
+        environment.forEach(process::environment);
+        member.process = process;
         member.running = process;
         try {
             process.start(NAME + "=" + process.peerUrl());
@@ -99,6 +112,23 @@ public final class SingleMember implements AutoCloseable {
             member.close();
             throw e;
         }
+    }
+
+    /** Ends its process with SIGTERM or SIGKILL, and returns when a new one serves the same data. */
+    public void restart(boolean isOrderly) {
+        MemberProcess member = Objects.requireNonNull(process);
+        if (isOrderly) {
+            member.terminate(LIMIT);
+        } else {
+            member.kill();
+        }
+        member.start(NAME + "=" + member.peerUrl());
+        member.awaitReady();
+    }
+
+    /** What its latest process has logged. */
+    public String log() {
+        return Objects.requireNonNull(process).log();
     }
 
     /** The one inside this JVM. */
