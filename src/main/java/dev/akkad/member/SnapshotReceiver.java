@@ -15,7 +15,9 @@ import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.NoSpaceException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +60,11 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
     private final ActorRef<RaftMember.Command> raft;
     private @Nullable Transfer transfer;
     private long nextOffset;
-    /** The last one that was received in full: RaftMember may not have heard of it yet. */
-    private long whole;
+    /**
+     * Received in full, in order, from the last that RaftMember is known to have heard of. It may install one of the
+     * later ones while its {@link Discard} is on the way, so this outlives a restart.
+     */
+    private final List<Long> whole;
     /** The newest piece of what there is no room for, while nobody has been told. */
     private @Nullable Chunk unanswered;
 
@@ -67,8 +72,9 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
 
     static Behavior<Command> create(
             MemberContext member, MemberPorts.Incoming incoming, ActorRef<RaftMember.Command> raft) {
+        List<Long> whole = new ArrayList<>();
         return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new SnapshotReceiver(context, timers, member, incoming, raft)));
+                Behaviors.withTimers(timers -> new SnapshotReceiver(context, timers, member, incoming, raft, whole)));
     }
 
     private SnapshotReceiver(
@@ -76,8 +82,10 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
             TimerScheduler<Command> timers,
             MemberContext member,
             MemberPorts.Incoming incoming,
-            ActorRef<RaftMember.Command> raft) {
+            ActorRef<RaftMember.Command> raft,
+            List<Long> whole) {
         super(context);
+        this.whole = whole;
         this.timers = timers;
         this.member = member;
         this.incoming = incoming;
@@ -142,8 +150,11 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
     }
 
     private Behavior<Command> onDiscard(Discard discard) {
+        whole.subList(0, Math.max(0, whole.indexOf(discard.wanted()))).clear();
+        Set<Long> wanted = new TreeSet<>(whole);
+        wanted.add(discard.wanted());
         try {
-            incoming.discard(new TreeSet<>(List.of(discard.wanted(), whole)));
+            incoming.discard(wanted);
         } catch (IOException e) {
             getContext().getLog().warn("cannot remove snapshots that nobody wants", e);
         }
@@ -173,8 +184,8 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
             transfer = null;
             spaceRetry = SPACE_RETRY;
             measure(current, received);
-            whole = chunk.index();
-            raft.tell(new RaftMember.SnapshotReceived(whole));
+            whole.add(chunk.index());
+            raft.tell(new RaftMember.SnapshotReceived(chunk.index()));
             getContext().getLog().info("received snapshot at {} in {} pieces", chunk.index(), nextOffset);
         }
         return true;

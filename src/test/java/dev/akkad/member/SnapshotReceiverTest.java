@@ -51,6 +51,49 @@ final class SnapshotReceiverTest {
         assertThat(receiver.isAlive()).isTrue();
     }
 
+    /** RaftMember may have installed any of them since it asked: its journal would name a snapshot that is gone. */
+    @Test
+    void aDiscardSparesWhatCameAfterItWasSentAlsoAcrossARestart() {
+        Directories disk = new Directories();
+        var behavior = SnapshotReceiver.create(MemberContexts.of(1, sent), disk, raft.getRef());
+        BehaviorTestKit<SnapshotReceiver.Command> first = BehaviorTestKit.create(behavior);
+        for (long index : List.of(10, 20, 30)) {
+            first.run(new SnapshotReceiver.Chunk(
+                    LEADER, new PeerMessage.SnapshotChunk(index, 1, 0, true, 0, Bytes.EMPTY)));
+        }
+        BehaviorTestKit<SnapshotReceiver.Command> restarted = BehaviorTestKit.create(behavior);
+
+        restarted.run(new SnapshotReceiver.Discard(0));
+        assertThat(disk.whole).containsExactly(10L, 20L, 30L);
+        restarted.run(new SnapshotReceiver.Discard(20));
+        assertThat(disk.whole).containsExactly(20L, 30L);
+    }
+
+    private static final class Directories implements MemberPorts.Incoming, CheckpointStore.Incoming {
+        private final List<Long> whole = new ArrayList<>();
+
+        @Override
+        public CheckpointStore.Incoming open(long index) {
+            return this;
+        }
+
+        @Override
+        public void discard(Set<Long> wanted) {
+            whole.retainAll(wanted);
+        }
+
+        @Override
+        public void append(Bytes piece) {}
+
+        @Override
+        public void complete(long index, long term) {
+            whole.add(index);
+        }
+
+        @Override
+        public void close() {}
+    }
+
     private static SnapshotReceiver.Chunk piece(long index, long offset) {
         return new SnapshotReceiver.Chunk(
                 LEADER, new PeerMessage.SnapshotChunk(index, 1, offset, false, 0, Bytes.EMPTY));
