@@ -14,8 +14,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class ChangeRequests {
     static final int REQUESTS_MAX = 64;
 
-    /** @param strict whether enough members must have started */
-    record Waiting(long id, MemberChange change, boolean strict, Reply<Outcome> reply) {}
+    /**
+     * @param strict whether enough members must have started
+     * @param after index that was committed when the client asked
+     */
+    record Waiting(long id, MemberChange change, boolean strict, long after, Reply<Outcome> reply) {}
 
     private final Map<Long, Waiting> byId = new ConcurrentSkipListMap<>();
 

@@ -7,6 +7,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.raft.ConfigChange;
+import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import java.util.ArrayDeque;
@@ -80,6 +81,9 @@ final class MemberChanges {
     }
 
     private static @Nullable EtcdError refusal(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {
+        if (mayUndoLaterUpdate(raft, machine, asked)) {
+            return EtcdError.TIMEOUT; // "outcome unknown"; a member that applies the first entry answers from that
+        }
         MemberChange change = asked.change();
         boolean isEnough = !asked.strict() || machine.hasEnoughStarted(change);
         boolean isLastVoter = asked.kind() == MemberChange.Kind.REMOVE
@@ -92,6 +96,27 @@ final class MemberChanges {
             return EtcdError.LEARNER_NOT_READY;
         }
         return error == null && !isEnough ? EtcdError.NOT_ENOUGH_STARTED : error;
+    }
+
+    /** Any other change is invalid the second time. An update stays valid, so the log must show that it is new. */
+    private static boolean mayUndoLaterUpdate(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {
+        boolean altersUrls = asked.kind() == MemberChange.Kind.UPDATE
+                && machine.members().stream()
+                        .anyMatch(record -> record.id() == asked.memberId()
+                                && !record.peerUrls().equals(asked.peerUrls()));
+        if (!altersUrls) {
+            return false;
+        }
+        if (asked.after() != 0 && asked.after() + 1 < raft.firstIndex()) {
+            return true;
+        }
+        long from = Math.max(asked.after() + 1, raft.firstIndex());
+        return from <= raft.lastConfigIndex()
+                && raft.slice(from, raft.lastConfigIndex(), Long.MAX_VALUE).stream()
+                        .filter(entry -> entry.kind() == Entry.Kind.CONFIG)
+                        .map(entry -> ConfigChange.decode(entry.data()))
+                        .anyMatch(change -> change.type() == ConfigChange.Type.UPDATE
+                                && MemberChange.requestId(change.context()) == asked.id());
     }
 
     private static boolean isInSync(Raft raft, long learner) {

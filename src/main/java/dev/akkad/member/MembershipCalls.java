@@ -50,7 +50,8 @@ final class MembershipCalls {
             refuse(reply, refusal);
             return;
         }
-        member.changes.register(new ChangeRequests.Waiting(member.nextId(), change, strict, reply));
+        long after = Math.max(1, member.raftView.committed()); // the first entry is a leader's own
+        member.changes.register(new ChangeRequests.Waiting(member.nextId(), change, strict, after, reply));
         target.tell(MembershipDesk.Look.NOW);
     }
 

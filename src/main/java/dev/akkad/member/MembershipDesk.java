@@ -91,7 +91,8 @@ final class MembershipDesk extends AbstractBehavior<MembershipDesk.Command> {
                 waiting.change().kind(),
                 waiting.change().memberId(),
                 waiting.change().peerUrls(),
-                waiting.strict());
+                waiting.strict(),
+                waiting.after());
         if (leader == member.settings().memberId()) {
             raft.tell(new RaftMember.AskChange(leader, asked));
         } else if (leader != 0) {

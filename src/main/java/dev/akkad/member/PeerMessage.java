@@ -95,8 +95,15 @@ public sealed interface PeerMessage {
      *
      * @param id that the entry will carry, so that whoever waits hears of it
      * @param strict whether enough members must have started
+     * @param after index that was committed when the client asked: its entry can only follow it; 0 = not told
      */
-    record ChangeAsked(long id, MemberChange.Kind kind, long memberId, List<String> peerUrls, boolean strict)
+    record ChangeAsked(
+            long id,
+            MemberChange.Kind kind,
+            long memberId,
+            List<String> peerUrls,
+            boolean strict,
+            @LaterField long after)
             implements PeerMessage {
         MemberChange change() {
             return new MemberChange(kind, memberId, peerUrls);

@@ -82,8 +82,8 @@ final class MemberChangesTest {
         }
     }
 
-    private static PeerMessage.ChangeAsked asked(long id, Kind kind, long memberId, String... urls) {
-        return new PeerMessage.ChangeAsked(id, kind, memberId, List.of(urls), false);
+    private PeerMessage.ChangeAsked asked(long id, Kind kind, long memberId, String... urls) {
+        return new PeerMessage.ChangeAsked(id, kind, memberId, List.of(urls), false, raft.committed());
     }
 
     private Input ask(PeerMessage.ChangeAsked asked) {
@@ -129,6 +129,29 @@ final class MemberChangesTest {
         refused(7, EtcdError.MEMBER_NOT_LEARNER);
         assertThat(ask(asked(8, Kind.ADD, SELF, "http://h:9"))).isNull();
         refused(8, EtcdError.MEMBER_ID_EXISTS);
+    }
+
+    @Test
+    void anUpdateThatIsAskedAgainDoesNotUndoALaterOne() {
+        PeerMessage.ChangeAsked first = asked(5, Kind.UPDATE, SELF, "http://a:7");
+        PeerMessage.ChangeAsked second = asked(6, Kind.UPDATE, SELF, "http://b:7");
+        carryOut(raft, raft.step(ask(first)));
+        carryOut(raft, raft.step(ask(second)));
+
+        assertThat(ask(first)).isNull();
+        refused(5, EtcdError.TIMEOUT);
+
+        carryOut(raft, raft.step(new Input.Compact(raft.committed())));
+        assertThat(ask(first)).as("when the log no longer tells").isNull();
+        assertThat(ask(second)).as("what undoes nothing").isInstanceOf(Input.ProposeChange.class);
+    }
+
+    @Test
+    void anUpdateFromTheFirstReleaseIsProposedAfterACompaction() {
+        carryOut(raft, raft.step(new Input.Compact(raft.committed())));
+
+        assertThat(ask(new PeerMessage.ChangeAsked(5, Kind.UPDATE, SELF, List.of("http://a:7"), false, 0)))
+                .isInstanceOf(Input.ProposeChange.class);
     }
 
     @Test

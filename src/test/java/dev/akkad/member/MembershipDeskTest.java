@@ -20,7 +20,7 @@ final class MembershipDeskTest {
     private static final long ID = 5;
     private static final MemberChange REMOVAL = new MemberChange(MemberChange.Kind.REMOVE, 9, List.of());
     private static final PeerMessage.ChangeAsked ASKED =
-            new PeerMessage.ChangeAsked(ID, MemberChange.Kind.REMOVE, 9, List.of(), true);
+            new PeerMessage.ChangeAsked(ID, MemberChange.Kind.REMOVE, 9, List.of(), true, 3);
 
     private final ActorTestKit kit = ActorTestKit.create();
     private final TestProbe<RaftMember.Command> raft = kit.createTestProbe();
@@ -40,7 +40,7 @@ final class MembershipDeskTest {
     }
 
     private void ask() {
-        member.changes.register(new ChangeRequests.Waiting(ID, REMOVAL, true, new Reply<>() {
+        member.changes.register(new ChangeRequests.Waiting(ID, REMOVAL, true, 3, new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
                 client.ref().tell(outcome);
@@ -107,7 +107,7 @@ final class MembershipDeskTest {
         client.awaitAssert(() -> assertThat(sent).contains(ASKED));
 
         isWanted = false;
-        member.changes.register(new ChangeRequests.Waiting(ID + 1, REMOVAL, true, outcome -> {}));
+        member.changes.register(new ChangeRequests.Waiting(ID + 1, REMOVAL, true, 3, outcome -> {}));
 
         client.awaitAssert(() -> assertThat(sent).anyMatch(MembershipDeskTest::isTheSecond));
         sent.clear();

@@ -66,8 +66,8 @@ class PeerCodecTest {
                 "9f666861736865649f0766484153484544186620185a0c03ffff");
         GOLDEN.put(new PeerMessage.AmIKnown(), "9f68616d494b6e6f776e9fffff");
         GOLDEN.put(
-                new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true),
-                "9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff");
+                new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 12),
+                "9f666368616e67659f076341444409816a687474703a2f2f683a31f50cffff");
         GOLDEN.put(
                 new PeerMessage.ChangeRefused(7, EtcdError.UNHEALTHY, 12),
                 "9f6d6368616e6765526566757365649f0769554e4845414c5448590cffff");
@@ -146,6 +146,8 @@ class PeerCodecTest {
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
                 .isEqualTo(new PeerMessage.RoundTrip(7, false, 0));
+        assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
+                .isEqualTo(new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0));
     }
 
     @Test
