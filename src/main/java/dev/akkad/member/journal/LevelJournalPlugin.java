@@ -55,7 +55,7 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
                 }
             }
             return write(batch);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) { // some Errors would make Akka end the system, without a reason for us
             return Futures.failed(e);
         }
     }
@@ -76,7 +76,7 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
         } catch (NoSpaceException e) {
             LOG.warn("journal waits for space: {}", e.getMessage());
             return Patterns.after(SPACE_RETRY, system.scheduler(), dispatcher, () -> write(batch));
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             return Futures.failed(e);
         }
     }
@@ -107,7 +107,7 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
             return Futures.successful(null);
         } catch (UncheckedIOException e) {
             return Futures.failed(e.getCause());
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             return Futures.failed(e);
         }
     }

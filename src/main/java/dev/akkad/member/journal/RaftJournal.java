@@ -16,9 +16,11 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
+import dev.akkad.member.supervision.Failures;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +138,7 @@ public final class RaftJournal
 
     /** Whether {@code cause} of this actor's end is a write whose outcome is unknown, not a fault of its own. */
     public static boolean isWriteFailure(Throwable cause) {
-        return cause.getClass().getSimpleName().equals("JournalFailureException");
+        return cause.getClass().getSimpleName().equals("JournalFailureException") && !Failures.isError(cause);
     }
 
     private EffectBuilder<JournalRecord, Recovering> onPersist(Persist persist) {
@@ -164,6 +166,11 @@ public final class RaftJournal
     }
 
     private void onFailed(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ExecutionException && cause.getCause() instanceof Error) {
+                return; // the plugin's own, boxed by its future: no sign of damage, and the owner sees this actor fail
+            }
+        }
         String reason = failure.getMessage();
         owner.tell(new Damaged(reason == null ? failure.toString() : reason));
     }

@@ -50,6 +50,10 @@ final class RestartPolicy {
         this.failuresMax = failuresMax;
     }
 
+    boolean everRestarts() {
+        return failuresMax > 1;
+    }
+
     /** The actor is there, or there again. */
     void started(long nowMillis) {
         startedAtMillis = nowMillis;
@@ -57,7 +61,7 @@ final class RestartPolicy {
 
     /** @param hasStarted false when it failed while it started */
     Verdict failed(Throwable failure, boolean hasStarted, long nowMillis) {
-        if (isError(failure)) {
+        if (Failures.isError(failure)) {
             return new Broken();
         }
         while (!failedAtMillis.isEmpty() && failedAtMillis.element() <= nowMillis - WINDOW_MILLIS) {
@@ -77,14 +81,5 @@ final class RestartPolicy {
             pause = Math.max(PAUSE_MILLIS_MIN, 2 * pause);
         }
         return Math.min(pause, PAUSE_MILLIS_MAX);
-    }
-
-    /** Whoever passes a failure on may have put an exception around it. */
-    private static boolean isError(Throwable failure) {
-        Throwable cause = failure;
-        while (cause != null && !(cause instanceof Error)) {
-            cause = cause.getCause();
-        }
-        return cause != null;
     }
 }

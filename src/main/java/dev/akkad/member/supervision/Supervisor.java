@@ -212,7 +212,8 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
             return Behaviors.stopped();
         }
         owner.broken(failure);
-        return silence();
+        // One that never restarts releases what it holds on PostStop, which would not reach it once it is silenced.
+        return policy.everRestarts() ? silence() : Behaviors.stopped();
     }
 
     private Behavior<T> pause(ActorContext<Object> context, Duration pause) {

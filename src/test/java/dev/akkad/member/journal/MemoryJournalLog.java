@@ -12,7 +12,7 @@ final class MemoryJournalLog implements JournalLog {
     private final List<Record> records = new ArrayList<>();
     private long first = 1;
     private final List<Record> refused = new ArrayList<>();
-    private @Nullable IOException failure;
+    private @Nullable Throwable failure;
     private boolean full;
 
     @Override
@@ -60,7 +60,7 @@ final class MemoryJournalLog implements JournalLog {
     public void close() {}
 
     /** From now on every call fails with this; null = none does. */
-    synchronized void failWith(@Nullable IOException next) {
+    synchronized void failWith(@Nullable Throwable next) {
         failure = next;
     }
 
@@ -84,8 +84,11 @@ final class MemoryJournalLog implements JournalLog {
     }
 
     private void failIfTold() throws IOException {
+        if (failure instanceof Error error) {
+            throw error;
+        }
         if (failure != null) {
-            throw failure;
+            throw (IOException) failure;
         }
     }
 }

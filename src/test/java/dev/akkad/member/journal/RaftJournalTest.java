@@ -231,6 +231,37 @@ class RaftJournalTest {
     }
 
     @Test
+    void anErrorInAWriteIsNotBlamedOnTheDisk() {
+        TestProbe<Throwable> failures = kit.createTestProbe();
+        TestProbe<ActorRef<RaftJournal.Command>> children = kit.createTestProbe();
+        kit.spawn(parent(failures.ref(), children.ref()));
+        recovered();
+        log.failWith(new AssertionError("broken"));
+
+        children.receiveMessage().tell(new RaftJournal.Persist(1, List.of(entries(1, 1)), owner.ref()));
+
+        Throwable failure = failures.receiveMessage();
+        assertThat(failure).hasRootCauseMessage("broken");
+        assertThat(RaftJournal.isWriteFailure(failure)).isFalse();
+    }
+
+    @Test
+    void anErrorInAReplayIsNotTakenForDamage() {
+        ActorRef<RaftJournal.Command> first = start();
+        recovered();
+        first.tell(new RaftJournal.Persist(1, List.of(entries(1, 1)), owner.ref()));
+        owner.expectMessage(new RaftJournal.Persisted(1));
+        kit.stop(first);
+        log.failWith(new AssertionError("broken"));
+        TestProbe<Throwable> failures = kit.createTestProbe();
+
+        kit.spawn(parent(failures.ref(), kit.system().ignoreRef()));
+
+        assertThat(failures.receiveMessage()).hasRootCauseMessage("broken");
+        owner.expectNoMessage();
+    }
+
+    @Test
     void aWriteThatFindsNoSpaceWaitsAndThenGoesThroughInOrder() {
         ActorRef<RaftJournal.Command> journal = start();
         recovered();
