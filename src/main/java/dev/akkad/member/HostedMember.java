@@ -38,7 +38,8 @@ public final class HostedMember {
         return Behaviors.receive(MemberGuardian.Command.class)
                 .onMessage(
                         MemberGuardian.Start.class,
-                        start -> MemberGuardian.create(start.member(), start.ports(), start.node()))
+                        start ->
+                                MemberGuardian.create(start.member(), start.ports(), start.node(), start.supervision()))
                 .build();
     }
 
@@ -53,6 +54,17 @@ public final class HostedMember {
             PeerTransport transport,
             MemberPorts ports,
             RandomGenerator secrets) {
+        start(system, journal, transport, ports, secrets, supervision(ports));
+    }
+
+    /** @param supervision shared with actors that the host has started itself */
+    void start(
+            ActorSystem<MemberGuardian.Command> system,
+            JournalLog journal,
+            PeerTransport transport,
+            MemberPorts ports,
+            RandomGenerator secrets,
+            Supervision supervision) {
         JournalLogs.of(system)
                 .register(
                         context.settings().journalId(),
@@ -61,7 +73,17 @@ public final class HostedMember {
                         new JournalMeter(context));
         context.transport(transport);
         node.attach(system, secrets);
-        system.tell(new MemberGuardian.Start(context, ports, node));
+        system.tell(new MemberGuardian.Start(context, ports, node, supervision));
+    }
+
+    /** For the actors of one ActorSystem. */
+    Supervision supervision(MemberPorts ports) {
+        return new Supervision(ports.interception(), context.clock()::monotonicMillis, (ending, reason) -> {
+            if (ending == Ending.INVARIANT) {
+                context.stopping = true; // clients are told nothing that may be wrong, however long the end takes
+            }
+            ports.fatal().accept(ending, reason);
+        });
     }
 
     /** Has a system end for which another one is to come: requests wait for it, watch streams are resumed there. */

@@ -22,4 +22,9 @@ public interface Interception {
     default <T> Behavior<T> within(String name, Behavior<T> behavior) {
         return behavior;
     }
+
+    /** The same for the guardian and the journal, which take the member or their parent with them when they fail. */
+    default <T> Behavior<T> withinEscalating(String name, Behavior<T> behavior) {
+        return behavior;
+    }
 }

@@ -47,7 +47,8 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
     public sealed interface Command {}
 
     /** First message: begin. */
-    record Start(MemberContext member, MemberPorts ports, MemberNode node) implements Command {}
+    record Start(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision)
+            implements Command {}
 
     record RaftStarted(ActorRef<RaftMember.Command> raft) implements Command {}
 
@@ -119,16 +120,22 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
     private boolean isLeaving;
     private boolean othersKnow;
 
-    static Behavior<Command> create(MemberContext member, MemberPorts ports, MemberNode node) {
-        return Behaviors.setup(context -> new MemberGuardian(context, member, ports, node));
+    static Behavior<Command> create(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision) {
+        return supervision.root(
+                Behaviors.setup(context -> new MemberGuardian(context, member, ports, node, supervision)));
     }
 
-    private MemberGuardian(ActorContext<Command> context, MemberContext member, MemberPorts ports, MemberNode node) {
+    private MemberGuardian(
+            ActorContext<Command> context,
+            MemberContext member,
+            MemberPorts ports,
+            MemberNode node,
+            Supervision supervision) {
         super(context);
         this.member = member;
         this.ports = ports;
         this.requests = node;
-        this.supervision = new Supervision(ports.interception(), member.clock()::monotonicMillis, this::end);
+        this.supervision = supervision;
         this.readers = Readers.spawn(context, member, supervision);
         WatchSettings watchSettings = WatchSettings.of(
                 member.settings().timing().watchProgress(),
@@ -346,13 +353,6 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
     private Behavior<Command> onFatal(Fatal fatal) {
         supervision.end(fatal.ending(), fatal.reason(), fatal.cause());
         return this;
-    }
-
-    private void end(Ending ending, String reason) {
-        if (ending == Ending.INVARIANT) {
-            member.stopping = true; // clients are told nothing that may be wrong, however long the end takes
-        }
-        ports.fatal().accept(ending, reason);
     }
 
     private Behavior<Command> onFromPeer(FromPeer peer) {

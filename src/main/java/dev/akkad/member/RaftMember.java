@@ -161,7 +161,10 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return Behaviors.setup(context -> {
             ActorRef<RaftJournal.Reply> replies = context.messageAdapter(RaftJournal.Reply.class, FromJournal::new);
             ActorRef<RaftJournal.Command> journal = context.spawn(
-                    RaftJournal.create(member.settings().journalId(), replies), "journal", RaftJournal.props());
+                    supervision.escalating(
+                            "journal", RaftJournal.create(member.settings().journalId(), replies)),
+                    "journal",
+                    RaftJournal.props());
             context.watch(journal);
             return RaftRecovery.create(
                     member,

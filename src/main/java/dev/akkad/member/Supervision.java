@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import dev.akkad.member.MemberGuardian.Victim;
+import dev.akkad.member.supervision.Failures;
 import dev.akkad.member.supervision.Supervisor;
 import dev.akkad.member.supervision.Supervisor.Children;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,9 +57,7 @@ public final class Supervision {
             Behavior<T> behavior,
             Props props,
             Consumer<Object> lost) {
-        Behavior<T> supervised = Supervisor.restarting(
-                name, interception.within(name, behavior), Children.STOP, clockMillis, new Owner(name, null, lost));
-        return spawnWatched(context, name, interception.around(kind, supervised), props);
+        return spawnWatched(context, name, interception.around(kind, permanent(name, behavior, lost)), props);
     }
 
     private static <T> ActorRef<T> spawnWatched(
@@ -83,6 +82,27 @@ public final class Supervision {
     public <T> Behavior<T> permanent(String name, Behavior<T> behavior, Children children) {
         return Supervisor.restarting(
                 name, interception.within(name, behavior), children, clockMillis, new Owner(name, null));
+    }
+
+    /** @param lost gets the message at which the actor failed, on the actor's thread and before it starts again */
+    public <T> Behavior<T> permanent(String name, Behavior<T> behavior, Consumer<Object> lost) {
+        return Supervisor.restarting(
+                name, interception.within(name, behavior), Children.STOP, clockMillis, new Owner(name, null, lost));
+    }
+
+    /** Guards an actor that restarts with its parent. An Error is not left to the parent, which may be restarting. */
+    <T> Behavior<T> escalating(String name, Behavior<T> behavior) {
+        return Failures.reported(interception.withinEscalating(name, behavior), failure -> {
+            if (Failures.isError(failure)) {
+                new Owner(name, null).broken(failure);
+            }
+        });
+    }
+
+    /** Guards the guardian, which nobody restarts: any failure of it ends the member. */
+    <T> Behavior<T> root(Behavior<T> guardian) {
+        String name = "guardian";
+        return Failures.reported(interception.withinEscalating(name, guardian), new Owner(name, null)::broken);
     }
 
     /**
