@@ -36,7 +36,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,26 +137,34 @@ public final class MemberSystem {
         ActorSystem<MemberGuardian.Command> booted =
                 ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, RemoteConfig.setup(remote));
         MemberSettings settings = member.settings();
-        ArteryPeerTransport transport =
-                ArteryPeerTransport.start(booted, settings.clusterId(), settings.memberId(), random.nextLong());
+        RemoteListener listener = rebuildOnce();
+        // Set before the guardian starts, which alone tells it anything.
+        AtomicReference<ActorRef<ClusterJoiner.Command>> joiner = new AtomicReference<>(booted.deadLetters());
+        MemberPorts ports = surroundings.ports(
+                new MemberPorts(incoming(), stores(), reclaim(), view(joiner::get, listener), fatal));
+        Supervision supervision = hosted.supervision(ports);
+        ArteryPeerTransport transport = ArteryPeerTransport.start(
+                booted, supervision, settings.clusterId(), settings.memberId(), random.nextLong());
         PeerTraffic traffic = transport.traffic();
         member.meters.peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
         remote.greeted().forEach(transport::greet);
-        RosterDesk.start(booted, settings.clusterId(), () -> {
+        RosterDesk.start(booted, supervision, settings.clusterId(), () -> {
             Machine machine = member.machine;
             return machine == null ? List.of() : machine.members();
         });
-        RemoteListener listener = rebuildOnce();
-        QuarantineWatch.start(booted, listener);
-        ActorRef<ClusterJoiner.Command> joiner = ClusterJoiner.start(
-                booted, new ClusterJoiner.Settings(settings.clusterId(), settings.memberId(), JOIN_INTERVAL), listener);
-        MemberPorts ports = new MemberPorts(incoming(), stores(), reclaim(), view(joiner, listener), fatal);
+        QuarantineWatch.start(booted, supervision, listener);
+        joiner.set(ClusterJoiner.start(
+                booted,
+                supervision,
+                new ClusterJoiner.Settings(settings.clusterId(), settings.memberId(), JOIN_INTERVAL),
+                listener));
         hosted.start(
                 booted,
                 surroundings.journal(journal),
                 surroundings.transport(transport),
-                surroundings.ports(ports),
-                Secrets.random());
+                ports,
+                Secrets.random(),
+                supervision);
         var unused = booted.getWhenTerminated().thenRun(() -> ended(booted));
         PeerAddress other = remote.otherwise();
         if (other != null) {
@@ -300,11 +310,11 @@ public final class MemberSystem {
                 });
     }
 
-    private MemberPorts.ClusterView view(ActorRef<ClusterJoiner.Command> joiner, RemoteListener listener) {
+    private MemberPorts.ClusterView view(Supplier<ActorRef<ClusterJoiner.Command>> joiner, RemoteListener listener) {
         return new MemberPorts.ClusterView() {
             @Override
             public void leaderChanged(long leader, boolean selfLeads) {
-                joiner.tell(new ClusterJoiner.LeaderChanged(leader, selfLeads));
+                joiner.get().tell(new ClusterJoiner.LeaderChanged(leader, selfLeads));
             }
 
             @Override
@@ -313,7 +323,7 @@ public final class MemberSystem {
                 SortedMap<Long, String> urls = new TreeMap<>();
                 members.forEach(
                         info -> info.peerUrls().stream().findFirst().ifPresent(url -> urls.put(info.id(), url)));
-                joiner.tell(new ClusterJoiner.MembersChanged(urls));
+                joiner.get().tell(new ClusterJoiner.MembersChanged(urls));
             }
         };
     }

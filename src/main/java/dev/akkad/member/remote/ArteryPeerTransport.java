@@ -9,6 +9,8 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Adapter;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.PeerTransport;
+import dev.akkad.member.Supervision;
+import dev.akkad.member.supervision.Supervisor.Children;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,11 +71,16 @@ public final class ArteryPeerTransport implements PeerTransport {
      *
      * @param firstStreamId random, so that no two incarnations of a member number their payloads alike
      */
-    public static ArteryPeerTransport start(ActorSystem<?> system, long clusterId, long selfId, long firstStreamId) {
+    public static ArteryPeerTransport start(
+            ActorSystem<?> system, Supervision supervision, long clusterId, long selfId, long firstStreamId) {
         ArteryPeerTransport transport = new ArteryPeerTransport(system, clusterId, selfId, firstStreamId);
         DispatcherSelector dispatcher = DispatcherSelector.fromConfig(RemoteDispatchers.RAFT);
-        system.systemActorOf(PeerInbox.create(transport), RAFT_INBOX, dispatcher);
-        system.systemActorOf(PeerInbox.create(transport), BULK_INBOX, dispatcher);
+        system.systemActorOf(
+                supervision.permanent("peers", PeerInbox.create(transport), Children.STOP), RAFT_INBOX, dispatcher);
+        system.systemActorOf(
+                supervision.permanent("peers-bulk", PeerInbox.create(transport), Children.STOP),
+                BULK_INBOX,
+                dispatcher);
         return transport;
     }
 

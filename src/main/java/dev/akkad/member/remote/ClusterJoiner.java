@@ -6,7 +6,6 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
@@ -16,6 +15,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import dev.akkad.member.Supervision;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -47,14 +47,14 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
 
     private final Settings settings;
     private final RemoteListener listener;
+    private final Retained retained;
     private final Cluster cluster;
     private final ActorRefResolver resolver;
     private final JoinPolicy policy;
     private final IslandPolicy islands;
-    private SortedMap<Long, PeerAddress> members = Collections.emptySortedMap();
+    private SortedMap<Long, PeerAddress> members;
     private long leaderId;
     private boolean selfIsLeader;
-    private boolean hasFounded;
     private Map<Address, Integer> absentRounds = Map.of();
     /** Of each member that asked lately. */
     private final Map<Long, Heard> heard = new TreeMap<>();
@@ -82,8 +82,27 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     /** @param interval between two rounds of questions; longer forms the cluster later and costs less */
     public record Settings(long clusterId, long selfId, Duration interval) {}
 
+    /** What outlives a restart, because nobody would say it again. One incarnation uses it at a time. */
+    private static final class Retained {
+        private LeaderChanged leader = new LeaderChanged(0, false);
+        private MembersChanged members = new MembersChanged(Collections.emptySortedMap());
+        private boolean hasFounded;
+
+        private void remember(Object message) {
+            if (message instanceof LeaderChanged change) {
+                leader = change;
+            } else if (message instanceof MembersChanged change) {
+                members = change;
+            }
+        }
+    }
+
     private ClusterJoiner(
-            ActorContext<Command> context, TimerScheduler<Command> timers, Settings settings, RemoteListener listener) {
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            Settings settings,
+            RemoteListener listener,
+            Retained retained) {
         super(context);
         this.settings = settings;
         this.listener = listener;
@@ -91,15 +110,21 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
         this.resolver = ActorRefResolver.get(context.getSystem());
         this.policy = new JoinPolicy(settings.selfId());
         this.islands = new IslandPolicy(settings.selfId());
+        this.retained = retained;
+        this.members = addresses(retained.members);
+        this.leaderId = retained.leader.leaderId();
+        this.selfIsLeader = retained.leader.selfIsLeader();
         timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.interval());
     }
 
     /** Starts the joiner at its well-known path; once for each ActorSystem. */
-    public static ActorRef<Command> start(ActorSystem<?> system, Settings settings, RemoteListener listener) {
-        Behavior<Command> joiner = Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new ClusterJoiner(context, timers, settings, listener)));
+    public static ActorRef<Command> start(
+            ActorSystem<?> system, Supervision supervision, Settings settings, RemoteListener listener) {
+        Retained retained = new Retained();
+        Behavior<Command> joiner = Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new ClusterJoiner(context, timers, settings, listener, retained)));
         return system.systemActorOf(
-                Behaviors.supervise(joiner).onFailure(SupervisorStrategy.restart()),
+                supervision.permanent("joiner", joiner, retained::remember),
                 NAME,
                 DispatcherSelector.fromConfig(RemoteDispatchers.RAFT));
     }
@@ -116,6 +141,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     }
 
     private Behavior<Command> onLeaderChanged(LeaderChanged change) {
+        retained.remember(change);
         leaderId = change.leaderId();
         selfIsLeader = change.selfIsLeader();
         policy.leaderChanged();
@@ -125,6 +151,13 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     }
 
     private Behavior<Command> onMembersChanged(MembersChanged change) {
+        retained.remember(change);
+        members = addresses(change);
+        absentRounds = Map.of();
+        return hurry();
+    }
+
+    private SortedMap<Long, PeerAddress> addresses(MembersChanged change) {
         SortedMap<Long, PeerAddress> next = new TreeMap<>();
         change.peerUrls().forEach((id, peerUrl) -> {
             try {
@@ -133,9 +166,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
                 getContext().getLog().warn("member {} cannot be joined: {}", Long.toHexString(id), e.getMessage());
             }
         });
-        members = next;
-        absentRounds = Map.of();
-        return hurry();
+        return next;
     }
 
     /** Something changed: whoever is outside asks at once instead of waiting for the next round. */
@@ -213,8 +244,8 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
             }
         } else if (decision == JoinPolicy.Plain.FOUND) {
             getContext().getLog().info("founding the Akka Cluster at {}", cluster.selfAddress());
-            hasFounded = true;
             cluster.join(cluster.selfAddress());
+            retained.hasFounded = true;
         }
     }
 
@@ -291,7 +322,8 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
 
     /** A founder is in its cluster from the word: what it says meanwhile keeps others from founding theirs. */
     private boolean isInCluster() {
-        return !cluster.isTerminated() && (hasFounded || cluster.selfMember().status() != MemberStatus.removed());
+        return !cluster.isTerminated()
+                && (retained.hasFounded || cluster.selfMember().status() != MemberStatus.removed());
     }
 
     private boolean knows(Address address, long uid) {

@@ -1,7 +1,6 @@
 package dev.akkad.member.remote;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -22,8 +21,7 @@ final class PeerInbox extends AbstractBehavior<PeerFrame> {
     }
 
     static Behavior<PeerFrame> create(ArteryPeerTransport transport) {
-        return Behaviors.supervise(Behaviors.<PeerFrame>setup(context -> new PeerInbox(context, transport)))
-                .onFailure(SupervisorStrategy.restart());
+        return Behaviors.setup(context -> new PeerInbox(context, transport));
     }
 
     @Override

@@ -10,6 +10,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
+import dev.akkad.member.Supervision;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Tells a {@link RemoteListener} when remoting has shut somebody out for good.
@@ -48,9 +51,20 @@ public final class QuarantineWatch extends AbstractBehavior<QuarantineWatch.Comm
     }
 
     /** Starts watching; once for each ActorSystem. */
-    public static void start(ActorSystem<?> system, RemoteListener listener) {
+    public static void start(ActorSystem<?> system, Supervision supervision, RemoteListener listener) {
+        // Remoting need not publish an event twice: the next incarnation gets the one at which this one failed.
+        List<Command> unhandled = new ArrayList<>();
+        Behavior<Command> watch = Behaviors.setup(context -> {
+            unhandled.forEach(context.getSelf()::tell);
+            unhandled.clear();
+            return new QuarantineWatch(context, listener);
+        });
         system.systemActorOf(
-                Behaviors.<Command>setup(context -> new QuarantineWatch(context, listener)),
+                supervision.permanent("quarantine", watch, lost -> {
+                    if (lost instanceof SelfQuarantined event) {
+                        unhandled.add(event);
+                    }
+                }),
                 "akkad-quarantine",
                 Props.empty());
     }

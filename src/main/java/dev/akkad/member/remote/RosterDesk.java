@@ -4,9 +4,10 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.Supervision;
+import dev.akkad.member.supervision.Supervisor.Children;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -25,7 +26,8 @@ public final class RosterDesk {
      *
      * @param members as applied here; empty while that is not known
      */
-    public static void start(ActorSystem<?> system, long clusterId, Supplier<List<MemberRecord>> members) {
+    public static void start(
+            ActorSystem<?> system, Supervision supervision, long clusterId, Supplier<List<MemberRecord>> members) {
         ActorRefResolver resolver = ActorRefResolver.get(system);
         Behavior<Roster> desk = Behaviors.receive(Roster.class)
                 .onMessage(Roster.Question.class, question -> {
@@ -35,7 +37,7 @@ public final class RosterDesk {
                 .onAnyMessage(other -> Behaviors.same())
                 .build();
         system.systemActorOf(
-                Behaviors.supervise(desk).onFailure(SupervisorStrategy.restart()),
+                supervision.permanent("roster", desk, Children.STOP),
                 NAME,
                 DispatcherSelector.fromConfig(RemoteDispatchers.RAFT));
     }

@@ -10,7 +10,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.Interception;
 import dev.akkad.member.PeerTransport.Lane;
+import dev.akkad.member.Supervision;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -244,7 +246,12 @@ class ArteryPeerTransportTest {
             });
 
             BlockingQueue<Bytes> received = new LinkedBlockingQueue<>();
-            ArteryPeerTransport transport = ArteryPeerTransport.start(early, Node.CLUSTER, 2, 1L << 50);
+            ArteryPeerTransport transport = ArteryPeerTransport.start(
+                    early,
+                    new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {}),
+                    Node.CLUSTER,
+                    2,
+                    1L << 50);
             transport.receiver((from, payload) -> received.add(payload));
             one.transport.send(2, Lane.RAFT, Bytes.utf8("listening"));
             until(() -> Bytes.utf8("listening").equals(received.poll()));

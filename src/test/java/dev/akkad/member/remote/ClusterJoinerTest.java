@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Cluster;
 import akka.remote.RemoteActorRefProvider;
+import akka.remote.UniqueAddress;
+import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.PeerTransport.Lane;
 import java.util.ArrayList;
@@ -31,6 +33,32 @@ class ClusterJoinerTest {
         leader(1);
 
         allUp(1);
+    }
+
+    @Test
+    void aJoinerThatRestartsStillKnowsTheMembersAndTheLeader() throws Exception {
+        startAll(1);
+        var death = nodes.get(0).deaths.at("joiner", ClusterJoiner.LeaderChanged.class);
+        leader(1);
+
+        allUp(1);
+        assertThat(death).isDone();
+    }
+
+    @Test
+    void aQuarantineIsReportedAlthoughItsWatchDiesOfIt() throws Exception {
+        startAll(1);
+        Node node = nodes.get(0);
+        var death = node.deaths.at("quarantine", Object.class);
+        UniqueAddress self = new UniqueAddress(node.system.address(), 1);
+        var events = node.system.classicSystem().eventStream();
+        for (long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1); !death.isDone(); ) {
+            assertThat(System.nanoTime()).isLessThan(deadline);
+            events.publish(new ThisActorSystemQuarantinedEvent(self, self)); // lost until the watch has subscribed
+            death.copy().completeOnTimeout(0, 1, TimeUnit.SECONDS).join();
+        }
+
+        assertThat(node.rebuilds.poll(20, TimeUnit.SECONDS)).startsWith("quarantined by");
     }
 
     @Test

@@ -4,7 +4,9 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Bytes;
+import dev.akkad.it.Deaths;
 import dev.akkad.member.PeerTransport.Lane;
+import dev.akkad.member.Supervision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -26,6 +28,8 @@ final class Node implements AutoCloseable {
 
     record Received(long from, Bytes payload) {}
 
+    final Deaths deaths = new Deaths();
+    final Supervision supervision = new Supervision(deaths.of(0), () -> 0, (ending, reason) -> {});
     final long id;
     final String peerUrl;
     final ActorSystem<Void> system;
@@ -40,7 +44,7 @@ final class Node implements AutoCloseable {
         this.peerUrl = peerUrl(port);
         system = ActorSystem.create(
                 Behaviors.empty(), RemoteConfig.SYSTEM, RemoteConfig.of(RemoteSettings.ofUrls(peerUrl, peerUrl)));
-        transport = ArteryPeerTransport.start(system, clusterId, id, NEXT_STREAM.getAndAdd(1L << 20));
+        transport = ArteryPeerTransport.start(system, supervision, clusterId, id, NEXT_STREAM.getAndAdd(1L << 20));
         transport.receiver((from, payload) -> received.add(new Received(from, payload)));
         RemoteListener listener = new RemoteListener() {
             @Override
@@ -53,9 +57,9 @@ final class Node implements AutoCloseable {
                 quarantined.add(address);
             }
         };
-        QuarantineWatch.start(system, listener);
+        QuarantineWatch.start(system, supervision, listener);
         joiner = ClusterJoiner.start(
-                system, new ClusterJoiner.Settings(clusterId, id, Duration.ofMillis(200)), listener);
+                system, supervision, new ClusterJoiner.Settings(clusterId, id, Duration.ofMillis(200)), listener);
     }
 
     Node(long id, int port) {
