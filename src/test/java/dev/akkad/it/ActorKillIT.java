@@ -3,78 +3,218 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.check.Action;
 import dev.akkad.check.Op;
+import dev.akkad.check.Result;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.mvcc.KeyRange;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Any actor may die at any moment: its supervisor rebuilds it from disk, no acknowledged write is lost, no linearizable
- * read is stale, no watch skips or doubles an event.
+ * Every kind of actor dies while a cluster is under {@link Load} and does its {@link Chores}: no acknowledged write is
+ * lost, no linearizable read is stale, no watch skips or doubles an event, a lease that is kept alive stays, and every
+ * request is answered. A time-out is an answer; the test prints how many there were.
  *
- * <p>{@code -Dakkad.it.kills=200} makes it long: a thousand deaths.
+ * <p>{@code -Dakkad.it.kills=1000} makes it a thousand deaths by exception.
  */
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class ActorKillIT {
-    private static final int KILLS = Integer.getInteger("akkad.it.kills", 20);
-    private static final int WRITES_BETWEEN_KILLS = 20;
-    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
+    private static final int KILLS = Integer.getInteger("akkad.it.kills", 50);
+    private static final int LEASE_MANAGER_KILLS = 20;
+    private static final int WRITES_BETWEEN_KILLS = 10;
+    private static final int LOG_BYTES_MAX = 256 << 10;
+    private static final Duration LIMIT = MortalCluster.LIMIT;
+
+    /** They get messages on every member. */
+    private static final List<String> BUSY = List.of(
+            "raft",
+            "journal",
+            "keyspace",
+            "store-writer",
+            "leases",
+            "reader-0",
+            "reader-1",
+            "reader-hashes",
+            "reader-points",
+            "reclaimer",
+            "watches",
+            "watch-session",
+            "publisher",
+            "peer-probe",
+            "membership",
+            "export",
+            "checks",
+            "peers",
+            "joiner");
+
+    /** They get none for minutes, so the test sends them one. */
+    private static final List<String> IDLE = List.of("compactor", "roster", "quarantine");
+
+    private static final List<String> ACTORS =
+            Stream.of(BUSY, IDLE, Chores.TRANSFER_ACTORS).flatMap(List::stream).toList();
+
+    private final Random random = new Random(0);
 
     @TempDir
     private Path directory;
 
+    private record Run(MortalCluster cluster, Load load, Chores chores) {}
+
+    /** Members take turns, so that even of a thousand deaths no actor has the hundred that end its member. */
     @Test
-    void nothingIsLostWhenOneActorDiesAfterAnother() {
-        Random random = new Random(0);
-        Victim[] victims = Victim.values();
-        try (LocalCluster cluster = LocalCluster.start(3, directory);
+    void nothingIsLostWhenActorsDieOfExceptions() throws IOException {
+        underLoad(run -> {
+            List<String> actors = new ArrayList<>(ACTORS);
+            int round = 0;
+            for (; round * actors.size() < KILLS; round++) {
+                Collections.shuffle(actors, random);
+                for (String actor : actors) {
+                    var unused = kill(run, actor, round + ACTORS.indexOf(actor), Deaths::exception);
+                    // Without any between them, they die together.
+                    run.load().awaitProgress(random.nextBoolean() ? 0 : WRITES_BETWEEN_KILLS, LIMIT);
+                }
+                actors.forEach(actor -> awaitDeath(run.cluster(), actor));
+            }
+            System.out.println("deaths by exception: " + round * actors.size());
+            awaitAkkaCluster(run.cluster());
+        });
+    }
+
+    @Test
+    void anErrorEndsTheMemberAndItsNextStartHasItAll() throws IOException {
+        underLoad(run -> {
+            for (String actor : ACTORS) {
+                ends(
+                        run,
+                        actor,
+                        random.nextBoolean() ? Deaths::error : Deaths::fatalError,
+                        "INVARIANT: actor " + actor + " met");
+            }
+            ends(run, "guardian", Deaths::fatalError, "INVARIANT: actor guardian met");
+            ends(run, MortalCluster.JOURNAL_PLUGIN, Deaths::fatalError, "INVARIANT: actor raft met");
+            // For these two an exception is enough.
+            ends(run, "guardian", Deaths::exception, "INVARIANT: actor guardian met");
+            ends(run, MortalCluster.JOURNAL_PLUGIN, Deaths::exception, "DISK: cannot write the journal");
+        });
+    }
+
+    private void ends(Run run, String actor, Runnable failure, String reason) {
+        MortalCluster cluster = run.cluster();
+        CompletableFuture<Integer> death = kill(run, actor, random.nextInt(cluster.size()), failure);
+        int member = MortalCluster.await("the death of " + actor, death);
+        assertThat(MortalCluster.await("the end after " + actor, cluster.end(member)))
+                .startsWith(reason);
+        cluster.restart(member);
+        awaitSameKeys(cluster, member);
+    }
+
+    private CompletableFuture<Integer> kill(Run run, String actor, int turn, Runnable failure) {
+        Deaths deaths = run.cluster().deaths;
+        int member = turn % run.cluster().size();
+        run.load().spread();
+        run.chores().begin(member);
+        CompletableFuture<Integer> death = deaths.next(
+                actor, Chores.TRANSFER_ACTORS.contains(actor) ? Deaths.ANY : member, random.nextBoolean(), failure);
+        if (IDLE.contains(actor)) {
+            deaths.poke(actor);
+        }
+        return death;
+    }
+
+    private static void awaitDeath(MortalCluster cluster, String actor) {
+        Eventually.holds("the death of " + actor, LIMIT, () -> {
+            assertNoneEnded(cluster);
+            if (IDLE.contains(actor)) {
+                cluster.deaths.poke(actor); // again: the first may have gone to an actor system that was replaced
+            }
+            return !cluster.deaths.ordered().contains(actor);
+        });
+    }
+
+    private static void assertNoneEnded(MortalCluster cluster) {
+        IntStream.range(0, cluster.size())
+                .forEach(member -> assertThat(cluster.end(member)).isNotDone());
+    }
+
+    private void underLoad(Consumer<Run> kills) throws IOException {
+        try (MortalCluster cluster = new MortalCluster(directory, LOG_BYTES_MAX, 1);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
-            load.awaitProgress(WRITES_BETWEEN_KILLS, RECOVERY_LIMIT);
-            for (int kill = 0; kill < KILLS * victims.length; kill++) {
-                cluster.kill(random.nextInt(cluster.size()), victims[kill % victims.length]);
-                load.awaitProgress(random.nextInt(WRITES_BETWEEN_KILLS), RECOVERY_LIMIT);
+            load.putLarge("large", 300_000, LIMIT); // so that a snapshot has more than one piece
+            try (Chores chores = new Chores(cluster, watchers)) {
+                kills.accept(new Run(cluster, load, chores));
+                load.awaitProgress(WRITES_BETWEEN_KILLS, LIMIT);
+                assertThat(chores.renew())
+                        .as("the TTL of the lease that was kept alive")
+                        .isPositive();
             }
-            load.awaitProgress(WRITES_BETWEEN_KILLS, RECOVERY_LIMIT);
             List<Op> ops = load.stop();
+            Map<String, Long> answers = cluster.awaitAnswers();
+            System.out.println("answers: " + answers);
 
-            assertThat(IntStream.range(0, cluster.size())).allMatch(cluster::isAlive);
-            Evidence.judge(cluster, ops, watchers);
+            assertNoneEnded(cluster);
+            Chores.KINDS.forEach(kind -> assertThat(answers).containsKey(kind + " done"));
+            assertThat(cluster.deaths.names())
+                    .as("every kind of actor is killed here")
+                    .filteredOn(name -> !name.equals("guardian"))
+                    .hasSameElementsAs(ACTORS);
+            Evidence.judgeCompacted(cluster, ops, watchers);
+            for (int member = 0; member < cluster.size(); member++) {
+                awaitSameKeys(cluster, member);
+                assertThat(cluster.member(member).status().alarms()).isEmpty();
+            }
         }
     }
 
-    /** Everything at once, without waiting for anything between the blows. */
-    @Test
-    void nothingIsLostWhenActorsDieTogether() {
-        Random random = new Random(1);
-        Victim[] victims = Victim.values();
-        try (LocalCluster cluster = LocalCluster.start(3, directory);
-                Watchers watchers = Watchers.start(cluster);
-                Load load = Load.start(cluster)) {
-            for (int round = 0; round < KILLS / 4 + 1; round++) {
-                for (int blow = 0; blow < 3; blow++) {
-                    cluster.kill(random.nextInt(cluster.size()), victims[random.nextInt(victims.length)]);
-                }
-                load.awaitProgress(WRITES_BETWEEN_KILLS, RECOVERY_LIMIT);
+    /** What a member lists now is what another has at that revision; asked again only when one of them refuses. */
+    private static void awaitSameKeys(MortalCluster cluster, int member) {
+        Eventually.holds("two members list their keys", LIMIT, () -> {
+            try {
+                Result.Found own = list(cluster, member, 0);
+                assertThat(own.versions())
+                        .isEqualTo(list(cluster, (member + 1) % cluster.size(), own.revision())
+                                .versions());
+                return true;
+            } catch (CallFailedException e) {
+                return false;
             }
-            List<Op> ops = load.stop();
+        });
+    }
 
-            Evidence.judge(cluster, ops, watchers);
-        }
+    private static Result.Found list(MortalCluster cluster, int member, long revision) {
+        return (Result.Found)
+                cluster.endpoint(member).execute(new Action.Read(Watchers.FROM, Watchers.TO, revision, false), LIMIT);
+    }
+
+    private static void awaitAkkaCluster(MortalCluster cluster) {
+        IntStream.range(0, cluster.size())
+                .forEach(member -> Eventually.holds(
+                        "all members are up in the Akka Cluster",
+                        LIMIT,
+                        () -> cluster.nodes(member).stream()
+                                        .filter(node -> node.status().equals("Up") && node.reachable())
+                                        .count()
+                                == cluster.size()));
     }
 
     @Test
@@ -84,7 +224,7 @@ final class ActorKillIT {
             leases.grant(1, 120);
             leases.grant(2, 5);
             leases.grant(3, 5);
-            for (int kill = 0; kill < KILLS; kill++) {
+            for (int kill = 0; kill < LEASE_MANAGER_KILLS; kill++) {
                 cluster.kill(kill % cluster.size(), Victim.LEASE_MANAGER);
                 leases.renew(2);
                 Eventually.pass(Duration.ofMillis(300));
@@ -92,28 +232,9 @@ final class ActorKillIT {
 
             assertThat(leases.holdsKey(1)).isTrue();
             assertThat(leases.holdsKey(2)).isTrue();
-            Eventually.holds("the lease that nobody renews runs out", RECOVERY_LIMIT, () -> !leases.holdsKey(3));
-            Eventually.holds("so does the one no longer renewed", RECOVERY_LIMIT, () -> !leases.holdsKey(2));
+            Eventually.holds("the lease that nobody renews runs out", LIMIT, () -> !leases.holdsKey(3));
+            Eventually.holds("so does the one no longer renewed", LIMIT, () -> !leases.holdsKey(2));
             assertThat(leases.holdsKey(1)).isTrue();
-        }
-    }
-
-    /** Afterwards the Akka Cluster shows all members Up. */
-    @Test
-    void allMembersAreUpInTheAkkaCluster() {
-        try (LocalCluster cluster = LocalCluster.start(3, directory)) {
-            for (Victim victim : Victim.values()) {
-                cluster.kill(cluster.leader(), victim);
-            }
-            for (int i = 0; i < cluster.size(); i++) {
-                int index = i;
-                Eventually.holds(
-                        "all members are up",
-                        RECOVERY_LIMIT,
-                        () -> cluster.nodes(index).size() == 3
-                                && cluster.nodes(index).stream()
-                                        .allMatch(node -> node.status().equals("Up") && node.reachable()));
-            }
         }
     }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Judges a healed cluster by everything that its clients and watchers saw. */
 final class Evidence {
@@ -30,6 +31,21 @@ final class Evidence {
      * @param ops everything that was ever asked of this cluster
      */
     static void judge(Members cluster, List<Op> ops, Watchers watchers) {
+        judge(cluster, ops, watchers, (member, revision) -> log(cluster, member, revision));
+    }
+
+    /** The same where history was compacted, never past a watcher: the log of a member is what its watcher saw. */
+    static void judgeCompacted(Members cluster, List<Op> ops, Watchers watchers) {
+        judge(cluster, ops, watchers, (member, revision) -> {
+            watchers.await(member, revision, LIMIT);
+            return watchers.records(member).stream()
+                    .flatMap(record -> WatchCheck.commits(record).stream())
+                    .toList();
+        });
+    }
+
+    private static void judge(
+            Members cluster, List<Op> ops, Watchers watchers, BiFunction<Integer, Long, List<Commit>> logs) {
         List<Integer> alive = new ArrayList<>();
         for (int i = 0; i < cluster.size(); i++) {
             if (cluster.isAlive(i)) {
@@ -37,9 +53,9 @@ final class Evidence {
             }
         }
         long revision = Eventually.find("a read", LIMIT, () -> revision(cluster.endpoint(alive.get(0))));
-        List<Commit> log = log(cluster, alive.get(0), revision);
+        List<Commit> log = logs.apply(alive.get(0), revision);
         for (int member : alive) {
-            assertThat(log(cluster, member, revision))
+            assertThat(logs.apply(member, revision))
                     .as("the log of %s", cluster.name(member))
                     .isEqualTo(log);
         }

@@ -40,6 +40,7 @@ final class Load implements AutoCloseable {
     private final AtomicInteger nextClient = new AtomicInteger();
     private final AtomicLong acknowledged = new AtomicLong();
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicInteger spreads = new AtomicInteger();
     private volatile boolean stopping;
 
     private Load(Members cluster) {
@@ -59,6 +60,20 @@ final class Load implements AutoCloseable {
 
     private void add(int member, Mix mix) {
         threads.execute(() -> new Client(member, mix).run());
+    }
+
+    /** Puts a value of about this size, as part of the history; asks again until that is acknowledged. */
+    void putLarge(String key, int bytes, Duration limit) {
+        Client client = new Client(0, Mix.WRITES);
+        Eventually.holds("a large put", limit, () -> {
+            client.step(Action.Write.put(key, key + ++client.count + "-".repeat(bytes)));
+            return client.lastModRevision > 0;
+        });
+    }
+
+    /** Sends each client back to its first member: after many faults they would all ask the same. */
+    void spread() {
+        spreads.incrementAndGet();
     }
 
     /** Writes acknowledged so far. */
@@ -112,7 +127,13 @@ final class Load implements AutoCloseable {
         }
 
         private void run() {
+            int first = member;
+            int spreadsSeen = 0;
             while (!stopping) {
+                if (spreads.get() > spreadsSeen) {
+                    spreadsSeen = spreads.get();
+                    member = first;
+                }
                 step(action());
                 Eventually.pass(PAUSE);
             }

@@ -6,18 +6,27 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Member;
+import dev.akkad.member.Reply;
 import dev.akkad.sim.Requests;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 
 /** Asks a member in this JVM, past the client port. */
 final class LocalEndpoint implements Endpoint {
     private final Member member;
+    private final BiConsumer<Request, Reply<Outcome>> requests;
 
     LocalEndpoint(Member member) {
+        this(member, member::submit);
+    }
+
+    /** @param requests brings a request to the member */
+    LocalEndpoint(Member member, BiConsumer<Request, Reply<Outcome>> requests) {
+        this.requests = requests;
         this.member = member;
     }
 
@@ -39,7 +48,7 @@ final class LocalEndpoint implements Endpoint {
     /** Every refusal leaves a write open: the fault may have struck after it was passed on. */
     private Response submit(Request request, Duration deadline) {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
-        member.submit(request, answer::complete);
+        requests.accept(request, answer::complete);
         try {
             Outcome outcome = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             if (outcome instanceof Outcome.Done done) {

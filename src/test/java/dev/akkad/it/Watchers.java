@@ -55,7 +55,7 @@ final class Watchers implements AutoCloseable {
                 () -> lastRevision(member) >= revision);
     }
 
-    private synchronized long lastRevision(int member) {
+    synchronized long lastRevision(int member) {
         List<Watching> ofMember = watches.get(member);
         return ofMember.get(ofMember.size() - 1).lastRevision();
     }
