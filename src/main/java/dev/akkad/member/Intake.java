@@ -17,6 +17,7 @@ import java.util.function.ToIntFunction;
 final class Intake<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean signalled = new AtomicBoolean();
+    private volatile boolean isPaused;
 
     /** @param wake tells the actor; called only when it was not told already */
     void offer(T item, Runnable wake) {
@@ -36,15 +37,25 @@ final class Intake<T> {
         signalled.set(false);
     }
 
+    /** From its return until {@link #resume} the actor finds nothing here; what is offered waits. */
+    synchronized void pause() {
+        isPaused = true;
+    }
+
+    /** Wakes nobody: the actor's next tick finds what has waited. */
+    void resume() {
+        isPaused = false;
+    }
+
     boolean isEmpty() {
-        return items.isEmpty();
+        return isPaused || items.isEmpty();
     }
 
     /** Takes items in order until {@code sizeMax} is reached (at least one), leaving out those no longer wanted. */
-    List<T> take(int sizeMax, ToIntFunction<T> size, Predicate<T> wanted) {
+    synchronized List<T> take(int sizeMax, ToIntFunction<T> size, Predicate<T> wanted) {
         List<T> taken = new ArrayList<>();
         int total = 0;
-        for (T item; total < sizeMax && (item = items.poll()) != null; ) {
+        for (T item; !isPaused && total < sizeMax && (item = items.poll()) != null; ) {
             if (wanted.test(item)) {
                 taken.add(item);
                 total += size.applyAsInt(item);

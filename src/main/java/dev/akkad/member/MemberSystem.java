@@ -54,6 +54,8 @@ public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(1);
     private static final long HAND_OVER_MILLIS_MAX = 700;
+    private static final long SETTLE_MILLIS_MAX = 1000;
+    private static final Duration SETTLE_POLL = Duration.ofMillis(10);
 
     private final HostedMember hosted;
     private final MemberContext member;
@@ -279,6 +281,24 @@ public final class MemberSystem {
     private void rebuild(String reason) {
         LOG.warn("rebuilding the actor system: {}", reason);
         ActorSystem<MemberGuardian.Command> old = system;
+        member.proposals.pause();
+        retireWhenSettled(old, member.clock().monotonicMillis() + SETTLE_MILLIS_MAX);
+    }
+
+    /**
+     * A proposal that is still queued for the leader ends with the actor system. Within one term nobody can tell it
+     * from one that arrived, so it cannot be proposed again, and its client would wait for the time-out.
+     */
+    private void retireWhenSettled(ActorSystem<MemberGuardian.Command> old, long deadlineMillis) {
+        if (member.stopping) {
+            return;
+        }
+        boolean isSettled = member.pending.handedBefore(Long.MAX_VALUE).isEmpty();
+        if (!isSettled && member.clock().monotonicMillis() < deadlineMillis) {
+            var unused = old.scheduler()
+                    .scheduleOnce(SETTLE_POLL, () -> retireWhenSettled(old, deadlineMillis), old.executionContext());
+            return;
+        }
         replaced = old;
         hosted.retire(old);
         var unused = old.getWhenTerminated().thenRunAsync(this::bootAgain, rebuilding);
@@ -288,6 +308,7 @@ public final class MemberSystem {
         if (member.stopping) {
             return;
         }
+        member.proposals.resume(); // they wait on until the new system hears a leader
         try {
             system = boot();
         } catch (RuntimeException e) {
