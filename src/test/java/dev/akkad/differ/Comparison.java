@@ -93,9 +93,11 @@ final class Comparison {
             expected.setHashRevision(revision);
         }
         boolean same = hash.getHash() == ours.getHash() && hash.getCompactRevision() == ours.getCompactRevision();
-        if (!same && isOfCurrent(asked, hash, ours)) {
+        if ((!same || expected.getHashRevision() == 0) && isOfCurrent(asked, hash, ours)) {
             coverage.hit(Intended.HASH_OF_CURRENT);
-            expected.setHash(ours.getHash()).setCompactRevision(ours.getCompactRevision());
+            expected.setHash(ours.getHash())
+                    .setCompactRevision(ours.getCompactRevision())
+                    .setHashRevision(revision);
         }
         return expected.build();
     }
@@ -105,7 +107,8 @@ final class Comparison {
         return Intended.HASH_OF_CURRENT.holds()
                 && asked == 0
                 && state.wasCompactedAt(0)
-                && judged.getCompactRevision() < ours.getCompactRevision()
+                && judged.getHashRevision() == 0
+                && judged.getCompactRevision() <= ours.getCompactRevision()
                 && ours.getCompactRevision() == state.compactRevision();
     }
 
