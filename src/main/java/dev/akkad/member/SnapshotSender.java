@@ -25,6 +25,9 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private static final int PIECE_BYTES_MAX = 256 * 1024;
     private static final int WINDOW = 8;
 
+    /** Election time-outs without an answer after which the transfer is given up. */
+    private static final int SILENCES_MAX = 10;
+
     sealed interface Command {}
 
     record Acked(PeerMessage.SnapshotAck ack) implements Command {}
@@ -41,6 +44,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private final CRC32C checksum = new CRC32C();
     private @Nullable Bytes ahead;
     private long sent;
+    private int silences;
     private boolean complete;
     private final PeerMeters.SnapshotMeters meters;
     private long startedNanos;
@@ -86,7 +90,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Acked.class, this::onAcked)
-                .onMessageEquals(Silence.INSTANCE, () -> end(0))
+                .onMessageEquals(Silence.INSTANCE, this::onSilence)
                 .onSignal(PostStop.class, stop -> {
                     meters.inFlight.of(peer()).decrement();
                     snapshot.close();
@@ -129,8 +133,9 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     }
 
     private void sendPieces(long written) {
-        timers.startSingleTimer(
-                Silence.INSTANCE, member.settings().timing().electionTimeout().multipliedBy(10));
+        silences = 0;
+        timers.startTimerWithFixedDelay(
+                Silence.INSTANCE, member.settings().timing().electionTimeout());
         if (ahead == null && sent == 0) {
             ahead = snapshot.next(PIECE_BYTES_MAX);
         }
@@ -138,12 +143,27 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
             Bytes piece = ahead == null ? Bytes.EMPTY : ahead;
             ahead = ahead == null ? null : snapshot.next(PIECE_BYTES_MAX);
             complete = ahead == null;
-            checksum.update(piece.unsafeArray());
-            PeerMessage chunk = new PeerMessage.SnapshotChunk(
-                    snapshot.index(), snapshot.term(), sent, complete, (int) checksum.getValue(), piece);
-            member.transport().send(to, PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
-            sent++;
+            sendPiece(sent++, complete, piece);
         }
+    }
+
+    private void sendPiece(long offset, boolean isLast, Bytes piece) {
+        checksum.update(piece.unsafeArray());
+        PeerMessage chunk = new PeerMessage.SnapshotChunk(
+                snapshot.index(), snapshot.term(), offset, isLast, (int) checksum.getValue(), piece);
+        member.transport().send(to, PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
+    }
+
+    /**
+     * An empty piece asks whether the transfer still runs. A follower that has restarted or missed a piece rejects it
+     * at once; one that is only slow answers the pieces before it first.
+     */
+    private Behavior<Command> onSilence() {
+        if (++silences == SILENCES_MAX) {
+            return end(0);
+        }
+        sendPiece(complete ? sent : sent++, false, Bytes.EMPTY);
+        return this;
     }
 
     private Behavior<Command> end(long index) {
