@@ -63,6 +63,8 @@ public enum Defect {
     LEASE_ENDED_BY_DEPOSED,
     /** A new leader does not give leases their whole time anew. */
     LEASE_NOT_REARMED,
+    /** A renewal is acknowledged while a checkpoint says that less is left. */
+    CHECKPOINT_NOT_CLEARED,
     /** A follower answers keep-alives itself. */
     LEASE_RENEWED_BY_FOLLOWER,
     /** A lease ends and leaves a key behind. */
@@ -76,7 +78,43 @@ public enum Defect {
     /** A leader begins a change of the membership while another one is under way. */
     CHANGES_OVERLAP,
     /** What a learner has counts like what a voter has. */
-    LEARNER_COUNTS;
+    LEARNER_COUNTS,
+    /** The log's decoder reads fewer levels of transactions than were accepted. */
+    ENTRY_TOO_DEEP,
+    /** The answer to a write is read whole, whoever waits for it and whatever it takes. */
+    ANSWER_UNBOUNDED,
+    /** All that gathers during one write of the journal becomes one record. */
+    JOURNAL_WRITE_UNBOUNDED,
+    /** The log grows while the store stands still. */
+    LOG_UNBOUNDED,
+    /** Requests that timed out stay in their queues until there is a leader. */
+    EXPIRED_STAY_QUEUED,
+    /** A member goes on after one of its actors met an Error. */
+    ERROR_UNNOTICED,
+    /** The store's writer forgets at a restart that batches wait. */
+    WRITER_FORGETS,
+    /** A leader does not hear that the sender of a snapshot has died. */
+    SENDER_UNWATCHED,
+    /** Reads in a ReadIndex round are lost with RaftMember. */
+    READS_DIE_WITH_RAFT,
+    /** Reads that wait for their index are lost with KeyspaceActor. */
+    READS_DIE_WITH_KEYSPACE,
+    /** A physical compaction is not answered once KeyspaceActor has died. */
+    COMPACTION_FORGOTTEN,
+    /** A leader whose journal hangs goes on leading. */
+    HANGING_DISK_LEADS,
+    /** A leader whose store takes no writes goes on leading. */
+    STUCK_STORE_LEADS,
+    /** A founder with an empty disk takes part when the others are slow to say whether they know it. */
+    FOUNDS_UNANSWERED,
+    /** Writes that were lost with a change of the leader are left to their time-out. */
+    PROPOSALS_STAY_LOST,
+    /** The renewal of a lease waits until the leader has applied everything, while its end does not. */
+    RENEWAL_AWAITS_APPLY,
+    /** Until the store is open, anybody may list leases. */
+    UNGUARDED_AT_START,
+    /** A member that was forced to be alone removes the others whenever RaftMember starts again. */
+    FORCED_ALONE_AGAIN;
 
     /** Never true but in a process that simulates. */
     private static boolean anyIsOn;
@@ -86,6 +124,22 @@ public enum Defect {
     /** Whether what runs on this thread has this bug. */
     public boolean isOn() {
         return anyIsOn && ON.get() == this;
+    }
+
+    /** Whether it makes clients wait in vain, rather than tell them anything wrong. */
+    public boolean stalls() {
+        return switch (this) {
+            case ENTRY_TOO_DEEP,
+                    WRITER_FORGETS,
+                    SENDER_UNWATCHED,
+                    READS_DIE_WITH_RAFT,
+                    READS_DIE_WITH_KEYSPACE,
+                    COMPACTION_FORGOTTEN,
+                    HANGING_DISK_LEADS,
+                    STUCK_STORE_LEADS,
+                    PROPOSALS_STAY_LOST -> true;
+            default -> false;
+        };
     }
 
     /** From now on what runs on this thread has this bug, and no other; null = it has none. For simulations only. */

@@ -268,7 +268,7 @@ public final class SimProgram implements Callable<Integer> {
         for (Defect each : Defect.values()) {
             Scenario by = Scenario.against(each);
             Report report = by.convict(each);
-            boolean isFound = report.isUnsafe();
+            boolean isFound = report.convicts(each);
             missed += isFound ? 0 : 1;
             out.printf(
                     "%-28s %-18s %s%n",

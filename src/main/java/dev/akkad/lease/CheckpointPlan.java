@@ -1,5 +1,6 @@
 package dev.akkad.lease;
 
+import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -68,7 +69,7 @@ public final class CheckpointPlan {
         }
         carried.remove(id);
         requeue(id, nowMillis);
-        return proposed.containsKey(id);
+        return proposed.containsKey(id) && !Defect.CHECKPOINT_NOT_CLEARED.isOn();
     }
 
     /**

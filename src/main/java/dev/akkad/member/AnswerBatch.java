@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import dev.akkad.base.Defect;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.ReadRoom;
 import dev.akkad.machine.Request;
@@ -26,6 +27,9 @@ final class AnswerBatch implements AutoCloseable {
     ReadRoom room(long id, Request request) {
         if (request instanceof Request.Put put && !put.prevKv()) {
             return ReadRoom.NOBODY; // as nearly always: its answer tells nothing
+        }
+        if (Defect.ANSWER_UNBOUNDED.isOn()) {
+            return ReadRoom.ENDLESS;
         }
         if (!member.pending.isWanted(id)) {
             return ReadRoom.NOBODY;

@@ -1,6 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
 import dev.akkad.machine.Asker;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
@@ -107,6 +108,10 @@ final class AskedMember implements Member {
 
     @Override
     public void leases(Reply<Outcome> reply) {
+        if (Defect.UNGUARDED_AT_START.isOn() && node.machine() == null) {
+            node.leases(reply);
+            return;
+        }
         node.identified(caller, reply, (machine, asker) -> node.leases(hearing(asker, reply)));
     }
 

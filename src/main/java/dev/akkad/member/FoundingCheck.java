@@ -8,7 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.base.Defect;
 import dev.akkad.member.codec.PeerCodec;
 import java.time.Duration;
 import java.util.Set;
@@ -96,7 +96,6 @@ final class FoundingCheck extends AbstractBehavior<RaftMember.Command> {
                     "waiting for a majority of the founding members before taking part; no answer from {}",
                     silent.stream().map(Long::toHexString).toList());
         }
-        expire();
         for (long peer : silent) {
             member.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.AmIKnown()));
         }
@@ -104,15 +103,10 @@ final class FoundingCheck extends AbstractBehavior<RaftMember.Command> {
     }
 
     private boolean isAnswered() {
-        return silent.isEmpty() || asksLeft <= 0 && silent.size() <= silentMax;
-    }
-
-    /** Clients may ask already; nobody else looks after them until this member takes part. */
-    private void expire() {
-        long patience = member.settings().timing().requestTimeout().toMillis();
-        member.pending.expire(
-                member.clock().monotonicMillis() - patience,
-                waiting -> waiting.kind() == Pending.Kind.LEASE ? EtcdError.NO_LEADER : EtcdError.DEADLINE_EXCEEDED);
+        if (member.isRemoved) {
+            return false; // the guardian ends the member
+        }
+        return silent.isEmpty() || asksLeft <= 0 && (silent.size() <= silentMax || Defect.FOUNDS_UNANSWERED.isOn());
     }
 
     private Behavior<RaftMember.Command> onPeerKnows(RaftMember.PeerKnows answer) {

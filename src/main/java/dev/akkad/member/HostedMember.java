@@ -5,7 +5,9 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.journal.JournalLogs;
+import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.JournalLog;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -15,6 +17,17 @@ import java.util.random.RandomGenerator;
  * disk and remoting ({@link MemberSystem}), or a simulated one.
  */
 public final class HostedMember {
+    /** How often {@link #refuseOverdue} is due. */
+    public static final Duration OVERDUE_INTERVAL = Timeouts.INTERVAL;
+
+    /**
+     * What {@link QueueLimits} bounds.
+     *
+     * @param requests unanswered, but for those about leases
+     * @param queuedProposals writes that Raft has not taken yet
+     */
+    public record Backlog(int requests, int queuedProposals, long proposalBytes, long logBytes, long unstoredBytes) {}
+
     private final MemberContext context;
     private final MemberNode node;
 
@@ -104,6 +117,23 @@ public final class HostedMember {
     /** Who leads, as this member knows; 0 = nobody. */
     public long leader() {
         return context.raftView.leader();
+    }
+
+    /** Refuses requests that have waited too long; for the time between two actor systems, when no actor does. */
+    public void refuseOverdue() {
+        context.pending.putBackAll();
+        Timeouts.refuseOverdue(context);
+    }
+
+    /** What waits here now. Only for a host that runs all actors on the calling thread. */
+    public Backlog backlog() {
+        CheckpointStore store = context.store();
+        return new Backlog(
+                context.pending.size() - context.pending.leaseRequests(),
+                context.proposals.size(),
+                context.pending.bytes(),
+                context.logBytes,
+                store == null ? 0 : store.pendingBytes());
     }
 
     MemberContext context() {

@@ -47,6 +47,16 @@ final class Intake<T> {
         isPaused = false;
     }
 
+    /** Drops the items that are no longer wanted. On any thread. */
+    void keepOnly(Predicate<T> wanted) {
+        items.removeIf(wanted.negate());
+    }
+
+    /** Counts the items, one by one. */
+    int size() {
+        return items.size();
+    }
+
     boolean isEmpty() {
         return isPaused || items.isEmpty();
     }

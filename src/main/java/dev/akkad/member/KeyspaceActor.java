@@ -3,13 +3,12 @@ package dev.akkad.member;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.PostStop;
-import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Defect;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
@@ -35,8 +34,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +47,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     /** Applied effects gather this long before they go to disk: one synced write for many entries. */
     private static final Duration STORE_INTERVAL = Duration.ofMillis(50);
 
-    /** Effects not yet on disk; beyond, the feed is not confirmed and so stops. */
-    private static final long BACKLOG_BYTES_MAX = 64L << 20;
-
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
 
     /** Who asks for the store to be rewritten hears so long after, that it is under way. */
@@ -64,8 +58,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     /** Committed entries in order; those already applied are skipped. */
     record Apply(List<Entry> entries) implements Command {}
 
-    /** These reads may be answered once {@code index} is applied. */
-    record ReadAt(long index, List<MemberContext.Read> reads) implements Command {}
+    /** Reads wait in {@link ConfirmedReads}. */
+    enum ReadsConfirmed implements Command {
+        INSTANCE
+    }
 
     /** RaftMember started (again) and must know where to go on. */
     record ReportTo(ActorRef<RaftMember.Command> raft) implements Command {}
@@ -151,8 +147,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     private final ApplyMeter meter;
     private final Machine machine;
     private final Upkeeper upkeep;
-    private final SortedMap<Long, List<MemberContext.Read>> waitingReads = new TreeMap<>();
-
     private @Nullable WatchHub hub;
     private ActorRef<RaftMember.Command> raft;
     private boolean serving;
@@ -184,6 +178,12 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     /** What a former life staged may be half an entry's effect: only what is durable counts, the log has the rest. */
     private static CheckpointStore openStore(Parts parts) throws IOException {
         MemberContext member = parts.member();
+        if (Defect.READS_DIE_WITH_KEYSPACE.isOn()) {
+            member.confirmedReads.keepOnly(id -> false);
+        }
+        if (Defect.COMPACTION_FORGOTTEN.isOn()) {
+            member.compactions.clear();
+        }
         member.closeStore();
         CheckpointStore store = parts.stores().open();
         member.store(store);
@@ -278,7 +278,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Apply.class, this::onApply)
-                .onMessage(ReadAt.class, this::onReadAt)
+                .onMessageEquals(ReadsConfirmed.INSTANCE, this::releaseReads)
                 .onMessage(ToHub.class, this::onToHub)
                 .onMessageEquals(HubTurn.INSTANCE, this::onHubTurn)
                 .onMessageEquals(Seal.INSTANCE, this::onSeal)
@@ -293,8 +293,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
                 .onMessageEquals(CompareFirst.INSTANCE, this::onCompareFirst)
                 .onMessage(Compared.class, this::onCompared)
                 .onMessage(Crash.class, this::onCrash)
-                .onSignal(PreRestart.class, signal -> returnReads())
-                .onSignal(PostStop.class, signal -> returnReads())
                 .build();
     }
 
@@ -353,6 +351,9 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
 
     private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
         EntryCodec.Decoded command = EntryCodec.decode(entry.data());
+        if (hub != null && command.request() instanceof Request.Compact) {
+            hub.finishJoins(); // they came first, and may need what is about to go
+        }
         long compactedBefore = machine.compactRevision();
         meter.before(command.request());
         Applied applied = machine.apply(
@@ -416,27 +417,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         };
     }
 
-    private Behavior<Command> onReadAt(ReadAt ready) {
-        if (ready.index() <= machine.appliedIndex()) {
-            readers.read(ready.reads());
-        } else {
-            waitingReads
-                    .computeIfAbsent(ready.index(), index -> new ArrayList<>())
-                    .addAll(ready.reads());
+    private Behavior<Command> releaseReads() {
+        if (hub != null) { // before that, readers are not shown this machine
+            member.confirmedReads.release(machine.appliedIndex(), readers::read);
         }
-        return this;
-    }
-
-    private void releaseReads() {
-        SortedMap<Long, List<MemberContext.Read>> due = waitingReads.headMap(machine.appliedIndex() + 1);
-        due.values().forEach(readers::read);
-        due.clear();
-    }
-
-    /** The next life answers them. */
-    private Behavior<Command> returnReads() {
-        waitingReads.values().forEach(reads -> reads.forEach(member.reads::putBack));
-        waitingReads.clear();
         return this;
     }
 
@@ -478,7 +462,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
 
     /** Confirms applied batches, unless the disk is too far behind: then the next finished write does. */
     private void confirm() {
-        if (store.pendingBytes() > BACKLOG_BYTES_MAX) {
+        if (store.pendingBytes() > member.settings().limits().queues().unstoredBytes()) {
             onSeal();
             return;
         }

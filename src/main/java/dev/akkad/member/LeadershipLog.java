@@ -1,13 +1,12 @@
 package dev.akkad.member;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.machine.EtcdError;
 import dev.akkad.raft.Raft;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices changes of term and leader, publishes them, and knows why a request that timed out did. */
+/** Notices changes of term and leader, and publishes them. */
 final class LeadershipLog {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLog.class);
 
@@ -57,6 +56,10 @@ final class LeadershipLog {
                 "the disk has not written for an election time-out what a majority of the others holds; {}",
                 to == 0 ? "this member stops leading" : "handing over to " + Long.toHexString(to));
         return true;
+    }
+
+    void storeStuck(long heir) {
+        LOG.warn("the store has written nothing for a request's time-out; handing over to {}", Long.toHexString(heir));
     }
 
     /**
@@ -131,30 +134,5 @@ final class LeadershipLog {
                 && applied >= raft.firstIndex() - 1
                 && applied <= raft.lastIndex()
                 && raft.termAt(applied) == raft.term();
-    }
-
-    /** Why a request was not answered in time, in etcd's words (semantics 9.2). */
-    EtcdError timeoutReason(Pending.Waiting waiting, Raft raft) {
-        long electedMillis = member.raftView.leaderSinceMillis();
-        long electionMillis = member.settings().timing().electionTimeout().toMillis();
-        boolean crossedElection =
-                waiting.startedMillis() > electedMillis - 2 * electionMillis && waiting.startedMillis() < electedMillis;
-        if (waiting.kind() == Pending.Kind.LEASE) {
-            return raft.leader() == 0 ? EtcdError.NO_LEADER : EtcdError.TIMEOUT;
-        }
-        if (waiting.kind() == Pending.Kind.OPENING) {
-            return EtcdError.TIMEOUT;
-        }
-        if (waiting.kind() == Pending.Kind.TRANSFER) {
-            return EtcdError.TIMEOUT_LEADER_TRANSFER;
-        }
-        if (waiting.kind() == Pending.Kind.READ) {
-            member.meters.reads().failedRounds.increment();
-            return crossedElection ? EtcdError.LEADER_CHANGED : EtcdError.TIMEOUT;
-        }
-        if (raft.leader() == 0 && !waiting.handedOver()) {
-            return EtcdError.DEADLINE_EXCEEDED;
-        }
-        return crossedElection ? EtcdError.TIMEOUT_LEADER_FAIL : EtcdError.TIMEOUT;
     }
 }

@@ -331,7 +331,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         long barrier = member.nextId();
         long asked = term;
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
-        boolean isKnown = clock.find(renewed) != null;
+        boolean isKnown = clock.find(renewed) != null && !Defect.RENEWAL_AWAITS_APPLY.isOn();
         boolean inTime = isKnown && isAlive(renewed);
         if (inTime) {
             renewing.merge(renewed, 1, Integer::sum);
@@ -340,7 +340,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
                 self.tell(new Confirmed(barrier, from, command, asked, inTime, outcome instanceof Outcome.Done));
         barriers.add(barrier);
         if (member.pending.register(
-                new Pending.Waiting(barrier, Pending.Kind.READ, member.clock().monotonicMillis(), reply))) {
+                new Pending.Waiting(barrier, Pending.Kind.LEASE, member.clock().monotonicMillis(), reply))) {
             MemberContext.LeaderProof proof = new MemberContext.LeaderProof(renewed, isKnown);
             member.reads.offer(
                     new MemberContext.Read(barrier, null, Caller.NOBODY, proof),

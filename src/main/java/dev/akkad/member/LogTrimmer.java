@@ -7,9 +7,6 @@ import dev.akkad.raft.Raft;
  * are always whole, and not past what a follower needs that is being given a snapshot, unless memory runs short.
  */
 final class LogTrimmer {
-    /** How many times its bound the log may take in memory for the sake of such a follower. */
-    private static final int STRETCH = 4;
-
     private final MemberSettings.Limits limits;
     private long applied;
     private long durable;
@@ -41,7 +38,7 @@ final class LogTrimmer {
         } else if (applied - base >= limits.snapshotEntries() + limits.catchUpEntries()) {
             upTo = Math.min(durable, applied - limits.catchUpEntries());
         }
-        if (raft.logBytes() <= STRETCH * limits.logBytesMax()) {
+        if (raft.logBytes() <= LogPressure.HIGH * limits.logBytesMax()) {
             upTo = Math.min(upTo, neededAfter);
         }
         if (upTo <= base || upTo <= asked) {

@@ -1,6 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Raft;
 import dev.akkad.wire.EntryCodec;
@@ -33,7 +34,7 @@ final class LostProposals {
 
     /** Call when Raft may have committed. @return whether proposals wait again */
     boolean putBackLost(Raft raft) {
-        if (raft.term() == settledTerm) {
+        if (raft.term() == settledTerm || Defect.PROPOSALS_STAY_LOST.isOn()) {
             return false;
         }
         long committed = raft.committed();

@@ -78,7 +78,7 @@ final class MemberContext {
 
     final Identities identities;
     final MemberMeters meters = new MemberMeters();
-    final Pending pending = new Pending();
+    final Pending pending;
     final Opening opening = new Opening(this);
     final ChangeRequests changes = new ChangeRequests();
     final Connections connections = new Connections();
@@ -86,6 +86,7 @@ final class MemberContext {
     final AnswerMemory answers = new AnswerMemory();
     final Intake<Proposal> proposals = new Intake<>();
     final Intake<Read> reads = new Intake<>();
+    final ConfirmedReads confirmedReads = new ConfirmedReads();
     final WatchLane watches = new WatchLane();
     /** By name. */
     final ConcurrentMap<String, ReaderLane> readerLanes = new ConcurrentHashMap<>();
@@ -105,8 +106,13 @@ final class MemberContext {
     volatile @Nullable Machine opened;
 
     volatile long appliedIndex;
+    /** Size of the log in memory. */
+    volatile long logBytes;
+
     final AtomicLong proposalsFailed = new AtomicLong();
     volatile boolean stopping;
+    /** Whether it has heard that it was removed from the cluster. */
+    volatile boolean isRemoved;
     /** Whether the member is to make itself a cluster of one: until it has, once for each process. */
     volatile boolean isForcedAlone;
     /** {@link dev.akkad.raft.Raft#isChangeConfirmed}, of the last change that the machine can have applied. */
@@ -128,6 +134,7 @@ final class MemberContext {
             LongSupplier ids,
             RandomGenerator random) {
         this.settings = settings;
+        this.pending = new Pending(settings.limits().queues());
         this.isForcedAlone = settings.reconfiguration().alone();
         this.spaceLow = spaceLow;
         this.metrics = metrics;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *                 ├─ keyspace ── store-writer  rebuilt from the store
  *                 ├─ leases                 rebuilt from the machine's facts
  *                 ├─ watch-N                one per client stream, resumes by revision
- *                 ├─ reader-N, snapshots, publisher, compactor
+ *                 ├─ reader-N, snapshots, publisher, compactor, timeouts
  *                 ├─ reclaimer              tries again
  *                 ├─ checks                 compares the members anew
  *                 ├─ membership             asks the leader again
@@ -171,6 +171,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
         }
         supervision.spawn(
                 context, "publisher", Publisher.create(member, requests.as(Caller.SELF), node::ready), DEFAULT);
+        supervision.spawn(context, "timeouts", Timeouts.create(member), DEFAULT);
         this.desk = supervision.spawn(context, "membership", MembershipDesk.create(member, raft), DEFAULT);
         node.connect(raft, readers);
         node.membership().connect(desk, raft);
@@ -198,15 +199,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
                         reclaimer,
                         checks,
                         supervision)),
-                STATE,
-                this::giveBackReads);
-    }
-
-    /** On the thread of the actor that failed. */
-    private void giveBackReads(Object message) {
-        if (message instanceof KeyspaceActor.ReadAt ready) {
-            ready.reads().forEach(member.reads::putBack);
-        }
+                STATE);
     }
 
     @Override
@@ -281,6 +274,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
         othersKnow = othersKnow || isTold;
         if (!isLeaving) {
             isLeaving = true;
+            member.isRemoved = true;
             leaveLater(FAREWELLS_MAX);
         }
     }
@@ -405,7 +399,9 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
      */
     private void tellWhetherKnown(long asker) {
         var machine = member.opened;
-        if (machine != null) {
+        if (machine != null && machine.removedMembers().contains(asker)) { // its record, which would tell, is gone
+            member.transport().send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreRemoved()));
+        } else if (machine != null) {
             boolean started = machine.members().stream()
                     .anyMatch(record ->
                             record.id() == asker && !record.clientUrls().isEmpty());

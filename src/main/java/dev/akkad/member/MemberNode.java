@@ -37,9 +37,6 @@ import org.slf4j.LoggerFactory;
  * must carry it out will find it, whichever incarnation that is.
  */
 public final class MemberNode implements Member {
-    /** Entries committed but not applied, beyond which new requests are refused (semantics 9.2). */
-    private static final long UNAPPLIED_MAX = 5_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(MemberNode.class);
 
     private final MemberContext member;
@@ -246,7 +243,9 @@ public final class MemberNode implements Member {
 
     void propose(Machine machine, Asker asker, Request asked, Reply<Outcome> reply) {
         Request request = withChoices(asked);
-        if (member.raftView.committed() - member.appliedIndex > UNAPPLIED_MAX) {
+        if (member.raftView.committed() - member.appliedIndex
+                        > member.settings().limits().queues().unappliedEntries()
+                || LogPressure.refusesWrites(member)) {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
             return;
         }
@@ -274,8 +273,8 @@ public final class MemberNode implements Member {
     }
 
     private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
-        if (member.pending.register(
-                new Pending.Waiting(id, Pending.Kind.PROPOSAL, member.clock().monotonicMillis(), reply))) {
+        if (member.pending.register(new Pending.Waiting(
+                id, Pending.Kind.PROPOSAL, member.clock().monotonicMillis(), payload.length(), reply))) {
             member.proposals.offer(new MemberContext.Proposal(id, payload), this::wakeProposals);
         }
     }

@@ -57,7 +57,7 @@ public record MemberSettings(
      * @param quotaBytes 0 = none
      * @param snapshotEntries log entries kept at most before the log is compacted
      * @param catchUpEntries entries kept behind the compaction point for slow followers
-     * @param logBytesMax log kept in memory at most, whatever the entry count
+     * @param logBytesMax size of the log in memory at which it is compacted, whatever the entry count
      */
     public record Limits(
             long quotaBytes,
@@ -65,7 +65,26 @@ public record MemberSettings(
             int txnOpsMax,
             long snapshotEntries,
             long catchUpEntries,
-            long logBytesMax) {}
+            long logBytesMax,
+            QueueLimits queues) {
+        /** With the queues of a real member. */
+        public Limits(
+                long quotaBytes,
+                int requestBytesMax,
+                int txnOpsMax,
+                long snapshotEntries,
+                long catchUpEntries,
+                long logBytesMax) {
+            this(
+                    quotaBytes,
+                    requestBytesMax,
+                    txnOpsMax,
+                    snapshotEntries,
+                    catchUpEntries,
+                    logBytesMax,
+                    QueueLimits.forLog(logBytesMax));
+        }
+    }
 
     /** @param retention PERIODIC: milliseconds; REVISION: revisions to keep; 0 = off */
     public record AutoCompaction(Mode mode, long retention) {

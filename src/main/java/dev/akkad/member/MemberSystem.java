@@ -33,6 +33,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -301,7 +302,22 @@ public final class MemberSystem {
         }
         replaced = old;
         hosted.retire(old);
-        var unused = old.getWhenTerminated().thenRunAsync(this::bootAgain, rebuilding);
+        rebuilding.execute(() -> bootAfter(old));
+    }
+
+    /** The old system ends only when its last access to the disk has: meanwhile no actor looks after time-outs. */
+    private void bootAfter(ActorSystem<MemberGuardian.Command> old) {
+        CountDownLatch ended = new CountDownLatch(1);
+        var unused = old.getWhenTerminated().thenRun(ended::countDown);
+        try {
+            while (!ended.await(HostedMember.OVERDUE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                hosted.refuseOverdue();
+            }
+            bootAgain();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            fatal.accept(Ending.TERMINATED, "interrupted between two actor systems");
+        }
     }
 
     private void bootAgain() {

@@ -2,11 +2,15 @@ package dev.akkad.member;
 
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +24,10 @@ import org.jspecify.annotations.Nullable;
  * covers what comes before the reading, not the reading itself, which takes as long as the answer is large.
  */
 final class Pending {
-    /** Requests waiting at most; beyond, new ones are refused rather than queued without bound. */
-    static final int REQUESTS_MAX = 50_000;
+    /** Requests about leases are counted apart, so that a flood of others ends no lease that is kept alive. */
+    static final int LEASE_REQUESTS_MAX = 50_000;
+
+    private static final Reply<Outcome> ANSWERED = outcome -> {};
 
     /**
      * Which way a request goes: through the log, to the local machine, to the leader's leases, or it moves the leader.
@@ -40,12 +46,19 @@ final class Pending {
         private final long id;
         private final Kind kind;
         private final long startedMillis;
-        private final Reply<Outcome> reply;
+        private final int bytes;
+        private volatile Reply<Outcome> reply;
         private volatile @Nullable Handed handed;
         private volatile boolean running;
         private boolean aside; // taken from the queue of ages while it ran; guarded by this
 
         Waiting(long id, Kind kind, long startedMillis, Reply<Outcome> reply) {
+            this(id, kind, startedMillis, 0, reply);
+        }
+
+        /** @param bytes of its log entry */
+        Waiting(long id, Kind kind, long startedMillis, int bytes, Reply<Outcome> reply) {
+            this.bytes = bytes;
             this.id = id;
             this.kind = kind;
             this.startedMillis = startedMillis;
@@ -89,16 +102,53 @@ final class Pending {
 
     private final ConcurrentHashMap<Long, Waiting> byId = new ConcurrentHashMap<>();
     private final Queue<Waiting> byAge = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger leaseRequests = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
+    private final QueueLimits limits;
+
+    Pending(QueueLimits limits) {
+        this.limits = limits;
+    }
 
     /** Takes a request in, or answers it at once when there are too many. */
     boolean register(Waiting waiting) {
-        if (byId.size() >= REQUESTS_MAX) {
+        if (!hasRoomFor(waiting)) {
             waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
             return false;
         }
+        count(waiting, 1);
         byId.put(waiting.id(), waiting);
         byAge.add(waiting);
         return true;
+    }
+
+    private boolean hasRoomFor(Waiting waiting) {
+        if (waiting.kind() == Kind.LEASE) {
+            return leaseRequests.get() < LEASE_REQUESTS_MAX;
+        }
+        return size() - leaseRequests() < limits.requests() && (waiting.bytes == 0 || bytes() < limits.proposalBytes());
+    }
+
+    private void count(Waiting waiting, int change) {
+        if (waiting.kind() == Kind.LEASE) {
+            leaseRequests.addAndGet(change);
+        } else if (waiting.bytes > 0) {
+            bytes.addAndGet((long) change * waiting.bytes);
+        }
+    }
+
+    /** @return where its answer goes; null when somebody else has removed it first */
+    private @Nullable Reply<Outcome> remove(long id) {
+        Waiting waiting = byId.remove(id);
+        if (waiting == null) {
+            return null;
+        }
+        count(waiting, -1);
+        Reply<Outcome> reply = waiting.reply;
+        // It stays in the queue of ages while an older request waits, and must hold neither its call nor its entry.
+        waiting.reply = ANSWERED;
+        waiting.handed = null;
+        return reply;
     }
 
     boolean isWaiting(long id) {
@@ -123,7 +173,7 @@ final class Pending {
             return false;
         }
         if (!waiting.reply().isWanted()) {
-            byId.remove(waiting.id());
+            remove(waiting.id());
             return false;
         }
         waiting.handed = handed;
@@ -160,7 +210,7 @@ final class Pending {
             return false;
         }
         if (!waiting.reply().isWanted()) {
-            byId.remove(id);
+            remove(id);
             return false;
         }
         waiting.running = true;
@@ -182,12 +232,16 @@ final class Pending {
         }
     }
 
+    /** No reader runs: reads that were handed to one can expire again. */
+    void putBackAll() {
+        byId.keySet().forEach(this::putBack);
+    }
+
     /** Answers a request; one that is unknown here (another member's, or timed out) is ignored. */
     void complete(long id, Outcome outcome) {
-        Waiting waiting = byId.remove(id);
-        if (waiting != null) {
-            waiting.handed = null; // its bytes need not stay until its age is looked at
-            waiting.reply().complete(outcome);
+        Reply<Outcome> reply = remove(id);
+        if (reply != null) {
+            reply.complete(outcome);
         }
     }
 
@@ -202,16 +256,17 @@ final class Pending {
     /**
      * Refuses what has waited since {@code startedBefore}. All requests wait equally long, so the oldest stand first.
      *
-     * @return how many proposals were refused
+     * @return the kind of each request that was refused
      */
-    int expire(long startedBefore, Function<Waiting, EtcdError> reason) {
-        int failed = 0;
+    synchronized List<Kind> expire(long startedBefore, Function<Waiting, EtcdError> reason) {
+        List<Kind> failed = new ArrayList<>();
         for (Waiting oldest; (oldest = oldestWaiting()) != null && oldest.startedMillis() <= startedBefore; ) {
             byAge.poll();
-            Waiting mine = setAside(oldest) ? null : byId.remove(oldest.id());
-            if (mine != null) {
-                failed += mine.kind() == Kind.PROPOSAL ? 1 : 0;
-                mine.reply().complete(new Outcome.Refused(reason.apply(mine)));
+            Outcome refusal = new Outcome.Refused(reason.apply(oldest));
+            Reply<Outcome> reply = setAside(oldest) ? null : remove(oldest.id());
+            if (reply != null) {
+                failed.add(oldest.kind());
+                reply.complete(refusal);
             }
         }
         return failed;
@@ -227,6 +282,15 @@ final class Pending {
 
     int size() {
         return byId.size();
+    }
+
+    int leaseRequests() {
+        return leaseRequests.get();
+    }
+
+    /** Size of the entries of all writes that wait. */
+    long bytes() {
+        return bytes.get();
     }
 
     private static boolean setAside(Waiting waiting) {

@@ -38,12 +38,6 @@ import org.jspecify.annotations.Nullable;
  * wait for survives in {@link MemberContext}.
  */
 public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
-    /** Commands drained into one step at most; more stay queued for the next turn. */
-    private static final int DRAIN_BYTES_MAX = 1 << 20;
-
-    /** Entries that may be proposed but uncommitted; beyond, proposals wait in their queue. */
-    private static final long UNCOMMITTED_MAX = 20_000;
-
     /** What this actor understands. */
     public sealed interface Command {}
 
@@ -136,11 +130,12 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     private final ActorRef<RaftJournal.Reply> journalReplies;
     private final TimerScheduler<Command> timers;
     private final Raft raft;
-    private final WriteQueue writes = new WriteQueue();
+    private final WriteQueue writes;
     private final ReadRounds rounds;
     private final Outbox outbox;
     private final ApplyFeed feed;
     private final LogTrimmer trimmer;
+    private final LogPressure pressure;
     private final SnapshotSenders senders;
     private final LeadershipLog leadership;
     private final MemberChanges changes;
@@ -207,6 +202,8 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         this.raft = Raft.recover(RaftTuning.of(settings), member.random(), log, applied);
         this.outbox = new Outbox(member.transport(), PeerCodec::encode, member.clock());
         this.feed = new ApplyFeed(applied);
+        this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
+        this.pressure = new LogPressure(member);
         this.trimmer = new LogTrimmer(settings.limits());
         this.senders = new SnapshotSenders(context, member, supervision);
         this.leadership = new LeadershipLog(member, guardian);
@@ -282,7 +279,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
                 continue; // told to a former life: without an answer the leader sends the snapshot again
             }
             outbox.heard(message);
-            if (!promises.isLost(message, raft)) {
+            if (!promises.isLost(message, raft) && !pressure.drops(message, raft)) {
                 perform(raft.step(new Input.Receive(message)));
             }
             if (promises.isFound()) {
@@ -318,11 +315,11 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
 
     private void drain() {
         boolean isTaken = raft.leader() != 0 && raft.transferring() == 0;
-        if (!isTaken || raft.lastIndex() - raft.committed() > UNCOMMITTED_MAX) {
-            return; // they stay queued; a new leader, a commit or the next tick comes back here
+        if (!isTaken || member.proposals.isEmpty() || !pressure.admitsBatch(raft)) {
+            return; // they stay queued; a new leader or the next tick comes back here
         }
         List<MemberContext.Proposal> taken = member.proposals.take(
-                DRAIN_BYTES_MAX,
+                member.settings().limits().queues().batchBytes(),
                 p -> p.payload().length(),
                 p -> member.pending.handOver(new Pending.Handed(p, raft.term(), raft.committed())));
         if (!taken.isEmpty()) {
@@ -341,18 +338,14 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     }
 
     private void drainReads() {
-        if (raft.leader() == 0 || keyspace.isEmpty() || member.reads.isEmpty()) {
-            return; // a new leader, a machine or the next tick comes back here
+        if (raft.leader() == 0) {
+            return; // a new leader comes back here
         }
+        long now = member.clock().monotonicMillis();
         List<MemberContext.Read> reads =
                 member.reads.take(Integer.MAX_VALUE, read -> 1, read -> member.pending.isWaiting(read.id()));
-        askReadIndex(reads);
-    }
-
-    private void askReadIndex(List<MemberContext.Read> reads) {
-        if (!reads.isEmpty()) {
-            perform(raft.step(
-                    new Input.ReadIndex(rounds.begin(reads, member.clock().monotonicMillis()))));
+        if (!reads.isEmpty() || rounds.isOverdue(now)) {
+            perform(raft.step(new Input.ReadIndex(rounds.begin(reads, now))));
         }
     }
 
@@ -379,16 +372,11 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         member.proposals.rearm();
         member.reads.rearm();
         drain();
-        for (MemberContext.Read read : rounds.dropStale(now)) {
-            member.reads.putBack(read);
-        }
+        rounds.tick(now, member.pending::isWaiting);
         drainReads();
-        int failed = member.pending.expire(
-                now - member.settings().timing().requestTimeout().toMillis(),
-                waiting -> leadership.timeoutReason(waiting, raft));
-        for (; failed > 0; failed--) {
-            member.proposalsFailed.incrementAndGet();
-            member.metrics().proposalFailed();
+        if (pressure.isLeaderStuck(raft, now)) {
+            leadership.storeStuck(raft.heir());
+            perform(raft.step(new Input.TransferLeadership(raft.heir())));
         }
         return settle();
     }
@@ -413,7 +401,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         } else {
             feed.restart(from.applied());
             discardSnapshots();
-            drainReads();
+            from.keyspace().tell(KeyspaceActor.ReadsConfirmed.INSTANCE); // while there was none, nobody was told
         }
         return settle();
     }
@@ -485,9 +473,8 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     private void release(ReadRounds.Ready ready) {
         List<MemberContext.Read> reads = proofs.answer(member, raft, ready);
         if (!reads.isEmpty()) {
-            keyspace.ifPresentOrElse(
-                    machine -> machine.tell(new KeyspaceActor.ReadAt(ready.index(), reads)),
-                    () -> reads.forEach(member.reads::putBack));
+            member.confirmedReads.add(new ReadRounds.Ready(ready.index(), reads));
+            keyspace.ifPresent(machine -> machine.tell(KeyspaceActor.ReadsConfirmed.INSTANCE));
         }
     }
 
@@ -495,6 +482,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     private Behavior<Command> settle() {
         changeMembership();
         compactLog();
+        member.logBytes = raft.logBytes();
         if (writes.isDue()) {
             WriteQueue.Write write = writes.begin();
             member.meters.raft().journalEntries.add(write.entries());
@@ -572,7 +560,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     }
 
     private boolean onReadDropped(Step.ReadDropped dropped) {
-        rounds.drop(dropped.context()).forEach(member.reads::putBack);
+        rounds.dropped(dropped.context());
         return true;
     }
 

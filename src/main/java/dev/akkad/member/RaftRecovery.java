@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.base.Defect;
 import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.raft.LoneCluster;
 import dev.akkad.raft.RaftEvent;
@@ -31,7 +32,9 @@ final class RaftRecovery {
             Consumer<List<RaftEvent>> persist,
             Function<RaftLog, Behavior<RaftMember.Command>> becoming) {
         Function<RaftLog, Behavior<RaftMember.Command>> running = log -> {
-            member.isForcedAlone = false; // whoever joins from now on stays, however often this actor dies
+            if (!Defect.FORCED_ALONE_AGAIN.isOn()) {
+                member.isForcedAlone = false; // whoever joins from now on stays, however often this actor dies
+            }
             return becoming.apply(log);
         };
         return Behaviors.receive(RaftMember.Command.class)

@@ -4,11 +4,7 @@ import dev.akkad.raft.RaftSettings;
 
 /** Raft's settings from a member's, and choices that are not Raft's to make. */
 final class RaftTuning {
-    private static final int APPEND_BYTES_MAX = 1 << 20;
     private static final int INFLIGHT_APPENDS_MAX = 256;
-
-    /** A follower that slept finds all of them at once, in its own heap and decoded. */
-    private static final long INFLIGHT_BYTES_MAX = 16L << 20;
 
     private RaftTuning() {}
 
@@ -17,9 +13,9 @@ final class RaftTuning {
                 settings.memberId(),
                 settings.timing().electionTicks(),
                 settings.timing().heartbeatTicks(),
-                APPEND_BYTES_MAX,
+                settings.limits().queues().batchBytes(),
                 INFLIGHT_APPENDS_MAX,
-                INFLIGHT_BYTES_MAX,
+                settings.limits().queues().inflightBytes(),
                 true);
     }
 }

@@ -4,29 +4,37 @@ import dev.akkad.base.Defect;
 import dev.akkad.member.meter.ReadMeters;
 import dev.akkad.raft.Step;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
  * Linearizable reads on their way through ReadIndex: all reads that wait together share one round.
  *
- * <p>A round whose answer is lost (a follower's request crossed an election) is asked again under a new number after
- * {@link #RETRY_MILLIS}; answers to old numbers mean nothing then. That never weakens a read: a later index is as safe.
+ * <p>The answer to a round also serves every round before it, whose reads came even earlier. So a round that is late is
+ * not given up: another one follows it, and whichever answer comes first counts.
  */
 final class ReadRounds {
     static final long RETRY_MILLIS = 500;
 
-    /** Reads that share a round; they may be answered once {@code index} is applied. */
+    /** Reads that may be answered once {@code index} is applied. */
     record Ready(long index, List<MemberContext.Read> reads) {}
 
-    private record Round(long startedMillis, List<MemberContext.Read> reads) {}
+    private record Round(long lateAtMillis, List<MemberContext.Read> reads) {}
 
     private final ReadMeters meters;
     private final LongSupplier numbers;
-    private final SortedMap<Long, Round> rounds = new TreeMap<>();
+
+    /** Oldest first. */
+    private final Map<Long, Round> rounds = new LinkedHashMap<>();
+
     private long begun;
+    private long newest;
+    private long retryAtMillis;
+    private long tickedAtMillis = Long.MIN_VALUE;
 
     /**
      * @param numbers never one that a former life of this member may have used: an answer to that is still on its way,
@@ -37,47 +45,62 @@ final class ReadRounds {
         this.numbers = numbers;
     }
 
-    /** Starts a round and gives the number to ask the core with. */
+    /** Starts a round, without reads if it only repeats the question, and gives the number to ask the core with. */
     long begin(List<MemberContext.Read> reads, long nowMillis) {
+        if (!reads.isEmpty()) {
+            meters.batchReads.add(reads.size());
+        }
         begun++;
-        long context = Defect.READ_NUMBERS_REUSED.isOn() ? begun : numbers.getAsLong();
-        meters.batchReads.add(reads.size());
-        rounds.put(context, new Round(nowMillis, reads));
-        return context;
+        newest = Defect.READ_NUMBERS_REUSED.isOn() ? begun : numbers.getAsLong();
+        retryAtMillis = nowMillis + RETRY_MILLIS;
+        rounds.put(newest, new Round(retryAtMillis, reads));
+        return newest;
     }
 
-    /** The round's reads with their index; no reads for a round that was given up. */
+    /** The reads of that round and of all before it; none for a round that is not open. */
     Ready ready(Step.ReadReady ready) {
-        Round round = rounds.remove(ready.context());
-        return new Ready(ready.index(), round == null ? List.of() : round.reads());
+        List<MemberContext.Read> reads = new ArrayList<>();
+        Iterator<Round> oldest = rounds.values().iterator();
+        while (rounds.containsKey(ready.context())) {
+            reads.addAll(oldest.next().reads());
+            oldest.remove();
+        }
+        return new Ready(ready.index(), reads);
     }
 
-    /** Takes back the reads of a round that will not be answered. */
-    List<MemberContext.Read> drop(long context) {
-        Round round = rounds.remove(context);
-        return round == null ? List.of() : round.reads();
+    /** The core will not answer this round. */
+    void dropped(long context) {
+        if (context == newest) {
+            retryAtMillis = Long.MIN_VALUE;
+        }
     }
 
-    /** Takes back the reads of rounds that have been out too long. */
-    List<MemberContext.Read> dropStale(long nowMillis) {
-        List<MemberContext.Read> stale = new ArrayList<>();
-        rounds.values().removeIf(round -> {
-            boolean late = nowMillis - round.startedMillis() >= RETRY_MILLIS;
-            if (late) {
+    /** Whether reads wait, and need another round. */
+    boolean isOverdue(long nowMillis) {
+        return !rounds.isEmpty() && nowMillis >= retryAtMillis;
+    }
+
+    /** Counts the rounds that have become late, and closes the oldest as long as nobody waits for them. */
+    void tick(long nowMillis, LongPredicate isWaiting) {
+        for (Round round : rounds.values()) {
+            if (round.lateAtMillis() > tickedAtMillis && round.lateAtMillis() <= nowMillis) {
                 meters.slowRounds.increment();
-                stale.addAll(round.reads());
             }
-            return late;
-        });
-        return stale;
+        }
+        tickedAtMillis = nowMillis;
+        Iterator<Round> oldest = rounds.values().iterator();
+        while (oldest.hasNext() && oldest.next().reads().stream().noneMatch(read -> isWaiting.test(read.id()))) {
+            oldest.remove();
+        }
     }
 
     /** Takes back the reads of all rounds: nobody will hear their answers. */
     List<MemberContext.Read> drain() {
-        List<MemberContext.Read> open = new ArrayList<>();
-        rounds.values().forEach(round -> open.addAll(round.reads()));
+        List<MemberContext.Read> open = rounds.values().stream()
+                .flatMap(round -> round.reads().stream())
+                .toList();
         rounds.clear();
-        return open;
+        return Defect.READS_DIE_WITH_RAFT.isOn() ? List.of() : open;
     }
 
     int size() {

@@ -3,6 +3,7 @@ package dev.akkad.member;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
+import dev.akkad.base.Defect;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.PeerProgress;
@@ -57,11 +58,11 @@ final class SnapshotSenders {
             return;
         }
         ActorRef<SnapshotSender.Command> sender = supervision.spawnOnce(
-                context,
-                "snapshot-sender",
-                SnapshotSender.create(member, to, context.getSelf()),
-                BLOCKING,
-                () -> context.getSelf().tell(new RaftMember.SnapshotDelivered(to, 0, 0)));
+                context, "snapshot-sender", SnapshotSender.create(member, to, context.getSelf()), BLOCKING, () -> {
+                    if (!Defect.SENDER_UNWATCHED.isOn()) {
+                        context.getSelf().tell(new RaftMember.SnapshotDelivered(to, 0, 0));
+                    }
+                });
         byPeer.put(to, new Transfer(sender, NOTHING, Membership.NONE, 0));
     }
 

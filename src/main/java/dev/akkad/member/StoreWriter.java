@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Defect;
 import dev.akkad.store.NoSpaceException;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +44,9 @@ final class StoreWriter {
     static Behavior<Write> create(
             WriteBehind batches, ActorRef<KeyspaceActor.Command> keyspace, ActorRef<MemberGuardian.Command> guardian) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            context.getSelf().tell(Write.NOW); // what a former life left behind
+            if (!Defect.WRITER_FORGETS.isOn()) {
+                context.getSelf().tell(Write.NOW); // what a former life left behind
+            }
             StoreWriter writer = new StoreWriter(context, timers, batches, keyspace, guardian);
             return Behaviors.receiveMessage(writer::onWrite);
         }));

@@ -46,18 +46,7 @@ public final class Supervision {
 
     /** The same for one that may be put behind something. */
     <T> ActorRef<T> spawn(ActorContext<?> context, Victim kind, String name, Behavior<T> behavior, Props props) {
-        return spawn(context, kind, name, behavior, props, message -> {});
-    }
-
-    /** @param lost gets the messages at which the actor failed, to give back what clients wait for */
-    <T> ActorRef<T> spawn(
-            ActorContext<?> context,
-            Victim kind,
-            String name,
-            Behavior<T> behavior,
-            Props props,
-            Consumer<Object> lost) {
-        return spawnWatched(context, name, interception.around(kind, permanent(name, behavior, lost)), props);
+        return spawnWatched(context, name, interception.around(kind, permanent(name, behavior, Children.STOP)), props);
     }
 
     private static <T> ActorRef<T> spawnWatched(

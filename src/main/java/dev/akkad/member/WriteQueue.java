@@ -7,6 +7,7 @@ import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.Step;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 
@@ -33,9 +34,6 @@ final class WriteQueue {
         }
     }
 
-    /** A write takes whole steps, so it may be longer by the last of them. */
-    static final long WRITE_BYTES_MAX = 8L << 20;
-
     /** Events of one step. */
     private record Gathered(long sequence, List<RaftEvent> events) {
         long bytes() {
@@ -53,10 +51,16 @@ final class WriteQueue {
 
     private record Withheld(long sequence, List<Message> messages) {}
 
-    private final Queue<Withheld> withheld = new ArrayDeque<>();
+    private final Deque<Withheld> withheld = new ArrayDeque<>();
     private final Queue<Gathered> gathering = new ArrayDeque<>();
+    private final long writeBytesMax;
     private boolean writing;
     private long persistedSequence;
+
+    /** @param writeBytesMax a write takes whole steps, so it may be longer by the last of them */
+    WriteQueue(long writeBytesMax) {
+        this.writeBytesMax = Defect.JOURNAL_WRITE_UNBOUNDED.isOn() ? Long.MAX_VALUE : writeBytesMax;
+    }
 
     /** Takes a step's events and what must wait for them; returns messages that need not wait. */
     List<Message> add(Step step) {
@@ -69,7 +73,10 @@ final class WriteQueue {
         if (step.sequence() <= persistedSequence || Defect.ACK_BEFORE_FSYNC.isOn()) {
             return step.messagesAfterWrite();
         }
-        withheld.add(new Withheld(step.sequence(), step.messagesAfterWrite()));
+        Withheld next = new Withheld(step.sequence(), step.messagesAfterWrite());
+        if (!next.equals(withheld.peekLast())) { // while the disk hangs, a leader asks the same with every heartbeat
+            withheld.add(next);
+        }
         return List.of();
     }
 
@@ -83,7 +90,7 @@ final class WriteQueue {
         List<RaftEvent> events = new ArrayList<>();
         long sequence = 0;
         long bytes = 0;
-        while (bytes < WRITE_BYTES_MAX && !gathering.isEmpty()) {
+        while (bytes < writeBytesMax && !gathering.isEmpty()) {
             Gathered step = gathering.remove();
             events.addAll(step.events());
             sequence = step.sequence();

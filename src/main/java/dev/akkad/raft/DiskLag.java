@@ -1,5 +1,7 @@
 package dev.akkad.raft;
 
+import dev.akkad.base.Defect;
+
 /**
  * Notices that a leader's disk holds the cluster up: a majority of the voters, this leader not among them, has held an
  * entry for an election time-out, and it is still not written here. The others commit then, while this leader cannot
@@ -42,6 +44,6 @@ final class DiskLag {
             heldTick = now;
         }
         long patience = core.settings.electionTicks() + Math.min(heldTick - begunTick, core.settings.slowTicksMax());
-        return isHeld && now - heldTick >= patience;
+        return isHeld && now - heldTick >= patience && !Defect.HANGING_DISK_LEADS.isOn();
     }
 }

@@ -18,6 +18,9 @@ import java.util.List;
 
 /** Obeys the leader of its term, once it knows one, and campaigns when it has been silent for too long. */
 final class Follower extends Role {
+    /** A forwarded read takes up to three round trips, and a leader may lead while each takes an election time-out. */
+    static final int READ_ELECTIONS = 3;
+
     private final long leader;
     private final Replica replica;
     private final ForwardedReads reads;
@@ -31,7 +34,7 @@ final class Follower extends Role {
         super(core);
         this.leader = leader;
         this.replica = new Replica(core);
-        this.reads = new ForwardedReads(core.settings.electionTicks());
+        this.reads = new ForwardedReads(READ_ELECTIONS * core.settings.electionTicks());
         this.waitTicks = core.drawElectionWaitTicks();
     }
 

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 /** A client that compacts now and then, near the latest revision. */
 final class Compactor {
     private static final int KEPT_MAX = 30;
+    private static final int PHYSICAL_BATCH_MIN = 10;
 
     private final World world;
     private final SplittableRandom random;
@@ -37,19 +38,25 @@ final class Compactor {
             return;
         }
         long last = world.chronicle().last();
-        long revision = random.nextInt(3) == 0 ? last : last - random.nextInt(KEPT_MAX);
+        compactTo(random.nextInt(3) == 0 ? last : last - random.nextInt(KEPT_MAX));
+        pause();
+    }
+
+    void compactTo(long revision) {
         if (revision > 0) {
             asked = Math.max(asked, revision);
             SimMember member =
                     world.members().get(random.nextInt(world.members().size()));
-            Request request = new Request.Compact(revision, random.nextBoolean());
+            // In tiny batches the removal may rightly take longer than a client waits.
+            boolean isPhysical =
+                    random.nextBoolean() && world.options().of(Setting.COMPACTION_BATCH) >= PHYSICAL_BATCH_MIN;
+            Request request = new Request.Compact(revision, isPhysical);
             world.door()
                     .ask(
                             member,
-                            (node, reply) -> node.submit(request, reply),
+                            new Question.Submit(request),
                             outcome -> world.tally().count("compactions answered"),
                             () -> {});
         }
-        pause();
     }
 }

@@ -54,6 +54,7 @@ final class ConsensusWatch {
 
     private final Findings findings;
     private final Tally tally;
+    private final Bounds bounds;
     private final SortedMap<Long, Memory> members = new TreeMap<>();
     private final Map<Long, Long> leaderOfTerm = new HashMap<>();
     private final Map<Ballot, Set<Long>> votes = new HashMap<>();
@@ -67,7 +68,8 @@ final class ConsensusWatch {
     private Consumer<ConfigChange> whenChanged = change -> {};
     private long newestTerm;
 
-    ConsensusWatch(Findings findings, Tally tally) {
+    ConsensusWatch(Findings findings, Tally tally, Bounds bounds) {
+        this.bounds = bounds;
         this.findings = findings;
         this.tally = tally;
     }
@@ -114,13 +116,9 @@ final class ConsensusWatch {
         return committed.size();
     }
 
-    /** A member has lost all that was durable there. */
+    /** A member has lost all that was durable there. What it had acknowledged still counts: nobody knew better. */
     void wiped(long id) {
-        Memory memory = memory(id);
-        memory.log = new RaftLog();
-        memory.changes.clear();
-        memory.applied = 0;
-        memory.wiped = true;
+        memory(id).wiped = true;
     }
 
     /** These records are durable on a member. */
@@ -128,9 +126,9 @@ final class ConsensusWatch {
         Memory memory = memory(id);
         for (JournalLog.Record record : records) {
             try {
-                for (RaftEvent event : EventCodec.decode(record.payload())) {
-                    fold(id, memory, event);
-                }
+                List<RaftEvent> events = EventCodec.decode(record.payload());
+                bounds.checkJournalWrite(memory.name, events);
+                events.forEach(event -> fold(id, memory, event));
             } catch (CodecException | RuntimeException | AssertionError e) {
                 memory.whole = false;
                 violation("%s wrote a journal that nobody can read: %s".formatted(memory.name, e));
@@ -139,8 +137,9 @@ final class ConsensusWatch {
     }
 
     private void fold(long id, Memory memory, RaftEvent event) {
-        if (memory.wiped && (event instanceof RaftEvent.VoteCast || event instanceof RaftEvent.EntriesAppended)) {
+        if (memory.wiped) {
             violation("%s takes part again, though its disk has forgotten what it promised".formatted(memory.name));
+            return;
         }
         if (event instanceof RaftEvent.VoteCast vote) {
             votes.computeIfAbsent(new Ballot(vote.term(), vote.candidate()), ballot -> new TreeSet<>())

@@ -6,18 +6,27 @@ import java.util.List;
 /** What must have happened somewhere in a long sweep, or it has tested less than it says. */
 public final class Coverage {
     /** Seeds from which on each of these is expected. */
-    public static final long SEEDS_MIN = 200;
+    public static final long SEEDS_MIN = 500;
+
+    /** Before the name of a kind of actor: each kind that was spawned must have been struck. */
+    static final String SPAWNED = "spawned: ";
+
+    static final String STRUCK = "struck: ";
 
     private static final List<String> BRANCHES = List.of(
             "actor systems rebuilt",
             "answers lost",
             "compactions answered",
+            "copies taken",
             "died after a write",
             "died before a write",
             "disks rotten",
             "ended by itself: DISK",
+            "ended by itself: FORGOTTEN",
+            "ended by itself: INVARIANT",
             "ended by itself: REMOVED",
             "hashes compared",
+            "leaders stalled beyond an election time-out",
             "learners added",
             "learners promoted",
             "leases expired",
@@ -33,14 +42,17 @@ public final class Coverage {
             "packets of the dead",
             "packets reordered",
             "packets replayed late",
+            "reads during an adoption",
             "refused: COMPACTED",
+            "refused: DONE_WITHOUT_ANSWER",
+            "refused: NO_SPACE",
+            "refused: TOO_MANY_REQUESTS",
             "requests lost",
             "respites",
             "snapshots installed",
             "snapshots received",
-            "struck: keyspace",
-            "struck: raft",
-            "struck: watch-session",
+            "strangers refused",
+            "users deleted",
             "voters added",
             "watch events",
             "watch progress",
@@ -55,7 +67,7 @@ public final class Coverage {
     public static List<String> missing(Tally tally) {
         List<String> missing = new ArrayList<>();
         for (Fault fault : Fault.values()) {
-            if (!Fault.NAMED_ONLY.contains(fault) && tally.of("fault " + fault.key()) == 0) {
+            if (tally.of("fault " + fault.key()) == 0) {
                 missing.add("fault " + fault.key());
             }
         }
@@ -64,6 +76,11 @@ public final class Coverage {
                 missing.add(branch);
             }
         }
+        tally.all().keySet().stream()
+                .filter(what -> what.startsWith(SPAWNED))
+                .map(what -> STRUCK + what.substring(SPAWNED.length()))
+                .filter(struck -> tally.of(struck) == 0)
+                .forEach(missing::add);
         return missing;
     }
 }

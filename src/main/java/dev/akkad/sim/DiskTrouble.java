@@ -27,6 +27,7 @@ final class DiskTrouble implements DiskFaults {
     private final Set<File> full = EnumSet.noneOf(File.class);
     private @Nullable Place deadly;
     private long stalledUntil;
+    private boolean isStoreStuck;
     private boolean toBlame;
 
     DiskTrouble(World world, SimMember member) {
@@ -52,7 +53,17 @@ final class DiskTrouble implements DiskFaults {
         }
     }
 
+    /** The store refuses writes, although no lack of space is reported. */
+    void stickStore(boolean isStuck) {
+        isStoreStuck = isStuck;
+    }
+
     void stall(long untilNanos) {
+        if (member.leads()
+                && untilNanos - world.loop().nowNanos()
+                        > world.electionTimeout().toNanos()) {
+            world.tally().count("leaders stalled beyond an election time-out");
+        }
         stalledUntil = untilNanos;
     }
 
@@ -68,11 +79,12 @@ final class DiskTrouble implements DiskFaults {
 
     /** Whether it takes what is written, as fast as it can. */
     boolean isWell() {
-        return full.isEmpty() && stalledUntil <= world.loop().nowNanos();
+        return full.isEmpty() && !isStoreStuck && stalledUntil <= world.loop().nowNanos();
     }
 
     void heal() {
         deadly = null;
+        isStoreStuck = false;
         failing.clear();
         full.clear();
         stalledUntil = 0;
@@ -92,7 +104,7 @@ final class DiskTrouble implements DiskFaults {
     @Override
     public void begins(File file) throws IOException {
         dieIf(file, Point.BEFORE);
-        if (full.contains(file)) {
+        if (full.contains(file) || isStoreStuck && file == File.STORE) {
             world.tally().count("writes refused by a full disk");
             throw new NoSpaceException("the simulated disk is full");
         }

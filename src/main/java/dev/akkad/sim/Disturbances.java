@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Who was disturbed, and when last: members by crashes, disks, pauses and deaths of actors, links by cuts. A majority
@@ -46,9 +47,17 @@ final class Disturbances {
         members.put(id, now());
     }
 
-    /** Others count from now on. */
+    /** Others count from now on, or somebody is gone for good. */
     void membershipChanged() {
         changedNanos = now();
+    }
+
+    /** When something last happened to anybody who still takes part, or to any link. */
+    long lastNanos() {
+        Stream<Long> ofMembers = world.members().stream()
+                .filter(member -> !member.isGone())
+                .map(member -> members.getOrDefault(member.id(), 0L));
+        return Stream.concat(ofMembers, links.values().stream()).reduce(changedNanos, Math::max);
     }
 
     /** The majority that has been left alone for the longest time. */

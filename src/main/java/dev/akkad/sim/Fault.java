@@ -79,7 +79,17 @@ public enum Fault {
     /** An Error does so: what the actor holds may be wrong, and the whole process must end. */
     STRIKE_ERROR(8),
     /** A disk is replaced by an empty one: its member must not come back. */
-    WIPE(1);
+    WIPE(1),
+    /** Applying takes long at one member, as after a huge delete. */
+    BUSY(4),
+    /** A store takes no writes for a while; the journal does. */
+    STORE_STUCK(2),
+    KILL_STORE_WRITER(4),
+    /** Whenever the leader next sends a snapshot. */
+    KILL_SNAPSHOT_SENDER(4),
+    KILL_SNAPSHOT_RECEIVER(4),
+    /** A client takes a copy of a store. */
+    EXPORT(8);
 
     /** Those that change who is a member. */
     static final Set<Fault> OF_MEMBERSHIP = Set.of(ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE);
@@ -88,10 +98,7 @@ public enum Fault {
     static final Set<Fault> DRAWN_LAST = Set.of(STRIKE, REBUILD);
 
     /** Each drawn from a stream of its own: whatever comes later changes no other. */
-    static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, WIPE);
-
-    /** Never drawn: they come only where they are named. */
-    static final Set<Fault> NAMED_ONLY = Set.of(WIPE);
+    static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, EXPORT);
 
     private final int perMinuteMax;
 

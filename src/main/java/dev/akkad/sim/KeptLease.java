@@ -100,7 +100,7 @@ final class KeptLease {
         world.door()
                 .ask(
                         next(),
-                        (node, reply) -> node.submit(request, reply),
+                        new Question.Submit(request),
                         outcome -> {
                             if (id == 0
                                     && outcome instanceof Outcome.Done done
@@ -126,7 +126,7 @@ final class KeptLease {
         world.door()
                 .ask(
                         member,
-                        (node, reply) -> node.submit(Requests.of(action, id), reply),
+                        new Question.Submit(Requests.of(action, id)),
                         outcome -> {
                             if (!over[0] && outcome instanceof Outcome.Done done) {
                                 over[0] = true;
@@ -184,6 +184,6 @@ final class KeptLease {
             return;
         }
         world.leases().revokeAsked(id, world.loop().nowNanos());
-        world.door().ask(next(), (node, reply) -> node.submit(new Request.LeaseRevoke(id), reply), o -> {}, () -> {});
+        world.door().ask(next(), new Question.Submit(new Request.LeaseRevoke(id)), o -> {}, () -> {});
     }
 }

@@ -6,10 +6,7 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.MemberNode;
-import dev.akkad.member.Reply;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
 
 /** A client that takes a lease, attaches some keys, renews it for a while, and then forgets or revokes it. */
 final class LeaseHolder {
@@ -48,12 +45,12 @@ final class LeaseHolder {
     }
 
     /** Asks once; after an answer goes on there, without one somewhere else from the beginning. */
-    private void ask(BiConsumer<MemberNode, Reply<Outcome>> what, Then then) {
+    private void ask(Question what, Then then) {
         ask(what, then, PATIENCE_MILLIS, this::grant);
     }
 
     /** @param silence what to do without an answer, then with another member */
-    private void ask(BiConsumer<MemberNode, Reply<Outcome>> what, Then then, long patienceMillis, Runnable silence) {
+    private void ask(Question what, Then then, long patienceMillis, Runnable silence) {
         if (!world.isWorking()) {
             return;
         }
@@ -83,7 +80,7 @@ final class LeaseHolder {
     private void grant() {
         long asked = world.loop().nowNanos();
         Request request = new Request.LeaseGrant(0, 1 + random.nextInt(TTL_SECONDS_MAX));
-        ask((node, reply) -> node.submit(request, reply), outcome -> {
+        ask(new Question.Submit(request), outcome -> {
             if (outcome instanceof Outcome.Done done && done.response() instanceof Response.LeaseGrant grant) {
                 world.tally().count("leases granted");
                 world.leases().granted(grant.id(), grant.ttlSeconds(), asked);
@@ -102,7 +99,7 @@ final class LeaseHolder {
         Action action = Action.Write.put(name + "-" + random.nextInt(KEYS_MAX), name + "-" + ++count);
         SimMember member = world.members().get(target);
         History.Call call = world.history().call(world.nextClientId(), member.answering(), action);
-        ask((node, reply) -> node.submit(Requests.of(action, lease), reply), outcome -> {
+        ask(new Question.Submit(Requests.of(action, lease)), outcome -> {
             if (outcome instanceof Outcome.Done done) {
                 call.returned(Requests.result(done.response()));
                 put(lease, ttlSeconds, left - 1);
@@ -161,8 +158,6 @@ final class LeaseHolder {
             return;
         }
         world.leases().revokeAsked(lease, world.loop().nowNanos());
-        ask(
-                (node, reply) -> node.submit(new Request.LeaseRevoke(lease), reply),
-                outcome -> world.laterMillis(500, this::grant));
+        ask(new Question.Submit(new Request.LeaseRevoke(lease)), outcome -> world.laterMillis(500, this::grant));
     }
 }

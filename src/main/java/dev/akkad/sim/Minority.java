@@ -14,7 +14,9 @@ enum Minority {
     /** The others hear them, they hear nobody. */
     DEAF((world, member) -> world.network().cutTo(member.id())),
     /** They hear the others, and nobody hears them. */
-    MUTE((world, member) -> world.network().cutFrom(member.id()));
+    MUTE((world, member) -> world.network().cutFrom(member.id())),
+    /** Their stores take no writes; their journals do. */
+    STUCK((world, member) -> member.trouble().stickStore(true));
 
     private final BiConsumer<World, SimMember> harm;
 

@@ -28,6 +28,9 @@ final class Nemesis {
     private static final int SLOW_MICROS_MAX = 3000;
     private static final int JUMP_MILLIS_MAX = 5000;
 
+    /** Actors that a strike at a random moment would hardly ever meet. */
+    private static final Set<String> SHORT_LIVED = Set.of("export", "overflow");
+
     private final World world;
     private final SplittableRandom random;
     private final Map<Fault, Runnable> deeds = new EnumMap<>(Fault.class);
@@ -72,7 +75,13 @@ final class Nemesis {
         deeds.put(Fault.KILL_WATCH_SESSIONS, () -> kill(Victim.WATCH_SESSIONS));
         deeds.put(Fault.STRIKE, () -> strikeAnyActor(false));
         deeds.put(Fault.STRIKE_ERROR, () -> strikeAnyActor(true));
+        deeds.put(Fault.KILL_STORE_WRITER, () -> strikeNext(leaderOrAnyone(), "store-writer"));
+        deeds.put(Fault.KILL_SNAPSHOT_SENDER, () -> strikeNext(leader(), "snapshot-sender"));
+        deeds.put(Fault.KILL_SNAPSHOT_RECEIVER, () -> strikeNext(anyone(), "snapshots"));
         deeds.put(Fault.WIPE, this::wipe);
+        deeds.put(Fault.BUSY, () -> leaderOrAnyone().keepBusy(spanNanos()));
+        deeds.put(Fault.STORE_STUCK, this::stickStore);
+        deeds.put(Fault.EXPORT, () -> world.operator().backUp());
         deeds.put(Fault.REBUILD, this::rebuild);
         deeds.put(Fault.HAND_OVER, this::handOver);
         deeds.put(Fault.DEFRAGMENT, this::defragment);
@@ -276,6 +285,23 @@ final class Nemesis {
         }
     }
 
+    /** The first actor of its kind in a process is spawned. */
+    void spawned(SimMember member, String actor) {
+        boolean isError = world.options().perMinute(Fault.STRIKE) == 0;
+        boolean isOn = !stopped && (!isError || world.options().perMinute(Fault.STRIKE_ERROR) > 0);
+        SimMember.Process process = member.process();
+        if (isOn && process != null && SHORT_LIVED.contains(actor)) {
+            process.strikes().after(1 + random.nextInt(2), actor, random.nextBoolean(), isError);
+        }
+    }
+
+    private static void strikeNext(SimMember member, String actor) {
+        SimMember.Process process = member.process();
+        if (process != null) {
+            process.strikes().after(1, actor, false, false);
+        }
+    }
+
     private void strikeAnyActor(boolean isError) {
         SimMember.Process process = leaderOrAnyone().process();
         if (process != null) {
@@ -463,14 +489,18 @@ final class Nemesis {
         });
     }
 
-    /** One member at a time, of those that the others know; without them there is a majority. */
+    /**
+     * One founder in a run, once the stores of all other founders say that it has started: before that, nobody could
+     * tell it from a new one. Without it there is a majority, whatever change of the membership is under way.
+     */
     private void wipe() {
         Membership membership = world.consensus().membership();
-        long good = membership.voters().stream().filter(id -> !world.isLost(id)).count();
         SimMember member = anyone();
-        boolean isLast =
-                good <= membership.quorum() || good < membership.voters().size();
-        if (isLast || world.isLost(member.id()) || !isKnown(member) || !membership.isVoter(member.id())) {
+        boolean isSpare = membership.isVoter(member.id())
+                && membership.voters().size() > membership.quorum()
+                && membership.voters().stream().noneMatch(world::isLost)
+                && (membership.voters().size() > 3 || world.options().perMinute(Fault.REMOVE) == 0);
+        if (!isSpare || !member.isFounder() || !isKnown(member) || world.tally().of("disks wiped") > 0) {
             return;
         }
         world.tally().count("disks wiped");
@@ -480,13 +510,17 @@ final class Nemesis {
         restartLater(member);
     }
 
-    /** Whether others have heard that it has started. */
     private boolean isKnown(SimMember member) {
-        return world.members().stream()
-                .filter(other -> other != member && other.isUp())
-                .flatMap(other -> other.node().members().stream())
-                .anyMatch(known ->
-                        known.id() == member.id() && !known.clientUrls().isEmpty());
+        List<SimMember> others = world.members().stream()
+                .filter(other -> other != member && other.isFounder() && !other.isGone())
+                .toList();
+        return !others.isEmpty() && others.stream().allMatch(other -> other.storedIndex() >= member.publishedIndex());
+    }
+
+    private void stickStore() {
+        SimMember member = leaderOrAnyone();
+        member.trouble().stickStore(true);
+        mendAfter(spanNanos() * 2, () -> member.trouble().stickStore(false));
     }
 
     /** Never the last good copy: as many members stay as make a majority, and one more. */

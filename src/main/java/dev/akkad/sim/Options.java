@@ -38,7 +38,7 @@ public final class Options {
         draw(random, true);
         draw(random, isCalm, true);
         for (Fault fault : Fault.DRAWN_APART) {
-            draw(Chance.stream(seed, fault.key()), fault, isCalm || Fault.NAMED_ONLY.contains(fault));
+            draw(Chance.stream(seed, fault.key()), fault, isCalm);
         }
         for (Setting setting : Setting.DRAWN_APART) {
             settings.put(setting, setting.draw(Chance.stream(seed, setting.key())));

@@ -26,6 +26,10 @@ final class Recovery {
     private static final long LEAVE_BEHIND_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int SETTLE_ELECTIONS = 10;
     private static final long SETTLE_SECONDS = 3;
+    private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The leader may have been among those who were just restarted. */
+    private static final int CATCH_UP_ELECTIONS = 4;
 
     private final World world;
     private final SplittableRandom random;
@@ -42,6 +46,11 @@ final class Recovery {
         world.recruiter().stop();
         world.calm();
         world.members().forEach(SimMember::heal);
+        world.loop()
+                .run(
+                        Long.MAX_VALUE,
+                        () -> !world.findings().isEmpty()
+                                || world.members().stream().noneMatch(SimMember::isHeldUp));
         if (hasNewMembers()) {
             settle();
         }
@@ -51,7 +60,7 @@ final class Recovery {
             return;
         }
         world.members().forEach(SimMember::start);
-        if (!serves(survivors(), "everybody", patienceNanos()) || !removedLeave()) {
+        if (!catchUp() || !serves(survivors(), "everybody", patienceNanos()) || !removedLeave()) {
             return;
         }
         switchOffStrangers();
@@ -62,6 +71,20 @@ final class Recovery {
         } else {
             complain();
         }
+    }
+
+    /** A majority serves already: every member applies what that has committed, and soon. */
+    private boolean catchUp() {
+        long committed = world.consensus().committed();
+        boolean done = await(
+                () -> survivors().stream()
+                        .allMatch(member ->
+                                member.isUp() && member.node().status().raft().applied() >= committed),
+                CATCH_UP_NANOS + world.electionTimeout().toNanos() * CATCH_UP_ELECTIONS);
+        if (!done) {
+            liveness("all healed, but not every member applies up to %d: %s".formatted(committed, world.states()));
+        }
+        return done;
     }
 
     /** A majority comes back from whatever there was, alone. */
@@ -117,8 +140,11 @@ final class Recovery {
         others.forEach(member -> minority.harm(world, member));
         world.tally().count("minority " + minority);
         long until = world.loop().nowNanos() + lease.nanos() * 3 / 2;
-        boolean done = serves(core, "a majority beside " + names(others) + " " + minority, world.servesWithinNanos());
+        String who = "a majority beside " + names(others) + " " + minority;
+        boolean done = serves(core, who, world.servesWithinNanos());
         world.loop().run(until, () -> !world.findings().isEmpty() || lease.isLost());
+        // Once more: by now the queues of the others may be full.
+        done = done && serves(core, who, world.servesWithinNanos());
         if (lease.isLost()) {
             world.findings()
                     .add(
@@ -260,6 +286,7 @@ final class Recovery {
         long last = world.chronicle().last();
         return survivors().stream().allMatch(member -> isAt(member, last))
                 && world.watchers().stream().allMatch(watcher -> watcher.isAt(last))
+                && !world.operator().waitsForBackup()
                 && world.leases().isOver(world.chronicle());
     }
 
@@ -287,6 +314,7 @@ final class Recovery {
                         Findings.Kind.LIVENESS,
                         "all healed, but it does not come to rest at revision %d: members %s, watchers behind %s,"
                                         .formatted(last, world.states(), behind)
+                                + (world.operator().waitsForBackup() ? " a backup does not end" : "")
                                 + (world.leases().isOver(world.chronicle()) ? "" : " leases do not end"));
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.base.Defect;
 import java.util.List;
 
 /**
@@ -16,6 +17,11 @@ public record Report(
                 .mapToInt(finding -> finding.kind().exitCode())
                 .min()
                 .orElse(0);
+    }
+
+    /** Whether it shows the harm that a defect does: a lack of progress convicts only one that stalls. */
+    public boolean convicts(Defect defect) {
+        return isUnsafe() || defect.stalls() && exitCode() == Findings.Kind.LIVENESS.exitCode();
     }
 
     /** Whether a promise was broken, whatever else is wrong. */

@@ -7,6 +7,8 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** What the checks call an action, in a member's own words, and back. */
@@ -53,6 +55,14 @@ public final class Requests {
                     : new Request.Txn(List.of(compare(new Action.Guard(NEVER, 1))), List.of(), List.of(inner));
         }
         return inner;
+    }
+
+    /** The same within one more transaction, which then reads all keys again and again. */
+    static Request greedy(Action.Write write) {
+        Request.Op list = (Request.Op) of(new Action.Read("k", "l", 0, false));
+        List<Request.Op> ops = new ArrayList<>(List.of((Request.Op) of(write)));
+        ops.addAll(Collections.nCopies(Bounds.TXN_OPS_MAX - 1 - write.changes().size(), list));
+        return new Request.Txn(List.of(), ops, List.of());
     }
 
     /** Of what stands innermost in so many transactions. */

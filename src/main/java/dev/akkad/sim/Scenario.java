@@ -90,6 +90,10 @@ public enum Scenario {
     LOST_LEASE(
             "leases=6 hand-over=60 crash=10 seconds=30",
             EnumSet.of(Defect.LEASE_NOT_REARMED, Defect.LEASE_RENEWED_BY_FOLLOWER, Defect.LEASE_LEAVES_KEY)),
+    /** New leaders go on with the time that was left of each lease. */
+    LEASE_CHECKPOINTS(
+            "leases=12 checkpoint-millis=1000 hand-over=30 kill-lease-manager=10 clients=1 seconds=30",
+            EnumSet.of(Defect.CHECKPOINT_NOT_CLEARED)),
     /** Managers of leases die while the ends of leases are on their way to a log that is slow. */
     REBORN_LESSOR(
             "leases=20 kill-lease-manager=100 hand-over=2 loss-permille=100 link-mean-micros=30000 disk-micros=20000"
@@ -134,21 +138,56 @@ public enum Scenario {
                     + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60",
             EnumSet.noneOf(Defect.class)),
     /** All is well but the leader's disk, which never finishes what it begins. */
-    HANGING_LEADER("minority=1 seconds=5", EnumSet.noneOf(Defect.class)),
+    HANGING_LEADER("minority=1 seconds=5", EnumSet.of(Defect.HANGING_DISK_LEADS)),
+    /** The leader's store takes no writes, while its journal does and its log fills. */
+    STUCK_STORE(
+            "minority=5 queues=1 seconds=2 election-ticks=100 read-percent=0 clients=12 client-timeout-millis=100",
+            EnumSet.of(Defect.LOG_UNBOUNDED, Defect.STUCK_STORE_LEADS)),
+    /** Queues are tiny, disks slow, and members without a leader for longer than a request may wait. */
+    FULL_QUEUES(
+            "queues=1 clients=24 think-millis=50 read-percent=0 client-timeout-millis=200 election-ticks=100"
+                    + " isolate-one=10 disk-stall=20 nested-permille=50 seconds=20",
+            EnumSet.of(Defect.EXPIRED_STAY_QUEUED, Defect.JOURNAL_WRITE_UNBOUNDED)),
+    /** The leader has much to apply, while leases are kept alive. */
+    BUSY_LEADER("busy=40 leases=1 election-ticks=20", EnumSet.of(Defect.RENEWAL_AWAITS_APPLY)),
+    /** Leaders hand over under load, and no request times out. */
+    HAND_OVER("hand-over=60 answers=2 catch-up-entries=500", EnumSet.of(Defect.PROPOSALS_STAY_LOST)),
+    /** The keyspace dies under reads and compactions, and no request times out. */
+    REBORN_KEYSPACE(
+            "kill-keyspace=120 compact-millis=300 compaction-batch=10 answers=2 disk-micros=3000",
+            EnumSet.of(Defect.READS_DIE_WITH_KEYSPACE, Defect.COMPACTION_FORGOTTEN)),
+    /** Raft dies while reads wait for their index. */
+    REBORN_RAFT(
+            "kill-raft-member=60 read-percent=90 link-mean-micros=5000 seconds=5 minority=4",
+            EnumSet.of(Defect.READS_DIE_WITH_RAFT)),
+    /** The actors that write the store and send snapshots die, and limits are so low that it soon shows. */
+    DEAD_HELPERS(
+            "kill-store-writer=6 kill-snapshot-sender=20 queues=1 isolate-one=12 minority=4 read-percent=20",
+            EnumSet.of(Defect.WRITER_FORGETS, Defect.SENDER_UNWATCHED)),
+    /** Strangers ask members that start, while authentication is on. */
+    STRANGERS("users=1 crash=30 opening-millis=1000 disk-micros=3000", EnumSet.of(Defect.UNGUARDED_AT_START)),
+    /** A member that was forced to be alone is joined by others, and then its Raft dies. */
+    FORCED_ALONE(
+            "members=1 forced-alone=1 strict=0 add-voter=10 kill-raft-member=30",
+            EnumSet.of(Defect.FORCED_ALONE_AGAIN)),
     /** Stores take long to open, and members are left behind until only a snapshot helps: whoever asks there waits. */
     SLOW_STORES(
-            "answers=1 opening-millis=1000 blackhole=20 kill-raft-member=20 kill-keyspace=20 kill-raft-journal=20"
+            "opening-millis=1000 blackhole=20 kill-raft-member=20 kill-keyspace=20 kill-raft-journal=20"
                     + " snapshot-entries=50 catch-up-entries=5 read-percent=70",
             EnumSet.noneOf(Defect.class)),
     /** Invariants break in actors of every kind: their members end, start again and have it all. */
     BROKEN_INVARIANTS(
             "strike-error=100 watchers=4 leases=4 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
                     + " blackhole=10 hand-over=10 read-percent=60",
-            EnumSet.noneOf(Defect.class)),
-    /** Transactions stand in transactions, as deep as etcd takes them. */
-    DEEP_TRANSACTIONS("nested-permille=100 crash=10 kill-keyspace=10", EnumSet.noneOf(Defect.class)),
+            EnumSet.of(Defect.ERROR_UNNOTICED)),
+    /** Transactions stand in transactions, as deep as etcd takes them, or read more than an answer may hold. */
+    DEEP_TRANSACTIONS(
+            "nested-permille=100 greedy-permille=20 crash=10 kill-keyspace=10",
+            EnumSet.of(Defect.ENTRY_TOO_DEEP, Defect.ANSWER_UNBOUNDED)),
     /** A member comes back with an empty disk while those who know it are slow to answer. */
-    LOST_DISK("wipe=60 crash=60 isolate-one=60 pause=60 partition=40 isolate-leader=30", EnumSet.noneOf(Defect.class)),
+    LOST_DISK(
+            "wipe=60 crash=60 isolate-one=60 pause=60 partition=40 isolate-leader=30",
+            EnumSet.of(Defect.FOUNDS_UNANSWERED)),
     /** Guards on keys that are not there. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 
@@ -162,8 +201,9 @@ public enum Scenario {
                     + " link-mean-micros=1000 loss-permille=0 duplicate-permille=0 reorder-permille=0"
                     + " replay-permille=0 ghosts=0 disk-micros=500 tick-millis=20 election-ticks=10"
                     + " snapshot-entries=1000 catch-up-entries=50 progress-millis=1000 throughput=1 drift-permille=0"
-                    + " kubernetes=0 minority=0 outages=1 answers=0 opening-millis=0 nested-permille=0"
-                    + " kept-millis=0 compare-millis=0";
+                    + " kubernetes=0 minority=0 outages=1 answers=1 opening-millis=0 nested-permille=0"
+                    + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
+                    + " forced-alone=0 checkpoint-millis=0";
 
     private final String climate;
     private final Set<Defect> defects;
@@ -211,13 +251,13 @@ public enum Scenario {
     }
 
     /**
-     * Tries one seed after the other until a defect breaks a promise; that nothing comes to rest convicts nobody.
+     * Tries one seed after the other until one convicts a defect.
      *
      * @return the run that convicts it, the last one if none does
      */
     public Report convict(Defect defect) {
         Report report = Simulation.run(options(1), Trace.NONE, defect);
-        for (long seed = 2; seed <= SEEDS_MAX && !report.isUnsafe(); seed++) {
+        for (long seed = 2; seed <= SEEDS_MAX && !report.convicts(defect); seed++) {
             report = Simulation.run(options(seed), Trace.NONE, defect);
         }
         return report;

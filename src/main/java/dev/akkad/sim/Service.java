@@ -4,12 +4,9 @@ import dev.akkad.check.Action;
 import dev.akkad.check.History;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
-import dev.akkad.member.MemberNode;
-import dev.akkad.member.Reply;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -81,7 +78,7 @@ final class Service {
                 world.history().call(world.nextClientId(), question.member().answering(), action);
         ask(
                 question,
-                (node, reply) -> node.submit(Requests.of(action), reply),
+                new Question.Submit(Requests.of(action)),
                 outcome -> {
                     if (outcome instanceof Outcome.Done done) {
                         call.returned(Requests.result(done.response()));
@@ -94,12 +91,7 @@ final class Service {
     }
 
     /** @param refused nobody listened, @param unanswered time is up */
-    private void ask(
-            Owed question,
-            BiConsumer<MemberNode, Reply<Outcome>> what,
-            Consumer<Outcome> answered,
-            Runnable refused,
-            Runnable unanswered) {
+    private void ask(Owed question, Question what, Consumer<Outcome> answered, Runnable refused, Runnable unanswered) {
         boolean[] over = new boolean[1];
         world.door()
                 .ask(

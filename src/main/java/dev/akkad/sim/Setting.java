@@ -54,11 +54,11 @@ public enum Setting {
     /** Whether clients write as API servers of Kubernetes do: always guarded by what they have seen. */
     KUBERNETES(random -> pick(random, 0, 0, 1)),
     /** What is wrong with those whom no majority needs, while that must serve: by the place in {@link Minority}. */
-    MINORITY(random -> 0),
+    MINORITY(random -> pick(random, 0, 0, 0, 1, 2, 3, 4, 5)),
     /** Whether a majority that has been left alone must serve while others are disturbed. */
     OUTAGES(random -> 1),
-    /** Whether a request that reached a process must be answered in time, and once all is healed not by a time-out. */
-    ANSWERS(random -> 0),
+    /** Which time-outs are findings: 0 = none, 1 = those that no fault explains, 2 = all. */
+    ANSWERS(random -> 1),
     /** How long it takes at most to open a store, beside what is read from the disk. */
     OPENING_MILLIS(random -> pick(random, 0, 0, 50, 1000)),
     /** For how long members keep former revisions before they compact by themselves, 0 = for ever. */
@@ -66,13 +66,25 @@ public enum Setting {
     /** Pause between two comparisons of the members, which are compared when they start too; 0 = never. */
     COMPARE_MILLIS(random -> pick(random, 0, 0, 0, 1000, 10_000)),
     /** Of 1000 writes those that stand in transactions within transactions. */
-    NESTED_PERMILLE(random -> 10);
+    NESTED_PERMILLE(random -> 10),
+    /** Of 1000 writes those that also read all keys as often as one transaction may. */
+    GREEDY_PERMILLE(random -> 5),
+    /** How many times the tiniest limits the queues and the log of a member have; 0 = the real ones. */
+    QUEUES(random -> pick(random, 0, 0, 0, 1, 4)),
+    /** Of the store, 0 = none. */
+    QUOTA_BYTES(random -> pick(random, 0, 0, 0, 20_000)),
+    /** Whether authentication is switched on, and users come and go. */
+    USERS(random -> pick(random, 0, 0, 1)),
+    /** How often a leader writes down what is left of leases, 0 = never. */
+    CHECKPOINT_MILLIS(random -> pick(random, 0, 0, 500)),
+    /** Whether a member that founds a cluster alone is first started with {@code --force-new-cluster}. */
+    FORCED_ALONE(random -> random.nextLong(2));
 
     /** Drawn after everything else, so that a seed's climate stayed what it was when they came. */
     static final Set<Setting> DRAWN_LAST = Set.of(STRICT, KUBERNETES);
 
     /** Each drawn from a stream of its own: whatever comes later changes no other. */
-    static final Set<Setting> DRAWN_APART = EnumSet.range(MINORITY, NESTED_PERMILLE);
+    static final Set<Setting> DRAWN_APART = EnumSet.range(MINORITY, FORCED_ALONE);
 
     private final ToLongFunction<SplittableRandom> draw;
 

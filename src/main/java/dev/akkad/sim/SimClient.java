@@ -23,6 +23,8 @@ final class SimClient {
             EtcdError.TOO_MANY_REQUESTS,
             EtcdError.DUPLICATE_KEY,
             EtcdError.NO_SPACE,
+            EtcdError.AUTH_OLD_REVISION,
+            EtcdError.USER_EMPTY,
             EtcdError.LEASE_NOT_FOUND);
 
     private static final int PERMILLE = 1000;
@@ -78,16 +80,23 @@ final class SimClient {
         ask(workload.next(name + "." + id + "-" + count));
     }
 
-    /** In how many transactions the request stands: mostly in none. */
-    private int depth(Action action) {
-        boolean isNested = action instanceof Action.Write
-                && habits.nextInt(PERMILLE) < world.options().of(Setting.NESTED_PERMILLE);
-        return isNested ? 1 + habits.nextInt(DEPTH_MAX) : 0;
+    private boolean happens(Setting permille) {
+        return habits.nextInt(PERMILLE) < world.options().of(permille);
     }
 
     private void ask(Action action) {
-        int depth = depth(action);
-        Request request = action instanceof Action.Write write ? Requests.nested(write, depth) : Requests.of(action);
+        if (action instanceof Action.Write write && happens(Setting.NESTED_PERMILLE)) {
+            int depth = 1 + habits.nextInt(DEPTH_MAX);
+            ask(action, Requests.nested(write, depth), depth);
+        } else if (action instanceof Action.Write write && happens(Setting.GREEDY_PERMILLE)) {
+            ask(action, Requests.greedy(write), 1);
+        } else {
+            ask(action, Requests.of(action), 0);
+        }
+    }
+
+    /** @param depth in how many transactions of the request the action stands */
+    private void ask(Action action, Request request, int depth) {
         SimMember member = world.members().get(target);
         History.Call call = world.history().call(id, member.answering(), action);
         open = call;
@@ -100,7 +109,7 @@ final class SimClient {
         world.door()
                 .ask(
                         member,
-                        (node, reply) -> node.submit(request, reply),
+                        new Question.Submit(request),
                         outcome -> answered(number, action, depth, call, outcome),
                         () -> unanswered(number, call, true));
         world.laterMillis(world.options().of(Setting.CLIENT_TIMEOUT_MILLIS), () -> unanswered(number, call, false));

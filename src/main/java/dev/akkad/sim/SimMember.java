@@ -34,15 +34,13 @@ import org.jspecify.annotations.Nullable;
 /** One member's machine: its disk and clock stay, its processes come and go. */
 final class SimMember {
     private static final long CLUSTER_ID = 0xC1;
-    private static final int REQUEST_BYTES_MAX = 1 << 20;
-    private static final int TXN_OPS_MAX = 128;
-    private static final long LOG_BYTES_MAX = 16L << 20;
     private static final int LEARNERS_MAX = 2;
     private static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
     /** What is loaded of it is all that matters of a store: a little, or a lot. */
     private static final int OPENING_ACCESSES_MAX = 20;
 
     private static final int REBUILD_MILLIS_MAX = 200;
+    private static final long HELD_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long BROKEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /** One process, from its start to its death; actor systems may follow one another in it. */
@@ -68,6 +66,9 @@ final class SimMember {
     /** When the last snapshot that it adopted is open. */
     private long adoptedNanos;
 
+    private long appliedIndex;
+    private long storedIndex;
+    private long publishedIndex = Long.MAX_VALUE;
     private int starts;
     /** The process of which an actor may be wrong, 0 = none. */
     private int broken;
@@ -147,6 +148,31 @@ final class SimMember {
         return isUp() && world.loop().nowNanos() < adoptedNanos;
     }
 
+    boolean hasAdoptedSince(long nanos) {
+        return adoptedNanos >= nanos;
+    }
+
+    /** Up to which it has applied entries itself and written their effect to its store. */
+    long storedIndex() {
+        return storedIndex;
+    }
+
+    /** An index at which the log says that it has started; beyond all while it has not. */
+    long publishedIndex() {
+        return publishedIndex;
+    }
+
+    boolean isFounder() {
+        return founder;
+    }
+
+    /** Nothing is applied for so long. */
+    void keepBusy(long nanos) {
+        if (isUp()) {
+            host().holdUp(KEYSPACE_DISPATCHER, world.loop().nowNanos(), nanos);
+        }
+    }
+
     /** How long it may take to answer, as the world's clock has it. */
     long answersWithin(Duration slack) {
         return (long) (settings().timing().requestTimeout().plus(slack).toNanos() / clock.rate());
@@ -155,7 +181,19 @@ final class SimMember {
     /** Whether its process runs, as fast as it can, on a disk that works. */
     boolean isWell() {
         Process running = process;
-        return running != null && !running.host().isPaused() && running.host().costNanos() == 0 && trouble.isWell();
+        long now = world.loop().nowNanos();
+        return running != null
+                && !running.host().isPaused()
+                && running.host().costNanos() == 0
+                && !running.host().isBusyAt(now)
+                && !isHeldUp()
+                && trouble.isWell()
+                && !disk.isWiped();
+    }
+
+    /** Whether it still applies, opens a store or waits for an access to its disk that began in a stall. */
+    boolean isHeldUp() {
+        return isUp() && host().isHeldUpAt(world.loop().nowNanos() + HELD_UP_NANOS);
     }
 
     /** Its disk works, and its process runs as fast as it can, if it has one. */
@@ -215,10 +253,17 @@ final class SimMember {
                 clock,
                 new RequestIds(id, clock.wallMillis()),
                 random.split());
+        hosted.node().answers().bytesMax(Bounds.ANSWER_BYTES_MAX);
         DataDirectory directory = disk.open();
-        Process started = new Process(starts, host, hosted, new Strikes(this::struck), directory, directory.journal());
+        Process started =
+                new Process(starts, host, hosted, new Strikes(new Deaths(world, this)), directory, directory.journal());
         process = started;
+        keepBusy(openingNanos()); // clients come before the store is open
         boot(started);
+    }
+
+    private long openingNanos() {
+        return random.nextLong(1 + TimeUnit.MILLISECONDS.toNanos(world.options().of(Setting.OPENING_MILLIS)));
     }
 
     private void boot(Process booting) {
@@ -249,10 +294,19 @@ final class SimMember {
         world.tell("rebuild", name, () -> "process " + starts);
         long pauseNanos = TimeUnit.MILLISECONDS.toNanos(random.nextInt(REBUILD_MILLIS_MAX));
         rebuilding.hosted().retire(old);
+        refuseOverdue(rebuilding);
         var unused = old.getWhenTerminated()
                 .thenRunAsync(
                         () -> world.loop().later(rebuilding.host(), pauseNanos, () -> bootAgain(rebuilding)),
                         Runnable::run);
+    }
+
+    private void refuseOverdue(Process rebuilding) {
+        if (system == null) {
+            rebuilding.hosted().refuseOverdue();
+            world.loop()
+                    .later(rebuilding.host(), HostedMember.OVERDUE_INTERVAL.toNanos(), () -> refuseOverdue(rebuilding));
+        }
     }
 
     private void bootAgain(Process rebuilding) {
@@ -266,6 +320,7 @@ final class SimMember {
         Options options = world.options();
         Duration compareEvery = Duration.ofMillis(options.of(Setting.COMPARE_MILLIS));
         List<MemberInfo> founding = founder ? world.founding() : List.of();
+        boolean isForcedAlone = options.of(Setting.FORCED_ALONE) != 0 && founding.size() == 1 && starts == 1;
         return new MemberSettings(
                 name,
                 Path.of("simulated"),
@@ -279,13 +334,7 @@ final class SimMember {
                         options.count(Setting.ELECTION_TICKS),
                         Duration.ofMillis(options.of(Setting.PROGRESS_MILLIS)),
                         Duration.ofMinutes(1)),
-                new MemberSettings.Limits(
-                        0,
-                        REQUEST_BYTES_MAX,
-                        TXN_OPS_MAX,
-                        options.of(Setting.SNAPSHOT_ENTRIES),
-                        options.of(Setting.CATCH_UP_ENTRIES),
-                        LOG_BYTES_MAX),
+                world.bounds().limits(),
                 new MemberSettings.AutoCompaction(
                         MemberSettings.AutoCompaction.Mode.PERIODIC, options.of(Setting.KEPT_MILLIS)),
                 new MemberSettings.Upkeep(
@@ -295,9 +344,9 @@ final class SimMember {
                         options.count(Setting.COMPACTION_BATCH),
                         MemberSettings.Upkeep.COMPACTION_PAUSE,
                         0,
-                        Duration.ZERO),
+                        Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
                 AuthSettings.DEFAULT,
-                new MemberSettings.Reconfiguration(options.of(Setting.STRICT) != 0, LEARNERS_MAX, false));
+                new MemberSettings.Reconfiguration(options.of(Setting.STRICT) != 0, LEARNERS_MAX, isForcedAlone));
     }
 
     private MemberPorts ports(Process started) {
@@ -324,10 +373,7 @@ final class SimMember {
                 for (int i = 0; i < accesses; i++) {
                     world.loop().holdUp(started.host(), KEYSPACE_DISPATCHER);
                 }
-                long most = TimeUnit.MILLISECONDS.toNanos(world.options().of(Setting.OPENING_MILLIS));
-                if (most > 0) {
-                    started.host().holdUp(KEYSPACE_DISPATCHER, world.loop().nowNanos(), random.nextLong(most));
-                }
+                keepBusy(openingNanos());
             }
         };
         MemberPorts.Incoming incoming = new MemberPorts.Incoming() {
@@ -361,13 +407,11 @@ final class SimMember {
                 started.strikes());
     }
 
-    private void struck(String actor, boolean isBroken) {
-        world.disturbances().disturbed(id);
-        world.tell("struck", name, () -> actor);
-        world.tally().count("struck: " + actor);
+    /** An actor met an Error: the process must end. */
+    void broken(String actor) {
         Process struck = process;
         ActorSystem<MemberGuardian.Command> within = system;
-        if (isBroken && struck != null) {
+        if (struck != null) {
             broken = struck.number();
             world.later(BROKEN_NANOS_MAX, () -> {
                 if (isPresent(struck) && system == within && !struck.host().isPaused()) {
@@ -390,6 +434,7 @@ final class SimMember {
         crash();
         if (disk.isRotten() || disk.isWiped() || why == Ending.REMOVED) {
             gone = true;
+            world.disturbances().membershipChanged();
         } else {
             world.nemesis().restartLater(this);
         }
@@ -399,7 +444,7 @@ final class SimMember {
         return switch (why) {
             case DISK -> trouble.isToBlame();
             case INVARIANT -> broken == starts;
-            case REFUSED -> disk.isWiped();
+            case FORGOTTEN -> disk.isWiped();
             case REMOVED -> !world.consensus().membership().contains(id);
             default -> false;
         };
@@ -430,10 +475,12 @@ final class SimMember {
 
     /** Looks at what the member has become, after each of its steps. */
     void look() {
-        Process current = process;
-        if (current != null
-                && current.hosted().leader() == id
-                && current.hosted().term() != lastTermLed) {
+        Process current = up();
+        world.bounds().check(name, current.hosted().backlog());
+        if (current.node().whenReady().isDone()) {
+            publishedIndex = Math.min(publishedIndex, world.consensus().committed());
+        }
+        if (current.hosted().leader() == id && current.hosted().term() != lastTermLed) {
             lastTermLed = current.hosted().term();
             world.tell("leads", name, () -> "term " + lastTermLed);
             world.consensus().leads(id, lastTermLed);
@@ -461,6 +508,7 @@ final class SimMember {
 
         @Override
         public void applied(long index, long term) {
+            appliedIndex = index;
             world.consensus().applied(id, index);
         }
 
@@ -471,6 +519,7 @@ final class SimMember {
 
         @Override
         public void stored(long index) {
+            storedIndex = Math.min(index, appliedIndex); // an adopted snapshot is stored before clients are shown it
             world.tally().count("store writes");
         }
     }

@@ -70,7 +70,7 @@ final class SimWatcher {
 
         private void open(SimMember.Process process) {
             host = process.host();
-            WatchStream opened = process.node().openWatch(this);
+            WatchStream opened = world.door().enter(process).openWatch(this);
             stream = opened;
             opened.request(slow ? 2 : CREDIT);
             KeyRange range = new KeyRange(Bytes.utf8(from), Bytes.utf8(to));

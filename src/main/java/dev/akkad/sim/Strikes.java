@@ -9,6 +9,7 @@ import dev.akkad.member.MemberGuardian.Victim;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +21,15 @@ final class Strikes implements Interception {
     interface Listener {
         /** @param isBroken whether what the actor holds may be wrong, so that its member must end */
         void struck(String actor, boolean isBroken);
+
+        /** The first actor of this kind in the process. */
+        void spawned(String actor);
+
+        /** An actor threw an exception that was no strike. */
+        void failed(String actor, RuntimeException failure);
     }
 
-    private final Listener struck;
+    private final Listener listener;
     private final SortedSet<String> names = new TreeSet<>();
     private @Nullable String victim;
     /** 0 = nobody is to be struck. */
@@ -31,8 +38,8 @@ final class Strikes implements Interception {
     private boolean isLate;
     private boolean isBroken;
 
-    Strikes(Listener struck) {
-        this.struck = struck;
+    Strikes(Listener listener) {
+        this.listener = listener;
     }
 
     /**
@@ -64,7 +71,9 @@ final class Strikes implements Interception {
 
     @Override
     public <T> Behavior<T> within(String name, Behavior<T> behavior) {
-        names.add(name);
+        if (names.add(name)) {
+            listener.spawned(name);
+        }
         Behavior<Object> mortal = Behaviors.intercept(() -> new Mortal<T>(name), behavior);
         return mortal.narrow();
     }
@@ -77,15 +86,29 @@ final class Strikes implements Interception {
             this.name = name;
         }
 
+        private Behavior<T> observed(Supplier<Behavior<T>> step) {
+            try {
+                return step.get();
+            } catch (RuntimeException e) {
+                listener.failed(name, e);
+                throw e;
+            }
+        }
+
+        @Override
+        public Behavior<T> aroundStart(TypedActorContext<Object> context, PreStartTarget<T> target) {
+            return observed(() -> target.start(context));
+        }
+
         @Override
         public Behavior<T> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
             @SuppressWarnings("unchecked") // only the actor's messages come in
             T its = (T) message;
             boolean isMeant = messagesLeft > 0 && (victim == null || victim.equals(name));
             if (!isMeant || --messagesLeft > 0) {
-                return target.apply(context, its);
+                return observed(() -> target.apply(context, its));
             }
-            struck.struck(name, isBroken);
+            listener.struck(name, isBroken);
             if (isLate) {
                 Behavior<T> unused = target.apply(context, its);
             }

@@ -32,6 +32,7 @@ final class World implements AutoCloseable {
     private final List<Consumer<SimMember>> whenCrashed = new ArrayList<>();
     private final Nemesis nemesis;
     private final Recruiter recruiter;
+    private final Bounds bounds;
     private final Door door;
     private final Operator operator;
     private final Compactor compactor;
@@ -43,7 +44,7 @@ final class World implements AutoCloseable {
     private long moments;
     private int clientIds;
     private boolean working = true;
-    private boolean stormy = true;
+    private long calmSinceNanos = Long.MAX_VALUE;
 
     World(Options options, Trace trace) {
         this.options = options;
@@ -56,7 +57,8 @@ final class World implements AutoCloseable {
         this.wire = loop.host("world");
         this.network = new Network(loop, wire, options, tally);
         this.chronicle = new Chronicle(findings, loop::nowNanos);
-        this.consensus = new ConsensusWatch(findings, tally);
+        this.bounds = new Bounds(options, findings);
+        this.consensus = new ConsensusWatch(findings, tally, bounds);
         this.history = new History(() -> ++moments);
         for (int place = 0; place < options.count(Setting.MEMBERS); place++) {
             members.add(new SimMember(this, place + 1L, "m" + (place + 1), true));
@@ -115,6 +117,8 @@ final class World implements AutoCloseable {
             KeptLease.keep(this, 1);
         }
         door.start();
+        operator.start();
+        new Administrator(this).start();
         nemesis.start();
         disturbances.start();
         new Mercy(this).start();
@@ -137,12 +141,25 @@ final class World implements AutoCloseable {
 
     /** Nothing goes wrong any more by itself. */
     void calm() {
-        stormy = false;
+        calmSinceNanos = loop.nowNanos();
         network.calm();
     }
 
     boolean isStormy() {
-        return stormy;
+        return calmSinceNanos == Long.MAX_VALUE;
+    }
+
+    /** Far in the future while the storm lasts. */
+    long calmSinceNanos() {
+        return calmSinceNanos;
+    }
+
+    Bounds bounds() {
+        return bounds;
+    }
+
+    Compactor compactor() {
+        return compactor;
     }
 
     /** A name that no client has had. */
@@ -165,7 +182,9 @@ final class World implements AutoCloseable {
 
     /** Whether history goes at all. */
     boolean isCompacted() {
-        return options.of(Setting.COMPACT_MILLIS) > 0 || options.of(Setting.KEPT_MILLIS) > 0;
+        return options.of(Setting.COMPACT_MILLIS) > 0
+                || options.of(Setting.KEPT_MILLIS) > 0
+                || options.of(Setting.QUOTA_BYTES) > 0;
     }
 
     Disturbances disturbances() {

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
 import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Downgrade;
@@ -86,7 +87,8 @@ public final class EntryCodec {
     public static Decoded decode(Bytes payload) {
         try {
             Decoded put = decodePut(payload);
-            return put == null ? decodeAny(payload, Nesting.MESSAGES_MAX) : put;
+            int nestingMax = Defect.ENTRY_TOO_DEEP.isOn() ? Nesting.FIRST_MESSAGES_MAX : Nesting.MESSAGES_MAX;
+            return put == null ? decodeAny(payload, nestingMax) : put;
         } catch (IOException malformed) {
             throw new IllegalArgumentException(
                     "payload: %d bytes (expected: an entry)".formatted(payload.length()), malformed);

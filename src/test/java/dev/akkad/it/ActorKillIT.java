@@ -61,6 +61,7 @@ final class ActorKillIT {
             "watch-session",
             "publisher",
             "peer-probe",
+            "timeouts",
             "membership",
             "export",
             "checks",

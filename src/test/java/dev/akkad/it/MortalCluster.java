@@ -110,7 +110,8 @@ final class MortalCluster implements Members, AutoCloseable {
                 new MemberSettings.Timing(Duration.ofMillis(20), 3, 25, Duration.ofMinutes(10), LIMIT),
                 new MemberSettings.Limits(0, 1 << 20, 128, 100_000, 5_000, logBytesMax),
                 new MemberSettings.AutoCompaction(MemberSettings.AutoCompaction.Mode.REVISION, Integer.MAX_VALUE),
-                new MemberSettings.Upkeep(false, Duration.ofMillis(500), Duration.ZERO, 10, Duration.ofMillis(10), 0),
+                new MemberSettings.Upkeep(
+                        false, Duration.ofMillis(500), Duration.ZERO, 10, Duration.ofMillis(10), 0, Duration.ZERO),
                 AuthSettings.DEFAULT,
                 new MemberSettings.Reconfiguration(false, 1, false));
     }

@@ -57,6 +57,7 @@ final class ActorDeathsTest {
             "watch-session",
             "publisher",
             "peer-probe",
+            "timeouts",
             "membership",
             "export");
 

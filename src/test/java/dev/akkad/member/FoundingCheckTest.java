@@ -17,17 +17,18 @@ final class FoundingCheckTest {
 
     private final TestInbox<MemberGuardian.Command> guardian = TestInbox.create();
     private final List<PeerMessage> sent = new ArrayList<>();
+    private MemberContext member;
     private boolean founded;
 
     private BehaviorTestKit<RaftMember.Command> check(int founders) {
         List<MemberInfo> infos = LongStream.rangeClosed(1, founders)
                 .mapToObj(id -> new MemberInfo(id, "m" + id, List.of("http://m" + id), List.of(), false))
                 .toList();
-        return BehaviorTestKit.create(
-                FoundingCheck.create(MemberContexts.founding(SELF, infos, sent), guardian.getRef(), () -> {
-                    founded = true;
-                    return Behaviors.empty();
-                }));
+        member = MemberContexts.founding(SELF, infos, sent);
+        return BehaviorTestKit.create(FoundingCheck.create(member, guardian.getRef(), () -> {
+            founded = true;
+            return Behaviors.empty();
+        }));
     }
 
     private static void askAgain(BehaviorTestKit<RaftMember.Command> check, int times) {
@@ -85,5 +86,16 @@ final class FoundingCheckTest {
         List<String> done = new ArrayList<>();
         check(3).run(new RaftMember.HandOver(() -> done.add("done")));
         assertThat(done).isNotEmpty();
+    }
+
+    @Test
+    void aRemovedMemberFoundsNothingWhateverTheOthersSay() {
+        var check = check(3);
+        member.isRemoved = true;
+
+        check.run(new RaftMember.PeerKnows(2, false));
+        askAgain(check, MANY);
+
+        assertThat(founded).isFalse();
     }
 }

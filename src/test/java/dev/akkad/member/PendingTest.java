@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 
 final class PendingTest {
     private static final Outcome DONE = new Outcome.Done(new Response.Done(7));
+    private static final QueueLimits LIMITS = new QueueLimits(10, 1000, 1, 1, 1, 1);
 
-    private final Pending pending = new Pending();
+    private final Pending pending = new Pending(LIMITS);
     private final List<Outcome> answers = new ArrayList<>();
 
     private boolean register(long id, long startedMillis) {
@@ -30,7 +31,7 @@ final class PendingTest {
 
         pending.complete(1, DONE);
         pending.complete(1, DONE);
-        int failed = pending.expire(100, waiting -> EtcdError.TIMEOUT);
+        int failed = pending.expire(100, waiting -> EtcdError.TIMEOUT).size();
 
         assertThat(answers).containsExactly(DONE);
         assertThat(failed).isZero();
@@ -71,7 +72,7 @@ final class PendingTest {
         register(3, 30);
         pending.complete(1, DONE);
 
-        int failed = pending.expire(20, waiting -> EtcdError.TIMEOUT);
+        int failed = pending.expire(20, waiting -> EtcdError.TIMEOUT).size();
 
         assertThat(failed).isEqualTo(1);
         assertThat(answers).containsExactly(DONE, new Outcome.Refused(EtcdError.TIMEOUT));
@@ -97,7 +98,7 @@ final class PendingTest {
         register(2, 0);
         pending.begin(1);
 
-        int failed = pending.expire(100, waiting -> EtcdError.TIMEOUT);
+        int failed = pending.expire(100, waiting -> EtcdError.TIMEOUT).size();
         pending.complete(1, DONE);
 
         assertThat(failed).isEqualTo(1);
@@ -137,11 +138,11 @@ final class PendingTest {
 
     @Test
     void tooManyRequestsAreRefusedAtOnce() {
-        for (int id = 1; id <= Pending.REQUESTS_MAX; id++) {
+        for (int id = 1; id <= LIMITS.requests(); id++) {
             assertThat(register(id, 0)).isTrue();
         }
 
-        boolean taken = register(Pending.REQUESTS_MAX + 1, 0);
+        boolean taken = register(LIMITS.requests() + 1, 0);
 
         assertThat(taken).isFalse();
         assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
@@ -155,5 +156,34 @@ final class PendingTest {
         pending.failAll(EtcdError.STOPPED);
 
         assertThat(answers).hasSize(2).containsOnly(new Outcome.Refused(EtcdError.STOPPED));
+    }
+
+    @Test
+    void writesAreRefusedWhileTooManyBytesWaitAndReadsAreNot() {
+        assertThat(register(1, Pending.Kind.PROPOSAL, 5000))
+                .as("one alone may be larger than the limit")
+                .isTrue();
+        assertThat(register(2, Pending.Kind.PROPOSAL, 1)).isFalse();
+        assertThat(register(3, Pending.Kind.READ, 0)).isTrue();
+
+        pending.complete(1, DONE);
+
+        assertThat(register(4, Pending.Kind.PROPOSAL, 1)).isTrue();
+    }
+
+    @Test
+    void leasesAreRenewedWhileOtherRequestsAreRefused() {
+        for (int id = 1; id <= LIMITS.requests(); id++) {
+            register(-id, Pending.Kind.READ, 0);
+        }
+
+        for (int id = 1; id <= Pending.LEASE_REQUESTS_MAX; id++) {
+            assertThat(register(id, Pending.Kind.LEASE, 0)).isTrue();
+        }
+        assertThat(register(Long.MAX_VALUE, Pending.Kind.LEASE, 0)).isFalse();
+    }
+
+    private boolean register(long id, Pending.Kind kind, int bytes) {
+        return pending.register(new Pending.Waiting(id, kind, 0, bytes, answers::add));
     }
 }

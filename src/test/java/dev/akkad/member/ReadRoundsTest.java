@@ -15,25 +15,45 @@ final class ReadRoundsTest {
     private final ReadRounds rounds = new ReadRounds(new ReadMeters(), new AtomicLong()::incrementAndGet);
 
     @Test
-    void anAnswerReleasesItsOwnRoundOnly() {
+    void anAnswerReleasesNoLaterRound() {
         long first = rounds.begin(List.of(FIRST), 0);
-        long second = rounds.begin(List.of(SECOND), 0);
+        rounds.begin(List.of(SECOND), 0);
 
-        ReadRounds.Ready ready = rounds.ready(new Step.ReadReady(second, 9));
-
-        assertThat(ready).isEqualTo(new ReadRounds.Ready(9, List.of(SECOND)));
-        assertThat(rounds.drop(first)).containsExactly(FIRST);
-        assertThat(rounds.size()).isZero();
+        assertThat(rounds.ready(new Step.ReadReady(first, 9))).isEqualTo(new ReadRounds.Ready(9, List.of(FIRST)));
+        assertThat(rounds.ready(new Step.ReadReady(first, 9)).reads()).isEmpty();
     }
 
     @Test
-    void aLostRoundIsTakenBackAndItsLateAnswerMeansNothing() {
-        long lost = rounds.begin(List.of(FIRST), 0);
-        rounds.begin(List.of(SECOND), 400);
+    void aLostRoundIsServedByTheNext() {
+        rounds.dropped(rounds.begin(List.of(FIRST), 0));
+        assertThat(rounds.isOverdue(0)).isTrue();
 
-        assertThat(rounds.dropStale(ReadRounds.RETRY_MILLIS)).containsExactly(FIRST);
-        assertThat(rounds.ready(new Step.ReadReady(lost, 9)).reads()).isEmpty();
-        assertThat(rounds.size()).isEqualTo(1);
+        long second = rounds.begin(List.of(SECOND), 0);
+
+        assertThat(rounds.ready(new Step.ReadReady(second, 9)).reads()).containsExactly(FIRST, SECOND);
+        assertThat(rounds.size()).isZero();
+    }
+
+    /** Else no read would ever be answered where each round takes that long. */
+    @Test
+    void aLateAnswerCountsAlthoughTheQuestionWasRepeated() {
+        long late = rounds.begin(List.of(FIRST), 0);
+        assertThat(rounds.isOverdue(ReadRounds.RETRY_MILLIS - 1)).isFalse();
+        assertThat(rounds.isOverdue(ReadRounds.RETRY_MILLIS)).isTrue();
+        rounds.begin(List.of(), ReadRounds.RETRY_MILLIS);
+
+        assertThat(rounds.ready(new Step.ReadReady(late, 9)).reads()).containsExactly(FIRST);
+    }
+
+    @Test
+    void roundsAreClosedOnceNobodyWaitsForThemOrAnyBefore() {
+        rounds.begin(List.of(FIRST), 0);
+        rounds.begin(List.of(SECOND), 0);
+        rounds.begin(List.of(), 0);
+
+        rounds.tick(0, id -> id == SECOND.id());
+
+        assertThat(rounds.size()).isEqualTo(2);
     }
 
     @Test

@@ -23,7 +23,7 @@ final class ReadersTest {
 
     private final TestInbox<Reader.Command> points = TestInbox.create();
     private final TestInbox<Reader.Command> lists = TestInbox.create();
-    private final Pending pending = new Pending();
+    private final Pending pending = new Pending(QueueLimits.forLog(0));
     private final Readers readers =
             new Readers(lane(points), List.of(lane(lists)), lane(TestInbox.<Reader.Command>create()), pending);
 

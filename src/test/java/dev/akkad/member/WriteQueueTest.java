@@ -14,7 +14,7 @@ final class WriteQueueTest {
     private static final Message VOTE = new Message.VoteResponse(3, 1, 2, true);
     private static final Message OTHER_VOTE = new Message.VoteResponse(4, 1, 3, true);
 
-    private final WriteQueue writes = new WriteQueue();
+    private final WriteQueue writes = new WriteQueue(8 << 20);
 
     private static Step step(long sequence, List<RaftEvent> events, List<Message> afterWrite) {
         return new Step(sequence, events, List.of(), afterWrite, List.of(), List.of(), List.of());
@@ -59,7 +59,7 @@ final class WriteQueueTest {
         int written = 0;
         while (writes.isDue()) {
             WriteQueue.Write write = writes.begin();
-            assertThat(write.entries()).isBetween(1L, WriteQueue.WRITE_BYTES_MAX >> 20);
+            assertThat(write.entries()).isBetween(1L, 8L);
             written += (int) write.entries();
             assertThat(write.sequence()).isEqualTo(written);
             assertThat(writes.persisted(write.sequence())).hasSize((int) write.entries());

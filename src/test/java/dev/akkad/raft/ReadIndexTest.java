@@ -149,7 +149,7 @@ final class ReadIndexTest {
         follower.step(receive(new Heartbeat(1, 1, 3, 0, 0)));
         follower.step(new Input.ReadIndex(7));
         Step last = null;
-        for (int i = 0; i < Cores.ELECTION_TICKS; i++) {
+        for (int i = 0; i < Follower.READ_ELECTIONS * Cores.ELECTION_TICKS; i++) {
             follower.step(receive(new Heartbeat(1, 1, 3, 0, 0)));
             last = follower.step(Input.Tick.INSTANCE);
         }

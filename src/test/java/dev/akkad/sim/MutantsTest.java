@@ -17,10 +17,10 @@ final class MutantsTest {
     void everyDefectIsFound(Defect defect) {
         Report report = Scenario.against(defect).convict(defect);
 
-        assertThat(report.isUnsafe())
+        assertThat(report.convicts(defect))
                 .as("%s %s", defect.key(), report.findings())
                 .isTrue();
-        assertThat(Simulation.run(report.options()).isUnsafe())
+        assertThat(Simulation.run(report.options()).convicts(defect))
                 .as("without the defect the same seed is sound")
                 .isFalse();
     }

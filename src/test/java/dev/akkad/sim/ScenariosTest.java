@@ -10,11 +10,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What etcd stumbled over, and the classics: akkad passes. */
 @ExtendWith(Quiet.class)
 final class ScenariosTest {
-    /** Without those that show what is still to be mended. */
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"SLOW_STORES", "LOST_DISK"})
+    @EnumSource
     void akkadPasses(Scenario scenario) {
         for (long seed = 1; seed <= 2; seed++) {
             Options options = scenario.options(seed);

@@ -1,5 +1,6 @@
 package dev.akkad.member.supervision;
 
+import dev.akkad.base.Defect;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -61,7 +62,7 @@ final class RestartPolicy {
 
     /** @param hasStarted false when it failed while it started */
     Verdict failed(Throwable failure, boolean hasStarted, long nowMillis) {
-        if (Failures.isError(failure)) {
+        if (Failures.isError(failure) && !Defect.ERROR_UNNOTICED.isOn()) {
             return new Broken();
         }
         while (!failedAtMillis.isEmpty() && failedAtMillis.element() <= nowMillis - WINDOW_MILLIS) {

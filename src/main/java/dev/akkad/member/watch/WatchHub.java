@@ -238,6 +238,13 @@ public final class WatchHub {
         return !waiting.isEmpty();
     }
 
+    /** Carries out all commands that wait. */
+    public void finishJoins() {
+        while (!waiting.isEmpty()) {
+            takeTurn();
+        }
+    }
+
     private boolean isCostly(HubCommand command) {
         return command instanceof HubCommand.Join join
                 && recent.reachBackTo(join.nextRevision())

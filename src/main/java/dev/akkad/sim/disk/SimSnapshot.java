@@ -5,8 +5,8 @@ import dev.akkad.store.CheckpointStore;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The durable state of one moment, in pieces. */
-final class SimSnapshot implements CheckpointStore.Snapshot {
+/** The durable state of one moment, in pieces. Clients get the same bytes: etcd's file format is not simulated. */
+final class SimSnapshot implements CheckpointStore.Snapshot, CheckpointStore.EtcdFile {
     private final long index;
     private final long term;
     private final byte[] bytes;
@@ -37,6 +37,21 @@ final class SimSnapshot implements CheckpointStore.Snapshot {
         Bytes piece = Bytes.wrap(Arrays.copyOfRange(bytes, at, end));
         at = end;
         return piece;
+    }
+
+    @Override
+    public boolean measure(int recordsMax) {
+        return true;
+    }
+
+    @Override
+    public long bytes() {
+        return bytes.length;
+    }
+
+    @Override
+    public String storageVersion() {
+        return "simulated";
     }
 
     @Override

@@ -197,7 +197,7 @@ final class SimStore implements CheckpointStore {
 
     @Override
     public EtcdFile etcdFile() {
-        throw new UnsupportedOperationException("files of etcd's format are not simulated");
+        return new SimSnapshot(disk.store());
     }
 
     @Override

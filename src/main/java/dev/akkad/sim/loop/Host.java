@@ -79,6 +79,11 @@ public final class Host {
         return held;
     }
 
+    /** Whether work from when it was slow is still to be done. */
+    public boolean isBusyAt(long now) {
+        return busyUntil > now;
+    }
+
     /** When work that comes now is done by a machine with one processor. */
     long readyAt(long now) {
         if (costNanos == 0) {
@@ -94,6 +99,11 @@ public final class Host {
         long at = begins + diskNanos.applyAsLong(begins);
         diskFreeAt.put(dispatcher, at);
         return at;
+    }
+
+    /** Whether some thread of it is held up beyond that time. */
+    public boolean isHeldUpAt(long nanos) {
+        return diskFreeAt.values().stream().anyMatch(at -> at > nanos);
     }
 
     /** Something keeps the disk thread {@code dispatcher} busy for so much longer. */

@@ -2,18 +2,13 @@ package dev.akkad.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.TestProbe;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.raft.Input;
-import dev.akkad.raft.Raft;
-import dev.akkad.raft.Step;
 import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What a client is told whose request was not answered in time. */
-final class LeadershipLogTest {
+final class TimeoutsTest {
     private static final long SELF = 7;
     /** As the settings of the test have it. */
     private static final long ELECTION_MILLIS = 1000;
@@ -21,27 +16,31 @@ final class LeadershipLogTest {
     private static final long ELECTED_AT_MILLIS = 50_000;
     private static final long LONG_AFTER = ELECTED_AT_MILLIS + 10 * ELECTION_MILLIS;
 
-    private final ActorTestKit kit = ActorTestKit.create();
-    private final TestProbe<MemberGuardian.Command> guardian = kit.createTestProbe();
     private final MemberContext member = MemberContexts.of(SELF, new ArrayList<>());
-    private final LeadershipLog leadership = new LeadershipLog(member, guardian.getRef());
-    private final Raft raft = MemberContexts.loneRaft(member);
-
-    @AfterEach
-    void shutdown() {
-        kit.shutdownTestKit();
-    }
 
     private void lead() {
-        for (Step step = raft.step(Input.Campaign.INSTANCE); !step.events().isEmpty(); ) {
-            step = raft.step(new Input.Persisted(step.sequence()));
-        }
-        assertThat(raft.leader()).isEqualTo(SELF);
-        member.raftView = new MemberContext.RaftView(raft.term(), SELF, raft.committed(), 1, ELECTED_AT_MILLIS, false);
+        member.raftView = new MemberContext.RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
     }
 
     private EtcdError reason(Pending.Kind kind, long startedMillis) {
-        return leadership.timeoutReason(new Pending.Waiting(1, kind, startedMillis, outcome -> {}), raft);
+        return Timeouts.reason(member, new Pending.Waiting(1, kind, startedMillis, outcome -> {}));
+    }
+
+    @Test
+    void whatHasTimedOutLeavesItsQueueWithoutALeader() {
+        member.pending.register(new Pending.Waiting(1, Pending.Kind.PROPOSAL, -LONG_AFTER, 100, outcome -> {}));
+        member.pending.register(new Pending.Waiting(2, Pending.Kind.READ, -LONG_AFTER, outcome -> {}));
+        member.pending.register(new Pending.Waiting(3, Pending.Kind.PROPOSAL, 0, 10, outcome -> {}));
+        member.proposals.putBack(new MemberContext.Proposal(1, Bytes.EMPTY));
+        member.reads.putBack(new MemberContext.Read(2, null));
+        member.proposals.putBack(new MemberContext.Proposal(3, Bytes.EMPTY));
+
+        Timeouts.refuseOverdue(member);
+
+        assertThat(member.proposals.size()).isOne();
+        assertThat(member.reads.size()).isZero();
+        assertThat(member.pending.bytes()).isEqualTo(10);
+        assertThat(member.proposalsFailed).hasValue(1);
     }
 
     @Test

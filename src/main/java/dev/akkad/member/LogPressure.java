@@ -1,0 +1,101 @@
+package dev.akkad.member;
+
+import dev.akkad.base.Defect;
+import dev.akkad.raft.Message;
+import dev.akkad.raft.Raft;
+
+/**
+ * Bounds the log in memory when the store does not keep up, since only what the store holds can be compacted away.
+ *
+ * <p>First this member's own clients wait. When the log is full, entries from peers are dropped as if the network had
+ * lost them: a leader sends its own again, and a forwarded write times out, as in etcd. A leader whose store stands
+ * still lets another member lead.
+ */
+final class LogPressure {
+    /** Multiples of the size at which the log is compacted. */
+    static final int HIGH = 4;
+
+    static final int FULL = 8;
+
+    private static final int DOUBLINGS_MAX = 4;
+
+    private final MemberContext member;
+    private final MemberSettings.Limits limits;
+    private long admittedAt;
+    private int handOvers;
+    private long stored;
+    private long movedAtMillis;
+
+    LogPressure(MemberContext member) {
+        this.member = member;
+        this.limits = member.settings().limits();
+        this.movedAtMillis = member.clock().monotonicMillis();
+    }
+
+    /** Whether the log and the writes that wait already leave no memory for another. On any thread. */
+    static boolean refusesWrites(MemberContext member) {
+        MemberSettings.Limits limits = member.settings().limits();
+        long waiting = member.pending.bytes();
+        return waiting > 0 && waiting + member.logBytes > limits.queues().proposalBytes() + HIGH * limits.logBytesMax();
+    }
+
+    /**
+     * Whether a batch of writes of this member's clients may be proposed now. A high log takes one for each write of
+     * the store, so that the entries of peers do not starve them.
+     */
+    boolean admitsBatch(Raft raft) {
+        if (raft.lastIndex() - raft.committed() > limits.queues().uncommittedEntries()) {
+            return false;
+        }
+        long durable = member.durableIndex();
+        if (!isAbove(HIGH, raft) || durable >= raft.lastIndex()) {
+            return true;
+        }
+        boolean isDue = durable != admittedAt && !isAbove(FULL, raft);
+        admittedAt = durable;
+        return isDue;
+    }
+
+    /**
+     * Whether there is no room for the entries in a peer's message. A follower whose store holds all that is committed
+     * takes them anyway: the rest of its log may need the entry of a new term to be committed.
+     */
+    boolean drops(Message message, Raft raft) {
+        if (!isAbove(FULL, raft)) {
+            return false;
+        }
+        if (message instanceof Message.AppendRequest append) {
+            return !append.entries().isEmpty() && member.durableIndex() < raft.committed();
+        }
+        return message instanceof Message.ForwardedProposal && member.durableIndex() < raft.lastIndex();
+    }
+
+    /**
+     * Whether this member should hand over now: it leads, and its store has held its clients up for a request's
+     * time-out. It waits twice as long each further time, since the other stores may be as slow. Call once a tick.
+     */
+    boolean isLeaderStuck(Raft raft, long nowMillis) {
+        long durable = member.durableIndex();
+        boolean isHeldUp = member.store() != null
+                && durable < raft.released()
+                && (member.appliedIndex < raft.released() || isAbove(HIGH, raft));
+        if (!isHeldUp) {
+            handOvers = 0;
+        }
+        if (!isHeldUp || durable != stored || raft.leader() != raft.id()) {
+            stored = durable;
+            movedAtMillis = nowMillis;
+        }
+        long patience = member.settings().timing().requestTimeout().toMillis() << handOvers;
+        if (nowMillis - movedAtMillis <= patience || raft.heir() == 0 || Defect.STUCK_STORE_LEADS.isOn()) {
+            return false;
+        }
+        handOvers = Math.min(handOvers + 1, DOUBLINGS_MAX);
+        movedAtMillis = nowMillis;
+        return true;
+    }
+
+    private boolean isAbove(int multiple, Raft raft) {
+        return raft.logBytes() > multiple * limits.logBytesMax() && !Defect.LOG_UNBOUNDED.isOn();
+    }
+}

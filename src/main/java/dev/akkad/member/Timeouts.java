@@ -1,0 +1,71 @@
+package dev.akkad.member;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.base.Defect;
+import dev.akkad.machine.EtcdError;
+import java.time.Duration;
+
+/**
+ * Refuses requests that have waited too long, and frees what they hold. It is an actor of its own, because clients need
+ * it most when the others wait for a disk.
+ */
+final class Timeouts {
+    static final Duration INTERVAL = Duration.ofMillis(250);
+
+    enum Check {
+        INSTANCE
+    }
+
+    private Timeouts() {}
+
+    static Behavior<Check> create(MemberContext member) {
+        return Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(Check.INSTANCE, Duration.ZERO, INTERVAL);
+            return Behaviors.receiveMessage(check -> {
+                refuseOverdue(member);
+                return Behaviors.same();
+            });
+        });
+    }
+
+    static void refuseOverdue(MemberContext member) {
+        Pending pending = member.pending;
+        long timeout = member.settings().timing().requestTimeout().toMillis();
+        for (Pending.Kind kind :
+                pending.expire(member.clock().monotonicMillis() - timeout, waiting -> reason(member, waiting))) {
+            if (kind == Pending.Kind.PROPOSAL) {
+                member.proposalsFailed.incrementAndGet();
+                member.metrics().proposalFailed();
+            } else if (kind == Pending.Kind.READ) {
+                member.meters.reads().failedRounds.increment();
+            }
+        }
+        // Without a leader nobody takes from these queues.
+        if (!Defect.EXPIRED_STAY_QUEUED.isOn()) {
+            member.proposals.keepOnly(proposal -> pending.isWaiting(proposal.id()));
+            member.reads.keepOnly(read -> pending.isWaiting(read.id()));
+            member.confirmedReads.keepOnly(pending::isWaiting);
+        }
+    }
+
+    /** Why a request was not answered in time, in etcd's words (semantics 9.2). */
+    static EtcdError reason(MemberContext member, Pending.Waiting waiting) {
+        MemberContext.RaftView view = member.raftView;
+        long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();
+        long electionMillis = member.settings().timing().electionTimeout().toMillis();
+        boolean crossedElection = beforeElection > 0 && beforeElection < 2 * electionMillis;
+        return switch (waiting.kind()) {
+            case LEASE -> view.leader() == 0 ? EtcdError.NO_LEADER : EtcdError.TIMEOUT;
+            case OPENING -> EtcdError.TIMEOUT;
+            case TRANSFER -> EtcdError.TIMEOUT_LEADER_TRANSFER;
+            case READ -> crossedElection ? EtcdError.LEADER_CHANGED : EtcdError.TIMEOUT;
+            case PROPOSAL -> {
+                if (view.leader() == 0 && !waiting.handedOver()) {
+                    yield EtcdError.DEADLINE_EXCEEDED;
+                }
+                yield crossedElection ? EtcdError.TIMEOUT_LEADER_FAIL : EtcdError.TIMEOUT;
+            }
+        };
+    }
+}

@@ -1,0 +1,132 @@
+package dev.akkad.sim;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.check.Action;
+import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.member.Caller;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** Switches authentication on, adds and deletes users, and checks that neither those nor strangers are served. */
+final class Administrator {
+    private static final String ROOT = "root";
+
+    /** As whom all clients call in a run with users: the name in a certificate. */
+    static final Caller CALLER = Caller.of(null, ROOT);
+
+    private static final long PAUSE_MILLIS = 300;
+    private static final long ROUND_MILLIS = 3000;
+    private static final Set<Outcome> THERE_ALREADY =
+            Set.of(new Outcome.Refused(EtcdError.USER_EXISTS), new Outcome.Refused(EtcdError.ROLE_EXISTS));
+    private static final List<Request> SET_UP = List.of(
+            new AuthRequest.UserAdd(ROOT, Bytes.EMPTY, true),
+            new AuthRequest.RoleAdd(ROOT),
+            new AuthRequest.UserGrantRole(ROOT, ROOT),
+            new AuthRequest.Enable());
+
+    private final World world;
+    private final SplittableRandom random;
+    private int guests;
+
+    /** An index at which authentication is on; 0 = it may still be off. */
+    private long enabledAt;
+
+    Administrator(World world) {
+        this.world = world;
+        this.random = world.options().stream("administrator");
+    }
+
+    void start() {
+        if (world.options().of(Setting.USERS) != 0) {
+            changeUsers();
+            intrude();
+        }
+    }
+
+    private void changeUsers() {
+        if (!world.isWorking()) {
+            return;
+        }
+        if (enabledAt == 0) {
+            inOrder(SET_UP, () -> enabledAt = world.consensus().committed());
+        } else {
+            addAndDelete("guest" + ++guests);
+        }
+        world.laterMillis(ROUND_MILLIS, this::changeUsers);
+    }
+
+    private void addAndDelete(String guest) {
+        List<Request> life = List.of(
+                new AuthRequest.UserAdd(guest, Bytes.EMPTY, true),
+                new AuthRequest.UserGrantRole(guest, ROOT),
+                new AuthRequest.UserDelete(guest));
+        Request read = Requests.of(Action.Read.of("k0"));
+        inOrder(life, () -> {
+            world.tally().count("users deleted");
+            expectRefusal(
+                    anyone(),
+                    "a deleted user",
+                    (node, reply) -> node.as(Caller.of(null, guest)).submit(read, reply));
+        });
+    }
+
+    /** Asks each once, and gives up at the first that is not answered: it may still be carried out later. */
+    private void inOrder(List<Request> requests, Runnable then) {
+        if (requests.isEmpty()) {
+            then.run();
+        } else if (world.isWorking()) {
+            world.door()
+                    .ask(
+                            anyone(),
+                            new Question.Submit(requests.get(0)),
+                            outcome -> {
+                                if (outcome instanceof Outcome.Done || THERE_ALREADY.contains(outcome)) {
+                                    inOrder(requests.subList(1, requests.size()), then);
+                                }
+                            },
+                            () -> {});
+        }
+    }
+
+    /** A member lists leases without asking the others, so only its own store tells it that nobody may. */
+    private void intrude() {
+        if (!world.isWorking()) {
+            return;
+        }
+        SimMember member = anyone();
+        if (enabledAt > 0 && member.storedIndex() >= enabledAt) {
+            expectRefusal(
+                    member,
+                    "a stranger",
+                    (node, reply) -> node.as(Caller.NOBODY).leases(reply));
+        }
+        world.laterMillis(PAUSE_MILLIS, this::intrude);
+    }
+
+    private void expectRefusal(SimMember member, String who, Question question) {
+        world.door()
+                .ask(
+                        member,
+                        question,
+                        outcome -> {
+                            if (outcome instanceof Outcome.Done
+                                    && !member.disk().isWiped()) {
+                                world.findings()
+                                        .add(
+                                                Findings.Kind.SAFETY,
+                                                "%s served %s: %s".formatted(member.name(), who, outcome));
+                            } else {
+                                world.tally().count("strangers refused");
+                            }
+                        },
+                        () -> {});
+    }
+
+    private SimMember anyone() {
+        return world.members().get(random.nextInt(world.members().size()));
+    }
+}

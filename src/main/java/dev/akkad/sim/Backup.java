@@ -1,0 +1,61 @@
+package dev.akkad.sim;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.member.Export;
+import dev.akkad.member.ExportListener;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A client that takes a copy of a store, slowly. It must get all of it, or be told that it will not. */
+final class Backup implements ExportListener {
+    private static final long PAUSE_MILLIS = 200;
+
+    private final World world;
+    private final SimMember.Process process;
+    private @Nullable Export export;
+    private long bytesLeft;
+    private boolean isOver;
+
+    Backup(World world, SimMember.Process process) {
+        this.world = world;
+        this.process = process;
+        world.loop()
+                .submit(
+                        process.host(),
+                        () -> export = world.door().enter(process).export(this));
+    }
+
+    boolean isWaiting() {
+        return !isOver && process.host().isAlive();
+    }
+
+    @Override
+    public void onOpened(long bytes, String storageVersion) {
+        bytesLeft = bytes;
+        later(Export::next);
+    }
+
+    @Override
+    public void onPiece(Bytes piece) {
+        bytesLeft -= piece.length();
+        isOver = bytesLeft == 0;
+        world.tally().add("copies taken", isOver ? 1 : 0);
+        later(isOver ? Export::close : Export::next);
+    }
+
+    @Override
+    public void onFailed(EtcdError error) {
+        isOver = true;
+    }
+
+    private void later(Consumer<Export> step) {
+        world.laterMillis(
+                PAUSE_MILLIS,
+                () -> world.loop().submit(process.host(), () -> {
+                    if (export != null) {
+                        step.accept(export);
+                    }
+                }));
+    }
+}

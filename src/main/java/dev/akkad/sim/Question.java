@@ -1,0 +1,20 @@
+package dev.akkad.sim;
+
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.member.Member;
+import dev.akkad.member.Reply;
+
+/** What a client asks of a member. */
+@FunctionalInterface
+interface Question {
+    void ask(Member member, Reply<Outcome> reply);
+
+    /** A read or a write. */
+    record Submit(Request request) implements Question {
+        @Override
+        public void ask(Member member, Reply<Outcome> reply) {
+            member.submit(request, reply);
+        }
+    }
+}
