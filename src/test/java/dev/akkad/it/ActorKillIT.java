@@ -95,6 +95,7 @@ final class ActorKillIT {
                     run.load().awaitProgress(random.nextBoolean() ? 0 : WRITES_BETWEEN_KILLS, LIMIT);
                 }
                 actors.forEach(actor -> awaitDeath(run.cluster(), actor));
+                assertNoneEnded(run.cluster());
             }
             System.out.println("deaths by exception: " + round * actors.size());
             awaitAkkaCluster(run.cluster());
@@ -122,7 +123,8 @@ final class ActorKillIT {
     private void ends(Run run, String actor, Runnable failure, String reason) {
         MortalCluster cluster = run.cluster();
         CompletableFuture<Integer> death = kill(run, actor, random.nextInt(cluster.size()), failure);
-        int member = MortalCluster.await("the death of " + actor, death);
+        awaitDeath(cluster, actor);
+        int member = death.join();
         assertThat(MortalCluster.await("the end after " + actor, cluster.end(member)))
                 .startsWith(reason);
         cluster.restart(member);
@@ -144,11 +146,15 @@ final class ActorKillIT {
 
     private static void awaitDeath(MortalCluster cluster, String actor) {
         Eventually.holds("the death of " + actor, LIMIT, () -> {
-            assertNoneEnded(cluster);
             if (IDLE.contains(actor)) {
                 cluster.deaths.poke(actor); // again: the first may have gone to an actor system that was replaced
             }
-            return !cluster.deaths.ordered().contains(actor);
+            boolean areAllAlive = IntStream.range(0, cluster.size()).allMatch(cluster::isAlive);
+            boolean hasDied = !cluster.deaths.ordered().contains(actor);
+            if (!hasDied && !areAllAlive) {
+                assertNoneEnded(cluster); // says why
+            }
+            return hasDied;
         });
     }
 

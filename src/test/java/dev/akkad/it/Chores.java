@@ -16,6 +16,7 @@ import dev.akkad.member.Reply;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.Requests;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -67,7 +68,7 @@ final class Chores implements AutoCloseable {
     Chores(MortalCluster cluster, Watchers watchers) throws IOException {
         this.cluster = cluster;
         this.watchers = watchers;
-        learner.bind(new InetSocketAddress("127.0.0.1", 0));
+        learner.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         Eventually.holds("a lease", MortalCluster.LIMIT, () -> {
             MortalCluster.await(
                     "a grant", cluster.ask(0, "grant", submit(new Request.LeaseGrant(LEASE, LEASE_SECONDS))));

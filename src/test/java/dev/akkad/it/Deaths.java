@@ -51,11 +51,13 @@ public final class Deaths {
         throw new IllegalStateException("killed on purpose");
     }
 
+    @SuppressWarnings("DoNotCallSuggester") // throwing is its purpose
     static void error() {
         throw new AssertionError("killed on purpose");
     }
 
     /** One that Akka takes for fatal, and does not catch. */
+    @SuppressWarnings("DoNotCallSuggester") // throwing is its purpose
     static void fatalError() {
         throw new LinkageError("killed on purpose");
     }

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -160,8 +161,8 @@ final class MortalCluster implements Members, AutoCloseable {
     /** How often each answer was given, such as {@code Put done} or {@code Put TIMEOUT}, once all are there. */
     Map<String, Long> awaitAnswers() {
         members.values()
-                .forEach(member -> Map.copyOf(member.open)
-                        .forEach((answer, kind) -> await("the answer to " + kind + " on " + member.name, answer)));
+                .forEach(member -> List.copyOf(member.open)
+                        .forEach(call -> await("the answer to " + call.kind() + " on " + member.name, call.answer())));
         return new TreeMap<>(answers);
     }
 
@@ -195,6 +196,8 @@ final class MortalCluster implements Members, AutoCloseable {
         members.values().forEach(Incarnation::stop);
     }
 
+    private record Call(String kind, CompletableFuture<Outcome> answer) {}
+
     /** One member from its start to its end. */
     private final class Incarnation implements Surroundings, Endpoint {
         private final int index;
@@ -203,7 +206,7 @@ final class MortalCluster implements Members, AutoCloseable {
         /** Breaks streams and calls, as the end of a process does. */
         private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
-        private final Map<CompletableFuture<Outcome>, String> open = new ConcurrentHashMap<>();
+        private final Set<Call> open = ConcurrentHashMap.newKeySet();
         private final AtomicInteger actorSystems = new AtomicInteger();
         private final MemberSystem system;
         private final Endpoint endpoint;
@@ -237,11 +240,12 @@ final class MortalCluster implements Members, AutoCloseable {
 
         private CompletableFuture<Outcome> ask(String kind, BiConsumer<Member, Reply<Outcome>> request) {
             CompletableFuture<Outcome> answer = new CompletableFuture<>();
-            open.put(answer, kind);
+            Call call = new Call(kind, answer);
+            open.add(call);
             Reply<Outcome> reply = outcome -> {
                 answers.merge(
                         kind + " " + (outcome instanceof Outcome.Refused no ? no.error() : "done"), 1L, Long::sum);
-                open.remove(answer);
+                open.remove(call);
                 answer.complete(outcome);
             };
             if (gone.isDone()) {
@@ -256,7 +260,7 @@ final class MortalCluster implements Members, AutoCloseable {
             if (!gone.isDone()) {
                 await("a stop", system.stop().toCompletableFuture());
                 gone.complete(null);
-                open.keySet().forEach(answer -> answer.complete(new Outcome.Refused(EtcdError.STOPPED)));
+                open.forEach(call -> call.answer().complete(new Outcome.Refused(EtcdError.STOPPED)));
             }
         }
 
