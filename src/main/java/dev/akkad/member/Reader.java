@@ -28,8 +28,6 @@ final class Reader {
         INSTANCE
     }
 
-    private record Again(Work work) implements Command {}
-
     sealed interface Work {}
 
     record Reads(List<MemberContext.Read> reads) implements Work {}
@@ -76,7 +74,6 @@ final class Reader {
             Reader reader = new Reader(context, member, work);
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Next.INSTANCE, reader::onNext)
-                    .onMessage(Again.class, reader::onAgain)
                     .build();
         });
     }
@@ -84,10 +81,6 @@ final class Reader {
     private Behavior<Command> onNext() {
         Work next = work.poll();
         return next == null ? Behaviors.same() : carryOut(next);
-    }
-
-    private Behavior<Command> onAgain(Again again) {
-        return carryOut(again.work());
     }
 
     private Behavior<Command> carryOut(Work piece) {
@@ -174,7 +167,12 @@ final class Reader {
             LOG.warn("hash again: {}", e.toString());
         }
         member.pending.putBack(id);
-        context.scheduleOnce(AGAIN, context.getSelf(), new Again(query));
+        ActorRef<Command> self = context.getSelf();
+        Runnable again = () -> {
+            work.add(query); // not in a message, which a reader that dies takes with it
+            self.tell(Next.INSTANCE);
+        };
+        var unused = context.getSystem().scheduler().scheduleOnce(AGAIN, again, context.getExecutionContext());
         return Behaviors.same();
     }
 
