@@ -325,8 +325,9 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         }
         meter.endBatch();
         machine.applied();
-        announce(leaseChanges, !changes.isEmpty());
+        // Before the index is published: from then on MembershipDesk believes the refusal of a repeated request.
         changes.forEach(change -> member.changes.complete(change.id(), change.outcome()));
+        announce(leaseChanges, !changes.isEmpty());
         answers.send();
         releaseReads();
         unconfirmed++;
