@@ -34,7 +34,7 @@ final class Disturbances {
 
     void start() {
         world.members().stream().filter(member -> !member.isWell()).forEach(member -> disturbed(member.id()));
-        world.network().broken().forEach(link -> links.put(link, now()));
+        world.network().broken().forEach(this::disturbed);
         world.laterMillis(LOOK_MILLIS, this::start);
     }
 
@@ -45,6 +45,10 @@ final class Disturbances {
     /** Something has just happened to a member. */
     void disturbed(long id) {
         members.put(id, now());
+    }
+
+    void disturbed(Network.Link link) {
+        links.put(link, now());
     }
 
     /** Others count from now on, or somebody is gone for good. */

@@ -356,6 +356,7 @@ final class Nemesis {
     }
 
     private void cutWhile(long nanos, Set<Network.Link> links) {
+        links.forEach(world.disturbances()::disturbed); // it may be over before Disturbances looks
         links.forEach(link -> world.network().cut(link.from(), link.to()));
         mendAfter(nanos, () -> links.forEach(link -> world.network().mend(link.from(), link.to())));
     }
