@@ -3,6 +3,7 @@ package dev.akkad.member;
 import dev.akkad.base.Defect;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
+import java.util.List;
 
 /**
  * Bounds the log in memory when the store does not keep up, since only what the store holds can be compacted away.
@@ -71,10 +72,10 @@ final class LogPressure {
     }
 
     /**
-     * Whether this member should hand over now: it leads, and its store has held its clients up for a request's
-     * time-out. It waits twice as long each further time, since the other stores may be as slow. Call once a tick.
+     * To whom this member should hand over now, 0 = nobody. That is when it leads, and its store has held its clients
+     * up for a request's time-out; twice as long each further time, since all stores may be as slow. Call once a tick.
      */
-    boolean isLeaderStuck(Raft raft, long nowMillis) {
+    long successor(Raft raft, long nowMillis) {
         long durable = member.durableIndex();
         boolean isHeldUp = member.store() != null
                 && durable < raft.released()
@@ -82,17 +83,26 @@ final class LogPressure {
         if (!isHeldUp) {
             handOvers = 0;
         }
-        if (!isHeldUp || durable != stored || raft.leader() != raft.id()) {
+        if (!isHeldUp || durable != stored) {
             stored = durable;
             movedAtMillis = nowMillis;
         }
         long patience = member.settings().timing().requestTimeout().toMillis() << handOvers;
-        if (nowMillis - movedAtMillis <= patience || raft.heir() == 0 || Defect.STUCK_STORE_LEADS.isOn()) {
-            return false;
+        boolean isStuck = nowMillis - movedAtMillis > patience && !Defect.STUCK_STORE_LEADS.isOn();
+        long next = isStuck && raft.isReadyForChange() ? nextInRing(raft) : 0;
+        if (next != 0) {
+            handOvers = Math.min(handOvers + 1, DOUBLINGS_MAX);
+            movedAtMillis = nowMillis;
         }
-        handOvers = Math.min(handOvers + 1, DOUBLINGS_MAX);
-        movedAtMillis = nowMillis;
-        return true;
+        return next;
+    }
+
+    /** Nobody knows whose store works. By the order of ids, two that are stuck do not pass the lead back and forth. */
+    private static long nextInRing(Raft raft) {
+        List<Long> able = raft.membership().voters().stream()
+                .filter(id -> id != raft.id() && raft.recentlyActive(id) && raft.matchIndex(id) >= raft.committed())
+                .toList();
+        return able.stream().filter(id -> id > raft.id()).findFirst().orElse(able.isEmpty() ? 0 : able.get(0));
     }
 
     private boolean isAbove(int multiple, Raft raft) {

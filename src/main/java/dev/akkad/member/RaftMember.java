@@ -374,9 +374,10 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         drain();
         rounds.tick(now, member.pending::isWaiting);
         drainReads();
-        if (pressure.isLeaderStuck(raft, now)) {
-            leadership.storeStuck(raft.heir());
-            perform(raft.step(new Input.TransferLeadership(raft.heir())));
+        long successor = pressure.successor(raft, now);
+        if (successor != 0) {
+            leadership.storeStuck(successor);
+            perform(raft.step(new Input.TransferLeadership(successor)));
         }
         return settle();
     }
