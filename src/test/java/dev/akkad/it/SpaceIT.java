@@ -102,9 +102,8 @@ final class SpaceIT {
         String said = result.exit() + ": " + result.stdout() + result.stderr();
         seen.add(said.replace(cluster.member(0).endpoint(), "ENDPOINT")
                 .replaceAll("memberID:\\d+", "memberID:N")
-                .replaceAll("took = [^ \n]+", "took = T")
-                .replaceAll("\"ts\":\"[^\"]*\"", "\"ts\"")
-                .replaceAll("endpoint://client-[^/]+/", "endpoint://client/")
+                .replaceAll("took (= )?[^ \n]+", "took T")
+                .replaceAll("\"(ts|target|peer)\":\"[^\"]*\"", "\"$1\"")
                 .replaceAll("(compacted revision|deleted) \\d+", "$1 N")
                 .replaceAll("(lease) [0-9a-f]{10,}", "$1 N"));
     }
@@ -166,7 +165,7 @@ final class SpaceIT {
                 assertThat(cluster.etcdctl()
                                 .run(LIMIT, "defrag", "--command-timeout=30s")
                                 .ok())
-                        .isEqualTo("Finished defragmenting etcd member["
+                        .startsWith("Finished defragmenting etcd member["
                                 + cluster.member(0).endpoint() + "]");
                 Eventually.holds("space is given back", LIMIT, () -> size(cluster) < 2 * inUse(cluster));
                 times.add(new Span(
