@@ -61,6 +61,7 @@
     <skipITs>false</skipITs>
     <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
     <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <akkad.archive.skip>true</akkad.archive.skip>
     <generated.proto.directory>${project.build.directory}/generated-sources/protobuf</generated.proto.directory>
   </properties>
 
@@ -655,6 +656,22 @@
                   <arg value="--tar" />
                   <arg value="${project.build.directory}/stage.tar" />
                   <arg value="${project.build.directory}/stage" />
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Made beside the tests it takes ten minutes, and until then every member starts without it. -->
+            <id>class-data-archive</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${akkad.archive.skip}</skip>
+              <target>
+                <exec executable="${project.basedir}/bin/akkad">
+                  <arg value="--make-archive" />
                 </exec>
               </target>
             </configuration>

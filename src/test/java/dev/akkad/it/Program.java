@@ -15,7 +15,8 @@ enum Program {
 
         @Override
         Map<String, String> environment() {
-            return Map.of("AKKAD_JAVA_OPTS", "-Xmx256m");
+            // Most members of tests live for seconds, too short for the optimizing compiler to earn what it costs.
+            return Map.of("AKKAD_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
         }
 
         @Override
