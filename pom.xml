@@ -565,6 +565,8 @@
         <version>3.5.6</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Leaves the processors to the members under test. -->
+          <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <akkad.it.fork>${surefire.forkNumber}</akkad.it.fork>
           </systemPropertyVariables>

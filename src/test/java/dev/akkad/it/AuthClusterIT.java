@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.RawHttp;
+import dev.akkad.SharesTheMachine;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.PutOption;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Users, roles and tokens on three members: by etcdctl, by jetcd, and by the gateway. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class AuthClusterIT {
     private static final String ROOT_PASSWORD = "root-has-a-long-password";
     private static final String ALICE_PASSWORD = "alice-has-a-long-password";

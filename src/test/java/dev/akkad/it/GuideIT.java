@@ -1,5 +1,6 @@
 package dev.akkad.it;
 
+import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does what the pages of docs tell a newcomer to do, and sees what they say one will see. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class GuideIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

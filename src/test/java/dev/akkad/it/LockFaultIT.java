@@ -2,6 +2,7 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.SharesTheMachine;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The leader is killed while many wait for one lock: at most one has it at any time, and they have it in turn. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class LockFaultIT {
     private static final int LOCKERS = 18;
     private static final int SERVED_BEFORE_THE_KILL = 4;

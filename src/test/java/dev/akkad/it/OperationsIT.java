@@ -2,6 +2,7 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does what the page for operators says, each part on its own. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class OperationsIT {
     private static final String PAGE = "docs/OPERATIONS.md";
 
