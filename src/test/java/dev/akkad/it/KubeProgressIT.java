@@ -2,6 +2,7 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.SharesTheMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
  * it for good, one that comes late holds up every consistent read.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class KubeProgressIT {
     private static final String PODS = "/registry/pods/";
     private static final String LEASES = "/registry/leases/";

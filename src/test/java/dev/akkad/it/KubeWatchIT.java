@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.SharesTheMachine;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchResponse;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Lists and watches together: what a watch cache is built from, at every member. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class KubeWatchIT {
     private static final String CORE = "/registry/core/";
     private static final String PODS = CORE + "pods/";

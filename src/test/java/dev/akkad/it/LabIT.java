@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.server.ExitCode;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * {@code -Dakkad.it.lab=full} at every kind of point, which takes twice as long.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class LabIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME_WRITES = 60;

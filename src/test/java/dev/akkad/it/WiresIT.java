@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SuppressWarnings("ImmutableEnumChecker") // functions without a state
+@SharesTheMachine
 final class WiresIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME_WRITES = 100;
