@@ -95,8 +95,8 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         }
     }
 
-    /** The last question of a peer, and the answer once there is one. */
-    private record Question(HashQuestion asked, @Nullable HashAnswer answer) {
+    /** The last question of a peer, and the answer once there is one: since {@code answeredMillis}. */
+    private record Question(HashQuestion asked, @Nullable HashAnswer answer, long answeredMillis) {
         boolean isAnswered(HashQuestion again) {
             return answer != null && asked.correlation() == again.correlation();
         }
@@ -437,7 +437,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
             if (questions.size() >= PEERS_MAX) {
                 questions.clear();
             }
-            questions.put(asked.from(), new Question(question, null));
+            questions.put(asked.from(), new Question(question, null, 0));
             ActorRef<Command> me = getContext().getSelf();
             readers.hash(new Reader.HashToCompare(
                     question.revision(),
@@ -451,13 +451,17 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
 
     private Behavior<Command> onHashedForPeer(HashedForPeer hashed) {
         HashAnswer answer = answer(hashed.question().correlation(), hashed.outcome());
-        Question question = new Question(hashed.question(), answer);
+        Question question =
+                new Question(hashed.question(), answer, member.clock().monotonicMillis());
         questions.put(hashed.peer(), question);
         tell(hashed.peer(), question);
         return this;
     }
 
-    /** The asker may have applied more of the log: it is repeated until this member stands there too. */
+    /**
+     * The asker may have applied more of the log. This member has an election time-out to get there, and then answers
+     * about the keys alone: an asker that has just started does not serve before.
+     */
     private void tell(long peer, Question question) {
         HashAnswer answer = question.answer();
         Machine machine = member.opened;
@@ -468,7 +472,9 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         }
         StateHash state = machine.stateHashAt(index);
         boolean isAhead = state == null && index > machine.appliedIndex();
-        if (isAhead) {
+        long waitedMillis = member.clock().monotonicMillis() - question.answeredMillis();
+        if (isAhead
+                && waitedMillis < member.settings().timing().electionTimeout().toMillis()) {
             send(peer, answer(answer.correlation(), HashState.UNDER_WAY));
         } else {
             send(peer, answer.with(state == null ? StateHash.NONE : state));

@@ -17,7 +17,7 @@ final class HashRound {
      * How long to wait.
      *
      * @param silentMillis for members of which nothing is heard
-     * @param workingMillis for members that say they are at it
+     * @param workingMillis for members that keep saying they are at it
      * @param afterMajorityMillis for the silent ones, once a majority of all members has answered
      */
     record Patience(long silentMillis, long workingMillis, long afterMajorityMillis) {}
@@ -29,7 +29,9 @@ final class HashRound {
     private final long startedMillis;
     private final int members;
     private final SortedSet<Long> unanswered;
-    private final SortedSet<Long> working = new TreeSet<>();
+    /** When each of those who have not answered last said that it is at it. */
+    private final SortedMap<Long, Long> working = new TreeMap<>();
+
     private final SortedMap<Long, HashAnswer> answers = new TreeMap<>();
     private long majorityMillis = Long.MAX_VALUE;
 
@@ -65,7 +67,7 @@ final class HashRound {
             return;
         }
         if (answer.state() == HashState.UNDER_WAY) {
-            working.add(from);
+            working.put(from, nowMillis);
             return;
         }
         unanswered.remove(from);
@@ -89,11 +91,11 @@ final class HashRound {
         if (unanswered.isEmpty()) {
             return true;
         }
-        if (!working.isEmpty()) {
-            return nowMillis - startedMillis >= patience.workingMillis();
-        }
-        return nowMillis - startedMillis >= patience.silentMillis()
-                || majorityMillis != Long.MAX_VALUE && nowMillis - majorityMillis >= patience.afterMajorityMillis();
+        long heardMillis = working.values().stream().reduce(startedMillis, Math::max);
+        return nowMillis - startedMillis >= patience.workingMillis()
+                || nowMillis - heardMillis >= patience.silentMillis()
+                || majorityMillis != Long.MAX_VALUE
+                        && nowMillis - Math.max(majorityMillis, heardMillis) >= patience.afterMajorityMillis();
     }
 
     StateHash ownState() {

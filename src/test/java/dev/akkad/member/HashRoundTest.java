@@ -45,7 +45,7 @@ final class HashRoundTest {
 
     @Test
     void whoIsAtItIsGivenTime() {
-        round.answered(2, answer(42, HashState.UNDER_WAY), 10);
+        round.answered(2, answer(42, HashState.UNDER_WAY), 59_000);
         assertThat(round.isOver(59_999)).isFalse();
         assertThat(round.isOver(60_000)).isTrue();
     }
@@ -69,5 +69,13 @@ final class HashRoundTest {
     void aloneThereIsNobodyToWaitFor() {
         assertThat(new HashRound(1, OWN, new StateHash(5, 7), List.of(), PATIENCE, 0).isOver(0))
                 .isTrue();
+    }
+
+    @Test
+    void whoFallsSilentWhileAtItIsNotWaitedForLong() {
+        round.answered(2, answer(42, HashState.HASHED), 10);
+        round.answered(3, answer(42, HashState.UNDER_WAY), 500);
+        assertThat(round.isOver(1_499)).isFalse();
+        assertThat(round.isOver(1_500)).isTrue();
     }
 }
