@@ -20,6 +20,8 @@ final class DiskTrouble implements DiskFaults {
 
     private record Place(File file, Point point) {}
 
+    private static final long TURN_NANOS = 100_000;
+
     private final World world;
     private final SimMember member;
     private final SplittableRandom random;
@@ -29,6 +31,8 @@ final class DiskTrouble implements DiskFaults {
     private long stalledUntil;
     private boolean isStoreStuck;
     private boolean toBlame;
+    /** Turns of the journal's thread that fold what a replay has read already, and do not wait for the disk. */
+    private long turnsInMemory;
 
     DiskTrouble(World world, SimMember member) {
         this.world = world;
@@ -70,6 +74,7 @@ final class DiskTrouble implements DiskFaults {
     /** A new process finds what the disk holds, not what failed before. */
     void processStarts() {
         toBlame = false;
+        turnsInMemory = 0;
     }
 
     /** Whether a process that ends because of its disk is right. */
@@ -93,7 +98,16 @@ final class DiskTrouble implements DiskFaults {
     /** How long an access takes that begins then. */
     long accessNanos(long begins, long mean) {
         long access = (long) (-Math.log(1 - random.nextDouble()) * mean);
+        if (turnsInMemory > 0) {
+            turnsInMemory--;
+            access = Math.min(access, TURN_NANOS);
+        }
         return Math.max(0, stalledUntil - begins) + access;
+    }
+
+    @Override
+    public void replays(int records) {
+        turnsInMemory = records / world.options().of(Setting.THROUGHPUT);
     }
 
     @Override

@@ -108,7 +108,11 @@ final class Network {
         }
         if (happens(Setting.REPLAY_PERMILLE) && !isProposal(payload)) {
             tally.count("packets replayed late");
-            loop.later(wire, replayNanos(), () -> arrive(packet));
+            loop.later(wire, replayNanos(), () -> {
+                if (!isCalm) {
+                    arrive(packet);
+                }
+            });
         }
     }
 

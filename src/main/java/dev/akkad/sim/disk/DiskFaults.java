@@ -25,4 +25,7 @@ public interface DiskFaults {
     default boolean isLow() {
         return false;
     }
+
+    /** So many records of the journal are read in one go. */
+    default void replays(int records) {}
 }

@@ -56,7 +56,9 @@ final class SimJournal implements JournalLog {
     @Override
     public void replay(long from, long to, Visitor visitor) throws IOException {
         disk.require(process);
-        for (Record record : disk.records()) {
+        List<Record> records = disk.records();
+        disk.faults().replays(records.size());
+        for (Record record : records) {
             if (record.sequence() >= from && record.sequence() <= to) {
                 visitor.visit(record);
             }
