@@ -114,7 +114,29 @@ public enum Defect {
     /** Until the store is open, anybody may list leases. */
     UNGUARDED_AT_START,
     /** A member that was forced to be alone removes the others whenever RaftMember starts again. */
-    FORCED_ALONE_AGAIN;
+    FORCED_ALONE_AGAIN,
+    /** A removed member ends before those who stay know of it. */
+    REMOVED_LEAVES_EARLY,
+    /** The log is compacted past a change of voters that is not confirmed. */
+    UNCONFIRMED_CHANGE_COMPACTED,
+    /** A leader hands over to the longest log, whether its member answers or not. */
+    HEIR_UNHEARD,
+    /** A new RaftMember does not ask to be woken for reads. */
+    READS_WAKE_NOBODY,
+    /** An actor is restarted however often it fails. */
+    RESTARTS_UNLIMITED,
+    /** A watcher that a compaction has overtaken goes on without former values. */
+    WATCH_LOSES_FORMER_VALUES,
+    /** A progress request waits for watches that were created after it. */
+    PROGRESS_AWAITS_NEW_WATCH,
+    /** A renewal is answered with the revision at its end. */
+    RENEWAL_REVISION_LATE,
+    /** Members compare their keys, and not leases, users, alarms or members. */
+    KEYS_COMPARED_ALONE,
+    /** A member that lags gives no hash until it has caught up. */
+    HASH_AWAITS_APPLY,
+    /** Entries that the receiver of a snapshot needs next are dropped when memory runs short. */
+    OVERFLOW_DROPPED;
 
     /** Never true but in a process that simulates. */
     private static boolean anyIsOn;
@@ -137,7 +159,13 @@ public enum Defect {
                     COMPACTION_FORGOTTEN,
                     HANGING_DISK_LEADS,
                     STUCK_STORE_LEADS,
-                    PROPOSALS_STAY_LOST -> true;
+                    PROPOSALS_STAY_LOST,
+                    HEIR_UNHEARD,
+                    READS_WAKE_NOBODY,
+                    RESTARTS_UNLIMITED,
+                    PROGRESS_AWAITS_NEW_WATCH,
+                    HASH_AWAITS_APPLY,
+                    OVERFLOW_DROPPED -> true;
             default -> false;
         };
     }

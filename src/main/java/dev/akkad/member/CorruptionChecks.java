@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Defect;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
@@ -472,7 +473,8 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         }
         StateHash state = machine.stateHashAt(index);
         boolean isAhead = state == null && index > machine.appliedIndex();
-        long waitedMillis = member.clock().monotonicMillis() - question.answeredMillis();
+        long waitedMillis =
+                Defect.HASH_AWAITS_APPLY.isOn() ? 0 : member.clock().monotonicMillis() - question.answeredMillis();
         if (isAhead
                 && waitedMillis < member.settings().timing().electionTimeout().toMillis()) {
             send(peer, answer(answer.correlation(), HashState.UNDER_WAY));

@@ -1,6 +1,7 @@
 package dev.akkad.member;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.base.Defect;
 import dev.akkad.raft.Raft;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -73,7 +74,7 @@ final class LeadershipLog {
         }
         changeTerm = raft.term();
         changeIndex = raft.lastConfigIndex();
-        boolean isConfirmed = raft.isChangeConfirmed();
+        boolean isConfirmed = raft.isChangeConfirmed() || Defect.REMOVED_LEAVES_EARLY.isOn();
         if (member.changeConfirmed != isConfirmed) {
             member.changeConfirmed = isConfirmed;
             guardian.tell(MemberGuardian.MembersChanged.INSTANCE);

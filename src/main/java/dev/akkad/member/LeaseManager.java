@@ -430,9 +430,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     }
 
     private void completeKeepAlive(KeepAlive keepAlive, long ttlSeconds) {
+        long revision = Defect.RENEWAL_REVISION_LATE.isOn() ? member.revision() : keepAlive.revision();
         member.pending.complete(
                 keepAlive.id(),
-                new Outcome.Done(new Response.LeaseKeepAlive(keepAlive.revision(), keepAlive.leaseId(), ttlSeconds)));
+                new Outcome.Done(new Response.LeaseKeepAlive(revision, keepAlive.leaseId(), ttlSeconds)));
     }
 
     private void answerTimeToLive(long from, TimeToLive query, boolean answers) {

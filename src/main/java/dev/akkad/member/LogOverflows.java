@@ -21,20 +21,22 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class LogOverflows {
-    private static final long RUN_BYTES = 1 << 20;
 
     /** @param atMillis when it was asked for: what is lost on the way is read again */
     private record Asked(long after, long atMillis) {}
 
     private final Supplier<ActorRef<OverflowKeeper.Command>> spawn;
     private final long repeatMillis;
+    private final long runBytes;
     private final Map<Long, Asked> asked = new TreeMap<>();
     private @Nullable ActorRef<OverflowKeeper.Command> keeper;
     private long keptAfter;
     private long keptTo;
     private int unwritten;
 
-    LogOverflows(Supplier<ActorRef<OverflowKeeper.Command>> spawn, long repeatMillis) {
+    /** @param runBytes of the entries in one append */
+    LogOverflows(Supplier<ActorRef<OverflowKeeper.Command>> spawn, long repeatMillis, long runBytes) {
+        this.runBytes = runBytes;
         this.spawn = spawn;
         this.repeatMillis = repeatMillis;
     }
@@ -61,7 +63,7 @@ final class LogOverflows {
             keptTo = neededAfter;
         }
         while (keptTo < upTo) {
-            List<Entry> run = raft.slice(keptTo + 1, upTo, RUN_BYTES);
+            List<Entry> run = raft.slice(keptTo + 1, upTo, runBytes);
             keeper.tell(new OverflowKeeper.Keep(raft.termAt(keptTo), run));
             unwritten++;
             keptTo += run.size();

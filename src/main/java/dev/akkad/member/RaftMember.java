@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
@@ -218,7 +219,9 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         }
         guardian.tell(new MemberGuardian.RaftStarted(getContext().getSelf()));
         getContext().getSelf().tell(Drain.INSTANCE);
-        getContext().getSelf().tell(DrainReads.INSTANCE);
+        if (!Defect.READS_WAKE_NOBODY.isOn()) {
+            getContext().getSelf().tell(DrainReads.INSTANCE);
+        }
         context.getLog()
                 .info(
                         "raft recovered: term {} log {}..{} applied {}",
@@ -370,7 +373,9 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         hasTicked = true;
         // Whoever woke a former life of this actor thinks that it has woken this one.
         member.proposals.rearm();
-        member.reads.rearm();
+        if (!Defect.READS_WAKE_NOBODY.isOn()) {
+            member.reads.rearm();
+        }
         drain();
         rounds.tick(now, member.pending::isWaiting);
         drainReads();

@@ -32,6 +32,10 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
 
     record Acked(PeerMessage.SnapshotAck ack) implements Command {}
 
+    private enum Begin implements Command {
+        INSTANCE
+    }
+
     private enum Silence implements Command {
         INSTANCE
     }
@@ -89,6 +93,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
+                .onMessageEquals(Begin.INSTANCE, () -> send(0))
                 .onMessage(Acked.class, this::onAcked)
                 .onMessageEquals(Silence.INSTANCE, this::onSilence)
                 .onSignal(PostStop.class, stop -> {
@@ -104,7 +109,9 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
         owner.tell(new RaftMember.SnapshotOpened(to, snapshot.index()));
         startedNanos = member.clock().monotonicNanos();
         meters.inFlight.of(peer()).increment();
-        return send(0);
+        // Not from here: an actor that ends while it is set up gets no PostStop, and would keep the store open.
+        getContext().getSelf().tell(Begin.INSTANCE);
+        return this;
     }
 
     private Behavior<Command> onAcked(Acked message) {

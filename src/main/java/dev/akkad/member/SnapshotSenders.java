@@ -49,7 +49,8 @@ final class SnapshotSenders {
                         OverflowKeeper.create(member, context.getSelf()),
                         BLOCKING,
                         () -> context.getSelf().tell(new RaftMember.FromOverflow(OverflowKeeper.Plain.LOST))),
-                member.settings().timing().electionTimeout().toMillis() / 3);
+                member.settings().timing().electionTimeout().toMillis() / 3,
+                member.settings().limits().queues().batchBytes());
     }
 
     void start(long to) {
@@ -121,7 +122,7 @@ final class SnapshotSenders {
 
     /** The log is dropped up to {@code upTo}: what a follower lacks goes to disk. */
     void dropping(Raft raft, long upTo) {
-        overflows.dropping(raft, neededAfter(raft), upTo);
+        overflows.dropping(raft, Defect.OVERFLOW_DROPPED.isOn() ? NOTHING : neededAfter(raft), upTo);
     }
 
     /** Reads from disk what followers need next. @return who is to be given more time to answer */

@@ -160,7 +160,7 @@ final class Core {
      */
     void compact(long index) {
         long upTo = Math.min(index, released);
-        if (!isChangeConfirmed()) {
+        if (!isChangeConfirmed() && !Defect.UNCONFIRMED_CHANGE_COMPACTED.isOn()) {
             upTo = Math.min(upTo, log.changeOfVoters() - 1);
         }
         if (upTo > log.baseIndex()) {

@@ -230,6 +230,9 @@ final class Replication {
     }
 
     private boolean isBetterHeir(Progress peer, Progress than) {
+        if (Defect.HEIR_UNHEARD.isOn()) {
+            return peer.match() > than.match();
+        }
         int heartbeats = HEARTBEATS_MISSED_MAX * core.settings.heartbeatTicks() + 1;
         boolean answers = peer.isActive(core.ticks(), heartbeats);
         if (answers != than.isActive(core.ticks(), heartbeats)) {

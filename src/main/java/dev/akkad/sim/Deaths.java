@@ -31,7 +31,8 @@ final class Deaths implements Strikes.Listener {
         world.disturbances().disturbed(member.id());
         world.tell("struck", member.name(), () -> actor);
         world.tally().count(Coverage.STRUCK + actor);
-        if (isBroken) {
+        if (isBroken || actor.equals("guardian")) { // nobody restarts the guardian
+
             member.broken(actor);
         }
     }

@@ -191,6 +191,31 @@ public enum Scenario {
     LOST_DISK(
             "wipe=60 crash=60 isolate-one=60 pause=60 partition=40 isolate-leader=30",
             EnumSet.of(Defect.FOUNDS_UNANSWERED)),
+    /** A member is removed while one of those who stay is cut off. */
+    REMOVED_IN_PARTITION(
+            Script.REMOVED_IN_PARTITION.setting()
+                    + " strict=0 tick-millis=100 election-ticks=50 snapshot-entries=1 catch-up-entries=0",
+            EnumSet.of(Defect.REMOVED_LEAVES_EARLY, Defect.UNCONFIRMED_CHANGE_COMPACTED)),
+    /** A leader hands over just after a follower with a whole log has died. */
+    DEAD_HEIR(Script.DEAD_HEIR.setting() + " members=5 election-ticks=50", EnumSet.of(Defect.HEIR_UNHEARD)),
+    /** A read comes between two actor systems. */
+    LOST_WAKE_UP(Script.LOST_WAKE_UP.setting() + " tick-millis=100", EnumSet.of(Defect.READS_WAKE_NOBODY)),
+    /** Every message kills an actor. */
+    POISON(Script.POISON.setting(), EnumSet.of(Defect.RESTARTS_UNLIMITED)),
+    /** A compaction overtakes a watcher that wants former values. */
+    OVERTAKEN_WATCH(
+            Script.OVERTAKEN_WATCH.setting() + " compaction-batch=1000", EnumSet.of(Defect.WATCH_LOSES_FORMER_VALUES)),
+    /** A watch is created right behind a progress request. */
+    PROGRESS_AND_CREATE(Script.PROGRESS_AND_CREATE.setting(), EnumSet.of(Defect.PROGRESS_AWAITS_NEW_WATCH)),
+    /** A revocation overtakes the answer to a renewal. */
+    RENEWAL_AND_REVOKE(
+            Script.RENEWAL_AND_REVOKE.setting() + " reorder-permille=1000", EnumSet.of(Defect.RENEWAL_REVISION_LATE)),
+    /** A member starts with the right keys and without a lease. */
+    OTHER_LEASES(Script.OTHER_LEASES.setting() + " compare-millis=60000", EnumSet.of(Defect.KEYS_COMPARED_ALONE)),
+    /** A member that starts compares itself with one that applies nothing. */
+    LAGGING_PEER(Script.LAGGING_PEER.setting() + " compare-millis=60000", EnumSet.of(Defect.HASH_AWAITS_APPLY)),
+    /** More is written than memory holds while a follower receives a snapshot. */
+    SLOW_RECEIVER(Script.SLOW_RECEIVER.setting() + " queues=1 election-ticks=50", EnumSet.of(Defect.OVERFLOW_DROPPED)),
     /** Guards on keys that are not there. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

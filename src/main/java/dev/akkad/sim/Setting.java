@@ -78,13 +78,15 @@ public enum Setting {
     /** How often a leader writes down what is left of leases, 0 = never. */
     CHECKPOINT_MILLIS(random -> pick(random, 0, 0, 500)),
     /** Whether a member that founds a cluster alone is first started with {@code --force-new-cluster}. */
-    FORCED_ALONE(random -> random.nextLong(2));
+    FORCED_ALONE(random -> random.nextLong(2)),
+    /** Which {@link Script} is played in place of clients and faults, from 1; 0 = none. */
+    SCRIPT(random -> 0);
 
     /** Drawn after everything else, so that a seed's climate stayed what it was when they came. */
     static final Set<Setting> DRAWN_LAST = Set.of(STRICT, KUBERNETES);
 
     /** Each drawn from a stream of its own: whatever comes later changes no other. */
-    static final Set<Setting> DRAWN_APART = EnumSet.range(MINORITY, FORCED_ALONE);
+    static final Set<Setting> DRAWN_APART = EnumSet.range(MINORITY, SCRIPT);
 
     private final ToLongFunction<SplittableRandom> draw;
 

@@ -75,6 +75,7 @@ final class SimMember {
 
     private long lastTermLed;
     private boolean gone;
+    private @Nullable Ending expectedEnding;
 
     /** @param founder whether it is one of those that the cluster begins with; others are told who they are */
     SimMember(World world, long id, String name, boolean founder) {
@@ -440,13 +441,18 @@ final class SimMember {
         }
     }
 
+    /** A script has given it a reason to end so. */
+    void mayEnd(Ending why) {
+        expectedEnding = why;
+    }
+
     private boolean isRight(Ending why) {
         return switch (why) {
             case DISK -> trouble.isToBlame();
             case INVARIANT -> broken == starts;
             case FORGOTTEN -> disk.isWiped();
             case REMOVED -> !world.consensus().membership().contains(id);
-            default -> false;
+            default -> why == expectedEnding;
         };
     }
 

@@ -36,14 +36,11 @@ public final class Simulation {
         Chance.seedThisThread(options.seed());
         Defect.onThisThread(defect);
         try (World world = new World(options, trace)) {
-            world.start();
-            long end = TimeUnit.SECONDS.toNanos(options.of(Setting.SECONDS));
-            world.loop().run(end, () -> !world.findings().isEmpty());
-            if (world.findings().isEmpty()) {
-                new Recovery(world).run();
+            if (options.of(Setting.SCRIPT) == 0) {
+                storm(world);
+            } else {
+                Script.play(world);
             }
-            new Judge(world).judge();
-            coverage(world);
             return new Report(
                     options,
                     world.loop().digest().toString(),
@@ -54,6 +51,17 @@ public final class Simulation {
         } finally {
             Defect.onThisThread(null);
         }
+    }
+
+    private void storm(World world) {
+        world.start();
+        long end = TimeUnit.SECONDS.toNanos(options.of(Setting.SECONDS));
+        world.loop().run(end, () -> !world.findings().isEmpty());
+        if (world.findings().isEmpty()) {
+            new Recovery(world).run();
+        }
+        new Judge(world).judge();
+        coverage(world);
     }
 
     /** A run in which nothing happened has shown nothing. */

@@ -37,6 +37,7 @@ final class Strikes implements Interception {
 
     private boolean isLate;
     private boolean isBroken;
+    private boolean repeats;
 
     Strikes(Listener listener) {
         this.listener = listener;
@@ -52,6 +53,13 @@ final class Strikes implements Interception {
         messagesLeft = messages;
         isLate = late;
         isBroken = broken;
+        repeats = false;
+    }
+
+    /** An exception ends this actor at each of its messages. */
+    void always(String name) {
+        after(1, name, false, false);
+        repeats = true;
     }
 
     /** Strikes nobody any more. */
@@ -76,6 +84,11 @@ final class Strikes implements Interception {
         }
         Behavior<Object> mortal = Behaviors.intercept(() -> new Mortal<T>(name), behavior);
         return mortal.narrow();
+    }
+
+    @Override
+    public <T> Behavior<T> withinEscalating(String name, Behavior<T> behavior) {
+        return within(name, behavior);
     }
 
     private final class Mortal<T> extends BehaviorInterceptor<Object, T> {
@@ -108,6 +121,7 @@ final class Strikes implements Interception {
             if (!isMeant || --messagesLeft > 0) {
                 return observed(() -> target.apply(context, its));
             }
+            messagesLeft = repeats ? 1 : 0;
             listener.struck(name, isBroken);
             if (isLate) {
                 Behavior<T> unused = target.apply(context, its);

@@ -67,7 +67,7 @@ final class SlowFollowerTest {
         data.found(new Identity(1, LEADER, "m"));
         member.store(data.openStore());
         keeper = BehaviorTestKit.create(OverflowKeeper.create(member, shell.getRef()));
-        overflows = new LogOverflows(keeper::getRef, REPEAT_MILLIS);
+        overflows = new LogOverflows(keeper::getRef, REPEAT_MILLIS, 1 << 20);
         carryOut(leader, leader.step(Input.Campaign.INSTANCE));
         deliverAll();
         assertThat(snapshotsNeeded).isOne();

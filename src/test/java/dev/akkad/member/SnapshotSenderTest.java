@@ -77,6 +77,7 @@ final class SnapshotSenderTest {
         store.applied(INDEX, 1);
         store.write(store.seal());
         sender = BehaviorTestKit.create(SnapshotSender.create(leader, FOLLOWER, raft.getRef()));
+        sender.runOne();
         Effect.TimerScheduled<?> timer = sender.expectEffectClass(Effect.TimerScheduled.class);
         assertThat(timer.duration()).isEqualTo(leader.settings().timing().electionTimeout());
         silence = (SnapshotSender.Command) timer.msg();

@@ -69,7 +69,7 @@ final class RestartPolicy {
             failedAtMillis.remove();
         }
         failedAtMillis.add(nowMillis);
-        if (failedAtMillis.size() >= failuresMax) {
+        if (failedAtMillis.size() >= failuresMax && !Defect.RESTARTS_UNLIMITED.isOn()) {
             return new GiveUp(failedAtMillis.size());
         }
         inARow = hasStarted && nowMillis - startedAtMillis >= CALM_MILLIS ? 1 : inARow + 1;

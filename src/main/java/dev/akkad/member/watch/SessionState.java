@@ -264,7 +264,7 @@ final class SessionState {
         boolean isCancelled = number < cancelNumber; // the client has not read that yet
         long told = isCancelled ? Math.min(revision, cancelRevision) : revision;
         List<Watcher> concerned = watchers.values().stream()
-                .filter(watcher -> watcher.number < number)
+                .filter(watcher -> watcher.number < number || Defect.PROGRESS_AWAITS_NEW_WATCH.isOn())
                 .toList();
         boolean synced = concerned.stream().allMatch(watcher -> isSynced(watcher, told));
         if (synced && told > 0 && (isCancelled || !concerned.isEmpty())) {

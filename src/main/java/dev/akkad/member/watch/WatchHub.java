@@ -1,6 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
+import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
@@ -298,7 +299,7 @@ public final class WatchHub {
      * was served before, memory tells what it has, unless it wants former values too.
      */
     private boolean isCompacted(HubCommand.Join join) {
-        boolean prevKv = join.selection().prevKv();
+        boolean prevKv = join.selection().prevKv() && !Defect.WATCH_LOSES_FORMER_VALUES.isOn();
         return join.nextRevision() < compactRevision
                 ? prevKv || !join.resumed()
                 : join.nextRevision() == compactRevision && prevKv && !join.resumed();

@@ -1,6 +1,7 @@
 package dev.akkad.sim.disk;
 
 import dev.akkad.base.Defect;
+import dev.akkad.machine.MachineStore;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.JournalDamagedException;
 import dev.akkad.store.JournalLog;
@@ -61,6 +62,11 @@ public final class Disk {
         store = new Contents();
         first = 1;
         wiped = true;
+    }
+
+    /** The store loses all records of one kind, and nothing in it tells. */
+    public void lose(MachineStore.Bucket bucket) {
+        List.copyOf(store.bucket(bucket).keySet()).forEach(key -> store.remove(bucket, key));
     }
 
     /** Whether it has forgotten what its member promised. */

@@ -2,29 +2,29 @@ package dev.akkad.sim.disk;
 
 import dev.akkad.raft.Entry;
 import dev.akkad.store.LogOverflow;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** In memory: it would be gone with the process in any case. */
 final class SimOverflow implements LogOverflow {
-    private static final int ENTRIES_MAX = 50;
-
-    private final List<Entry> kept = new ArrayList<>();
-    private long termBefore;
+    /** By the index before the first entry of each. */
+    private final TreeMap<Long, Part> runs = new TreeMap<>();
 
     @Override
     public void append(long term, List<Entry> entries) {
-        if (kept.isEmpty()) {
-            termBefore = term;
-        }
-        kept.addAll(entries);
+        runs.put(entries.get(0).index() - 1, new Part(term, entries));
     }
 
     @Override
     public Part after(long index) {
-        int from = (int) (index + 1 - kept.get(0).index());
-        long before = from == 0 ? termBefore : kept.get(from - 1).term();
-        return new Part(before, kept.subList(from, Math.min(kept.size(), from + ENTRIES_MAX)));
+        Map.Entry<Long, Part> run = Objects.requireNonNull(runs.floorEntry(index));
+        List<Entry> entries = run.getValue().entries();
+        int from = (int) (index - run.getKey());
+        return from == 0
+                ? run.getValue()
+                : new Part(entries.get(from - 1).term(), entries.subList(from, entries.size()));
     }
 
     @Override

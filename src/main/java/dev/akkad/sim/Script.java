@@ -1,0 +1,194 @@
+package dev.akkad.sim;
+
+import dev.akkad.machine.MachineStore;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Ending;
+import dev.akkad.member.Member;
+import dev.akkad.member.WatchStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Sequences of events that chance hardly ever draws, or whose harm shows only in a quiet cluster. */
+@SuppressWarnings("ImmutableEnumChecker") // functions without a state
+enum Script {
+    REMOVED_IN_PARTITION(Script::removeInPartition),
+    DEAD_HEIR(Script::handOverBesideTheDead),
+    LOST_WAKE_UP(Script::readWhileRebuilding),
+    POISON(Script::failAtEveryMessage),
+    OVERTAKEN_WATCH(Script::compactPastAWatcher),
+    PROGRESS_AND_CREATE(Script::createBehindProgressRequest),
+    RENEWAL_AND_REVOKE(Script::revokeBehindRenewal),
+    OTHER_LEASES(Script::startWithOtherLeases),
+    LAGGING_PEER(Script::startBesideALaggingPeer),
+    SLOW_RECEIVER(Script::catchUpBehindABusyLeader);
+
+    private static final int CREDIT = 1 << 20;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final Consumer<Stage> steps;
+
+    Script(Consumer<Stage> steps) {
+        this.steps = steps;
+    }
+
+    /** As a scenario chooses it. */
+    String setting() {
+        return Setting.SCRIPT.key() + "=" + (ordinal() + 1);
+    }
+
+    /** Plays the script that the world's options name. */
+    static void play(World world) {
+        Stage.play(world, values()[Math.floorMod(world.options().of(Setting.SCRIPT) - 1, values().length)].steps);
+    }
+
+    private static void removeInPartition(Stage stage) {
+        SimMember goes = stage.followers().get(0);
+        stage.isolate(stage.followers().get(1));
+        stage.remove(goes);
+        stage.await("the removal is applied", () -> goes.node().members().size() == 2);
+        stage.pass(stage.world.electionTimeout().multipliedBy(4));
+        stage.expect("a removed member stays until a majority of the others knows", !goes.isGone());
+        stage.world.network().mend();
+        stage.await("the removed member ends", goes::isGone);
+    }
+
+    private static void handOverBesideTheDead(Stage stage) {
+        SimMember leader = stage.leader();
+        List<SimMember> followers = stage.followers();
+        Duration soon = stage.world.electionTimeout().dividedBy(3);
+        followers.get(0).crash();
+        stage.pass(soon);
+        stage.on(leader, () -> {
+            var unused = leader.node().handOver();
+        });
+        stage.await("another member leads", soon, () -> followers.stream().anyMatch(SimMember::leads));
+    }
+
+    private static void readWhileRebuilding(Stage stage) {
+        SimMember member = stage.followers().get(0);
+        SimMember.Process process = Objects.requireNonNull(member.process());
+        stage.on(member, () -> member.rebuild(process));
+        stage.await("another actor system starts", () -> stage.world.tally().of("actor systems rebuilt") > 0);
+        stage.response(stage.send(member, Member::linearize));
+        Duration halfATick = Duration.ofMillis(stage.world.options().of(Setting.TICK_MILLIS) / 2);
+        for (int i = 0; i < 5; i++) {
+            List<Outcome> answer = stage.send(member, Member::linearize);
+            stage.await("a read is answered without waiting for a tick", halfATick, () -> !answer.isEmpty());
+        }
+    }
+
+    private static void failAtEveryMessage(Stage stage) {
+        SimMember member = stage.followers().get(0);
+        member.mayEnd(Ending.FAILING);
+        Objects.requireNonNull(member.process()).strikes().always("keyspace");
+        stage.await("the member ends", () -> !member.isUp());
+        member.start();
+        stage.ask(member, Stage.put("k", 1, 0));
+    }
+
+    private static void compactPastAWatcher(Stage stage) {
+        SimMember member = stage.leader();
+        Stage.Watch watch = new Stage.Watch();
+        WatchStream stream = stage.watch(member, "k", 1, watch);
+        for (int i = 0; i < 10; i++) {
+            stage.ask(member, Stage.put("k", 200_000, 0));
+        }
+        stage.ask(member, new Request.Compact(stage.world.chronicle().last(), true));
+        stage.on(member, () -> stream.request(CREDIT));
+        stage.pass(SECOND);
+        stage.expect(
+                "each change comes with the former value",
+                watch.responses.stream()
+                        .flatMap(response -> response.events().stream())
+                        .allMatch(told -> told.event().isCreate() || told.prevKv() != null));
+        stage.expect(
+                "the watch ends as compacted",
+                watch.responses.get(watch.responses.size() - 1).compactRevision() > 0);
+    }
+
+    private static void createBehindProgressRequest(Stage stage) {
+        SimMember member = stage.leader();
+        Stage.Watch watch = new Stage.Watch();
+        WatchStream stream = stage.watch(member, "k", CREDIT, watch);
+        stage.pass(SECOND);
+        stage.on(member, () -> {
+            stream.progress();
+            stream.create(Stage.create("l"));
+        });
+        stage.await(
+                "progress is told",
+                SECOND,
+                () -> watch.responses.stream().anyMatch(response -> response.watchId() == -1));
+    }
+
+    private static void revokeBehindRenewal(Stage stage) {
+        SimMember follower = stage.followers().get(0);
+        for (long id = 1; id <= 30; id++) {
+            long lease = id;
+            stage.ask(follower, new Request.LeaseGrant(lease, 60));
+            stage.ask(follower, Stage.put("k", 1, lease));
+            long lastAlive = stage.world.chronicle().last();
+            List<Outcome> renewal = stage.send(follower, (node, reply) -> node.keepAlive(lease, reply));
+            stage.ask(follower, new Request.LeaseRevoke(lease));
+            var renewed = (Response.LeaseKeepAlive) stage.response(renewal);
+            stage.expect(
+                    "a lease has no time left at a revision at which it is revoked",
+                    renewed.ttlSeconds() == 0 || renewed.revision() <= lastAlive);
+        }
+    }
+
+    private static void startWithOtherLeases(Stage stage) {
+        SimMember member = stage.followers().get(0);
+        stage.ask(member, new Request.LeaseGrant(1, 600));
+        stage.ask(member, Stage.put("k", 1, 0));
+        stage.pass(SECOND);
+        member.crash();
+        member.disk().lose(MachineStore.Bucket.LEASE);
+        member.mayEnd(Ending.REFUSED);
+        member.start();
+        stage.pass(SECOND.multipliedBy(5));
+        stage.expect("a member that has lost a lease refuses to serve", !member.isUp());
+    }
+
+    private static void startBesideALaggingPeer(Stage stage) {
+        SimMember member = stage.followers().get(0);
+        stage.ask(member, Stage.put("k", 1, 0));
+        stage.pass(SECOND);
+        stage.followers().get(1).keepBusy(Duration.ofMinutes(2).toNanos());
+        stage.ask(member, new Request.LeaseGrant(1, 600));
+        stage.pass(SECOND);
+        member.crash();
+        member.start();
+        stage.await(
+                "the member is ready",
+                SECOND.multipliedBy(5),
+                () -> member.node().whenReady().isDone());
+    }
+
+    /** The log is cut several times while a snapshot is written. */
+    private static void catchUpBehindABusyLeader(Stage stage) {
+        SimMember leader = stage.leader();
+        SimMember member = stage.followers().get(0);
+        Runnable write = () -> IntStream.range(0, 100).forEach(i -> stage.ask(leader, Stage.put("k", 500, 0)));
+        stage.isolate(member);
+        write.run();
+        stage.world.network().mend();
+        member.host()
+                .holdUp(
+                        "akkad.blocking-dispatcher",
+                        stage.world.loop().nowNanos(),
+                        SECOND.multipliedBy(5).toNanos());
+        stage.pass(SECOND);
+        write.run();
+        stage.await(
+                "the follower catches up",
+                () -> member.node().status().store().revision()
+                        == stage.world.chronicle().last());
+        stage.await("one snapshot is enough", SECOND, () -> stage.world.tally().of("snapshots received") == 1);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.akkad.sim;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchStream;
+import dev.akkad.mvcc.KeyRange;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** What a {@link Script} does to a world, step by step. Each step returns when it is done, in virtual time. */
+final class Stage {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** Ends a script after its first finding. */
+    private static final class Abort extends RuntimeException {}
+
+    /** A watch stream, and all that it has said. */
+    static final class Watch implements WatchListener {
+        final List<WatchResponse> responses = new ArrayList<>();
+
+        @Override
+        public void onResponse(WatchResponse response) {
+            responses.add(response);
+        }
+
+        @Override
+        public void onError(EtcdError error) {}
+    }
+
+    final World world;
+
+    private Stage(World world) {
+        this.world = world;
+    }
+
+    /** Starts the members, without clients or faults, and plays {@code script} once they are quiet. */
+    static void play(World world, Consumer<Stage> script) {
+        Stage stage = new Stage(world);
+        world.nemesis().stop();
+        world.members().forEach(SimMember::start);
+        try {
+            stage.await(
+                    "all members are ready",
+                    () -> world.members().stream()
+                            .allMatch(member -> member.node().whenReady().isDone()));
+            stage.pass(Duration.ofSeconds(5));
+            script.accept(stage);
+        } catch (Abort e) {
+            world.tell("abort", "", world::states);
+        }
+    }
+
+    SimMember leader() {
+        return world.members().stream().filter(SimMember::leads).findFirst().orElseThrow();
+    }
+
+    List<SimMember> followers() {
+        return world.members().stream().filter(member -> !member.leads()).toList();
+    }
+
+    void pass(Duration time) {
+        world.loop().run(world.loop().nowNanos() + time.toNanos(), () -> false);
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        await(what, PATIENCE, condition);
+    }
+
+    void await(String what, Duration limit, BooleanSupplier condition) {
+        world.loop().run(world.loop().nowNanos() + limit.toNanos(), condition);
+        if (!condition.getAsBoolean()) {
+            world.findings().add(Findings.Kind.LIVENESS, "not within %d ms: %s".formatted(limit.toMillis(), what));
+            throw new Abort();
+        }
+    }
+
+    void expect(String what, boolean holds) {
+        if (!holds) {
+            world.findings().add(Findings.Kind.SAFETY, "does not hold: " + what);
+            throw new Abort();
+        }
+    }
+
+    /** Has the member's process do something, as a thread of its client port would. */
+    void on(SimMember member, Runnable work) {
+        world.loop().submit(member.host(), work);
+    }
+
+    /** Asks without waiting. @return gets the answer */
+    List<Outcome> send(SimMember member, Question question) {
+        List<Outcome> answer = new ArrayList<>();
+        on(member, () -> question.ask(member.node(), answer::add));
+        return answer;
+    }
+
+    /** Waits for the answer to what was sent, which must be no refusal. */
+    Response response(List<Outcome> answer) {
+        await("a request is answered", () -> !answer.isEmpty());
+        expect("a request is carried out: " + answer, answer.get(0) instanceof Outcome.Done);
+        return ((Outcome.Done) answer.get(0)).response();
+    }
+
+    Response ask(SimMember member, Request request) {
+        return response(send(member, new Question.Submit(request)));
+    }
+
+    /** @param lease 0 = none */
+    static Request put(String key, int valueBytes, long lease) {
+        return new Request.Put(Bytes.utf8(key), Bytes.wrap(new byte[valueBytes]), lease, false, false, false);
+    }
+
+    /** Opens a stream with one watch of {@code key} that asks for former values. */
+    WatchStream watch(SimMember member, String key, int credit, Watch watch) {
+        List<WatchStream> opened = new ArrayList<>();
+        on(member, () -> {
+            WatchStream stream = member.node().openWatch(watch);
+            stream.request(credit);
+            stream.create(create(key));
+            opened.add(stream);
+        });
+        await("a watch is created", () -> !watch.responses.isEmpty());
+        return opened.get(0);
+    }
+
+    static WatchStream.Create create(String key) {
+        return new WatchStream.Create(
+                0, new KeyRange(Bytes.utf8(key), Bytes.EMPTY), 0, false, false, false, true, false);
+    }
+
+    void isolate(SimMember member) {
+        world.network().cutTo(member.id());
+        world.network().cutFrom(member.id());
+    }
+
+    void remove(SimMember removed) {
+        send(leader(), (node, reply) -> node.changeMembers(MemberChange.Kind.REMOVE, removed.id(), List.of(), reply));
+    }
+}
