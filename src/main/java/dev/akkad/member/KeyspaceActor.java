@@ -455,6 +455,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
 
     private Behavior<Command> onStoreWritten(StoreWritten written) {
         writing = false;
+        upkeep.written();
         raft.tell(new RaftMember.StoreDurable(written.durableIndex()));
         advanceDefragment();
         confirm();
@@ -475,6 +476,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     private Behavior<Command> onCompactSome() {
         if (upkeep.isHashing()) {
             return this; // the hash tells when it is there
+        }
+        if (upkeep.isAheadOfStore()) {
+            timers.startSingleTimer(CompactSome.INSTANCE, STORE_INTERVAL);
+            return this;
         }
         long since = meter.compacting();
         long before = machine.removedRevisions();

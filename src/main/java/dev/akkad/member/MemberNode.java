@@ -42,6 +42,7 @@ public final class MemberNode implements Member {
     private final MemberContext member;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final MembershipCalls membership;
+    private final AlarmsUnderWay alarms = new AlarmsUnderWay();
     private final Set<ExportHandle> exports = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ActorRef<RaftMember.Command> raft;
     private volatile @Nullable Readers readers;
@@ -280,25 +281,29 @@ public final class MemberNode implements Member {
     }
 
     void raiseNoSpace() {
-        raise(Request.AlarmType.NOSPACE, member.settings().memberId(), () -> {});
+        raise(Request.AlarmType.NOSPACE, member.settings().memberId(), null);
     }
 
     /** Histories differ, and this member's is the odd one; 0 = which one, is not known. */
     void raiseCorrupt(long memberId) {
-        raise(Request.AlarmType.CORRUPT, memberId, () -> {});
+        raise(Request.AlarmType.CORRUPT, memberId, null);
     }
 
     /** The alarm goes through the log, so that every member refuses alike; once is enough. */
-    private void raise(Request.AlarmType type, long memberId, Runnable then) {
+    private void raise(Request.AlarmType type, long memberId, @Nullable Runnable then) {
+        Response.AlarmMember raised = new Response.AlarmMember(memberId, type);
+        if (!alarms.join(raised, then)) {
+            return;
+        }
         Machine machine = member.machine;
-        if (machine == null || machine.alarms().contains(new Response.AlarmMember(memberId, type))) {
-            then.run();
+        if (machine == null || machine.alarms().contains(raised)) {
+            alarms.answered(raised);
             return;
         }
         LOG.warn("raising alarm {} of member {}", type, Long.toHexString(memberId));
         Request alarm = new Request.Alarm(Request.Alarm.Action.ACTIVATE, memberId, type);
         long id = member.nextId();
-        enqueue(id, EntryCodec.encode(id, Asker.SELF, alarm), outcome -> then.run());
+        enqueue(id, EntryCodec.encode(id, Asker.SELF, alarm), outcome -> alarms.answered(raised));
     }
 
     /** Choices that must be made once, before the log, so that all members apply the same. */

@@ -15,6 +15,9 @@ final class Upkeeper {
     /** Hashes of compactions asked for and not there yet; a compaction beyond leaves none. */
     private static final int HASHES_MAX = 10;
 
+    /** Revisions that a compaction may remove before the store has written once more. */
+    private static final int REMOVALS_AHEAD_MAX = 10_000;
+
     private final Machine machine;
     private final CheckpointStore store;
     private final WriteBehind batches;
@@ -24,6 +27,7 @@ final class Upkeeper {
     private final Queue<Reclaimer.Defragment> rewritings;
 
     private int hashing;
+    private long removedAtWrite;
     private List<Long> defragments = new ArrayList<>();
     private boolean defragmentWanted;
     private boolean removalSealed;
@@ -60,6 +64,16 @@ final class Upkeeper {
 
     boolean isHashing() {
         return hashing > 0;
+    }
+
+    /** The store has written what was sealed. */
+    void written() {
+        removedAtWrite = machine.removedRevisions();
+    }
+
+    /** Whether a compaction must pause: its removals would make batches that the disk has no time or room for. */
+    boolean isAheadOfStore() {
+        return machine.removedRevisions() - removedAtWrite >= REMOVALS_AHEAD_MAX;
     }
 
     /** Wants the store rewritten. @param id who waits for it, 0 = nobody */

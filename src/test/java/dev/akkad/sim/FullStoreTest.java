@@ -1,0 +1,69 @@
+package dev.akkad.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Quiet;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.sim.loop.Chance;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** What piles up in a member whose disk takes nothing. */
+@ExtendWith(Quiet.class)
+final class FullStoreTest {
+    private static void play(Consumer<Stage> script) {
+        Options options = Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1).with(Setting.COMPACTION_BATCH, 1000);
+        Chance.seedThisThread(options.seed());
+        try (World world = new World(options, Trace.NONE)) {
+            Stage.play(world, script);
+            assertThat(world.findings().all()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCompactionWaitsForTheStore() {
+        play(stage -> {
+            SimMember member = stage.leader();
+            List<Request.Op> puts = IntStream.range(0, 100)
+                    .mapToObj(i -> (Request.Op) Stage.put("k" + i, 1, 0))
+                    .toList();
+            for (int i = 0; i < 400; i++) {
+                stage.ask(member, new Request.Txn(List.of(), puts, List.of()));
+            }
+            stage.pass(Duration.ofSeconds(1));
+            member.trouble().stickStore(true);
+
+            List<Outcome> compacted = stage.send(member, new Question.Submit(new Request.Compact(400, true)));
+            stage.pass(Duration.ofSeconds(2));
+
+            assertThat(member.process().hosted().backlog().unstoredBytes())
+                    .as("one for each removal")
+                    .isBetween(1000L, 12_000L);
+            member.trouble().stickStore(false);
+            stage.response(compacted);
+        });
+    }
+
+    @Test
+    void refusedWritesShareOneAlarm() {
+        play(stage -> {
+            SimMember member = stage.leader();
+            member.trouble().fill(true);
+            for (int i = 0; i < 100; i++) {
+                stage.send(member, new Question.Submit(Stage.put("k", 1, 0)));
+            }
+            stage.pass(Duration.ofSeconds(1));
+
+            assertThat(member.node().status().raft().pending()).isOne();
+            member.trouble().fill(false);
+            stage.await(
+                    "the alarm is raised",
+                    () -> !member.node().status().alarms().isEmpty());
+        });
+    }
+}
