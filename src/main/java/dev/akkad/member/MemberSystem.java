@@ -2,6 +2,7 @@ package dev.akkad.member;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.remote.ArteryPeerTransport;
@@ -54,6 +55,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
     private static final long HAND_OVER_MILLIS_MAX = 700;
     private static final long SETTLE_MILLIS_MAX = 1000;
     private static final Duration SETTLE_POLL = Duration.ofMillis(10);
@@ -169,6 +171,7 @@ public final class MemberSystem {
                 Secrets.random(),
                 supervision);
         var unused = booted.getWhenTerminated().thenRun(() -> ended(booted));
+        watchDatabases(booted, supervision);
         PeerAddress other = remote.otherwise();
         if (other != null) {
             Duration patience = OwnAddress.patience(remote);
@@ -180,6 +183,19 @@ public final class MemberSystem {
                             booted.executionContext());
         }
         return booted;
+    }
+
+    /** On a reader's thread: all that write may be waiting for the very driver that has failed. */
+    private void watchDatabases(ActorSystem<?> actors, Supervision supervision) {
+        Runnable look = () -> {
+            try {
+                directory.requireHealthy();
+            } catch (IOException e) {
+                supervision.end(Ending.DISK, String.valueOf(e.getMessage()), null);
+            }
+        };
+        var readers = actors.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.read-dispatcher"));
+        var unused = actors.scheduler().scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, look, readers);
     }
 
     private void moveUnlessHeard(ArteryPeerTransport transport, PeerAddress other, RemoteListener listener) {

@@ -56,7 +56,7 @@ final class StoreWriter {
         try {
             keyspace.tell(new KeyspaceActor.StoreWritten(batches.writeAll()));
         } catch (NoSpaceException e) {
-            // The batch was refused whole and stays queued; KeyspaceActor hears nothing, so it stops when enough waits.
+            // The batch stays queued; KeyspaceActor hears nothing, so it stops when enough waits.
             context.getLog().warn("store waits for space: {}", e.getMessage());
             timers.startSingleTimer(Write.NOW, SPACE_RETRY);
         } catch (IOException e) {

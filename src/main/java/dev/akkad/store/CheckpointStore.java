@@ -15,7 +15,10 @@ public interface CheckpointStore extends MachineStore, Closeable {
     @Nullable
     Sealed seal();
 
-    /** Makes a batch durable with one synced write; batches must come in the order they were sealed. */
+    /**
+     * Makes a batch durable; batches must come in the order they were sealed. A large one takes several synced writes,
+     * each ending at an applied index. After a {@link NoSpaceException} the same batch is to be given again.
+     */
     void write(Sealed batch) throws IOException;
 
     /** Applied index of the last durable batch: what a restart will find. Raft's log must not be compacted past it. */

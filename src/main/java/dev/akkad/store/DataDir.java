@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,7 +68,7 @@ public final class DataDir implements Closeable {
     private final SpaceGuard space;
     private final Set<Path> retired = new HashSet<>();
     /** Directories read in full at the start and not opened since. */
-    private final Set<Path> verified = new HashSet<>();
+    private final Map<Path, LevelFiles> verified = new TreeMap<>();
 
     private @Nullable Identity identity;
     private @Nullable StoreHandle journalHandle;
@@ -119,8 +121,8 @@ public final class DataDir implements Closeable {
         try {
             DataDir dir = new DataDir(layout, settings, lock);
             dir.verify();
-            dir.space.start();
             dir.sweep();
+            dir.requireSpace();
             return dir;
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -148,14 +150,23 @@ public final class DataDir implements Closeable {
             return;
         }
         try {
-            LevelDb.verify(layout.journal());
+            verified.put(layout.journal(), LevelFiles.verify(layout.journal()));
         } catch (LevelDamagedException e) {
             throw journalDamaged(e);
         }
         Path store = layout.store(currentStore());
-        LevelDb.verify(store);
-        verified.add(layout.journal());
-        verified.add(store);
+        verified.put(store, LevelFiles.verify(store));
+    }
+
+    private void requireSpace() throws IOException {
+        if (identity == null) {
+            space.start();
+        } else {
+            space.restart(verified.values().stream()
+                    .mapToLong(LevelFiles::openingBytes)
+                    .max()
+                    .orElse(0));
+        }
     }
 
     private static JournalDamagedException journalDamaged(LevelDamagedException e) {
@@ -165,6 +176,9 @@ public final class DataDir implements Closeable {
 
     /** Finishes or discards what a crash left half done. */
     private void sweep() throws IOException {
+        for (LevelFiles files : verified.values()) {
+            files.deleteLeftovers();
+        }
         for (Path path : Directories.list(layout.member())) {
             String name = path.getFileName().toString();
             if (name.endsWith(".part") || name.endsWith(".tmp")) {
@@ -268,12 +282,17 @@ public final class DataDir implements Closeable {
             }
             open.close();
         }
-        Runnable whenClosed = () -> databaseClosed(directory);
-        StoreHandle handle = verified.remove(directory)
-                ? StoreHandle.openVerified(directory, with, space::low, whenClosed)
-                : StoreHandle.open(directory, with, space::low, whenClosed);
+        LevelFiles files = verified.remove(directory);
+        LevelDb db = space.open(files == null ? LevelFiles.verify(directory) : files, with);
         openDatabases++;
-        return handle;
+        return new StoreHandle(db, () -> databaseClosed(directory));
+    }
+
+    /** Throws when a database has failed in the background. To be asked now and then; it waits for no write. */
+    public void requireHealthy() throws IOException {
+        for (LevelDb db : space.databases()) {
+            db.requireHealthy();
+        }
     }
 
     private void requireFounded() throws IOException {

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the store does to directories: private, synced, swept. */
-final class Directories {
+public final class Directories {
     private Directories() {}
 
     /** Creates a directory that only its owner can enter; one that exists is left as it is. */
@@ -68,14 +68,14 @@ final class Directories {
     }
 
     /** Writes a small file such that after a crash it holds the old or the new bytes. */
-    static void replace(Path file, byte[] bytes) throws IOException {
+    public static void replace(Path file, byte[] bytes) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
         Files.write(fresh, bytes);
         sync(fresh);
         rename(fresh, file);
     }
 
-    static List<Path> list(Path directory) throws IOException {
+    public static List<Path> list(Path directory) throws IOException {
         List<Path> entries = new ArrayList<>();
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
             stream.forEach(entries::add);

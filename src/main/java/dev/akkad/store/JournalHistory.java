@@ -7,8 +7,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -24,7 +28,9 @@ final class JournalHistory {
     static final long FILE_BYTES = 4L << 20;
 
     private static final int MAGIC = 0x414b4a48;
-    private static final Pattern FILE = Pattern.compile("\\d{19}");
+    /** The first release wrote the digits of the locale. */
+    private static final Pattern FILE = Pattern.compile("\\p{Nd}{19}");
+
     private static final int LENGTH_MAX = 1 << 30;
     private static final int BUFFER_BYTES = 1 << 16;
 
@@ -66,7 +72,7 @@ final class JournalHistory {
 
     /** Begins a file for the records from {@code first} on, in the place of one that began there. */
     Writer write(long first) throws IOException {
-        return new Writer(directory.resolve("%019d".formatted(first)));
+        return new Writer(directory.resolve(String.format(Locale.ROOT, "%019d", first)));
     }
 
     /** Reads every record of every file, in the order of their sequences; some twice. */
@@ -74,10 +80,13 @@ final class JournalHistory {
         if (!exists()) {
             return;
         }
-        for (Path file : Directories.list(directory)) {
-            if (FILE.matcher(file.getFileName().toString()).matches()) {
-                read(file, replay);
-            }
+        List<Path> files = Directories.list(directory).stream()
+                .filter(file -> FILE.matcher(file.getFileName().toString()).matches())
+                .sorted(Comparator.comparing(
+                        file -> new BigInteger(file.getFileName().toString())))
+                .toList();
+        for (Path file : files) {
+            read(file, replay);
         }
     }
 

@@ -34,9 +34,7 @@ record JournalVerification(JournalFormat.Mark mark, KeptRecords kept, long physi
             LevelDb db = handle.retain();
             try {
                 found = read(db);
-            } catch (JournalDamagedException e) {
-                throw e;
-            } catch (IOException e) {
+            } catch (LevelDamagedException e) {
                 throw new JournalDamagedException("journal " + directory + " cannot be read: " + e.getMessage(), e);
             } finally {
                 handle.release();

@@ -1,5 +1,7 @@
 package dev.akkad.store;
 
+import java.nio.file.Path;
+
 /** The files of a LevelDB database are not what was written. */
 public final class LevelDamagedException extends DamagedException {
     private static final long serialVersionUID = 1L;
@@ -10,5 +12,9 @@ public final class LevelDamagedException extends DamagedException {
 
     public LevelDamagedException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    static LevelDamagedException in(Path directory, String what) {
+        return new LevelDamagedException("LevelDB in " + directory + " is damaged: " + what);
     }
 }

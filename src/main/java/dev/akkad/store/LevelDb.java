@@ -2,10 +2,11 @@ package dev.akkad.store;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.CompressionType;
@@ -17,8 +18,10 @@ import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 import org.iq80.leveldb.impl.DbImpl;
 import org.iq80.leveldb.impl.Iq80DBFactory;
-import org.iq80.leveldb.util.Slices;
+import org.iq80.leveldb.impl.Logs;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One open LevelDB directory, driven by the native or the Java implementation.
@@ -33,43 +36,27 @@ final class LevelDb implements Closeable {
         void into(WriteBatch batch);
     }
 
-    /** Levels of the Java driver that a compaction can start from. */
-    private static final int JAVA_LEVELS = 6;
-
+    private static final Logger LOG = LoggerFactory.getLogger(LevelDb.class);
+    private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
     private static final WriteOptions SYNCED = new WriteOptions().sync(true);
     private static final WriteOptions UNSYNCED = new WriteOptions().sync(false);
 
     private final Path directory;
     private final DB db;
-    private final boolean mayWait;
+    private final LevelSettings settings;
+    private final Manifest manifest;
+    private final NativeLog nativeLog;
     private final ReadOptions point = new ReadOptions().verifyChecksums(true).fillCache(true);
     private final ReadOptions bulk = new ReadOptions().verifyChecksums(true).fillCache(false);
 
-    private LevelDb(Path directory, DB db, boolean mayWait) {
+    private volatile boolean isClosed;
+
+    private LevelDb(Path directory, DB db, LevelSettings settings) throws IOException {
         this.directory = directory;
         this.db = db;
-        this.mayWait = mayWait;
-    }
-
-    /**
-     * Reads every byte that counts and writes nothing, because LevelDB changes a directory before it finds the damage,
-     * or does not find it at all.
-     */
-    static void verify(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        String manifest = Manifest.damage(directory);
-        if (!manifest.isEmpty()) {
-            throw new LevelDamagedException("LevelDB in " + directory + " is damaged: " + manifest);
-        }
-        if (LogCheck.directory(directory) == LogCheck.State.DAMAGED) {
-            throw new LevelDamagedException("damaged LevelDB log in " + directory);
-        }
-        String table = TableCheck.firstDamaged(directory);
-        if (!table.isEmpty()) {
-            throw new LevelDamagedException("damaged LevelDB table " + table + " in " + directory);
-        }
+        this.settings = settings;
+        this.manifest = Manifest.current(directory);
+        this.nativeLog = new NativeLog(directory);
     }
 
     /** Opens a directory where space is never low. */
@@ -83,52 +70,64 @@ final class LevelDb implements Closeable {
      * @param low whether space is low, so that the driver must not begin work on its own
      */
     static LevelDb open(Path directory, LevelSettings settings, BooleanSupplier low) throws IOException {
-        verify(directory);
-        return openVerified(directory, settings, low);
+        return open(LevelFiles.verify(directory), settings, low);
     }
 
-    /** Opens a directory that {@link #verify} has just read. */
-    static LevelDb openVerified(Path directory, LevelSettings settings, BooleanSupplier low) throws IOException {
-        DB db = NativeWork.PROCESS.letting(() -> openDrivers(directory, settings));
-        if (!(db instanceof DbImpl)) {
-            NativeWork.PROCESS.opened(db, low);
+    /** Opens a directory that has not been touched since it was verified. */
+    static LevelDb open(LevelFiles files, LevelSettings settings, BooleanSupplier low) throws IOException {
+        Path directory = files.directory();
+        DBFactory factory = factory(directory, settings.driver());
+        Path claim = claim(directory);
+        try {
+            files.prepare();
+            LevelDb opened = NativeWork.PROCESS.letting(() -> openDriver(factory, directory, settings));
+            if (!(opened.db instanceof DbImpl)) {
+                NativeWork.PROCESS.opened(opened.db, low);
+            }
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            OPEN.remove(claim);
+            throw e;
         }
-        return new LevelDb(directory, db, settings.sync());
     }
 
-    private static DB openDrivers(Path directory, LevelSettings settings) throws IOException {
-        Files.createDirectories(directory);
-        if (LogCheck.directory(directory) == LogCheck.State.TORN) {
-            // A paranoid open refuses even the torn, never acknowledged last write of a power loss. We have looked:
-            // nothing else is missing. Opening once leniently turns the log into a table.
-            openDriver(directory, settings, false).close();
+    /** The driver would refuse a second opening too, but only after its files were changed under the first. */
+    private static Path claim(Path directory) throws IOException {
+        Path claim = directory.toAbsolutePath();
+        if (!OPEN.add(claim)) {
+            throw new IOException("cannot open LevelDB in " + directory + ": it is still open");
         }
-        return openDriver(directory, settings, true);
+        return claim;
     }
 
-    private static DB openDriver(Path directory, LevelSettings settings, boolean paranoid) throws IOException {
+    private static LevelDb openDriver(DBFactory factory, Path directory, LevelSettings settings) throws IOException {
         Options options = new Options()
                 .createIfMissing(true)
-                .paranoidChecks(paranoid)
+                .paranoidChecks(true)
                 .verifyChecksums(true)
-                .compressionType(settings.compress() ? CompressionType.SNAPPY : CompressionType.NONE)
+                .compressionType(CompressionType.NONE)
                 .writeBufferSize(settings.writeBufferBytes())
                 .cacheSize(settings.cacheBytes())
                 .maxOpenFiles(settings.openFilesMax());
-        boolean existing = Files.exists(directory.resolve("CURRENT"));
+        DB db = null;
         try {
-            return factory(settings).open(directory.toFile(), options);
+            db = factory.open(directory.toFile(), options);
+            return new LevelDb(directory, db, settings);
         } catch (IOException | RuntimeException e) {
-            String text = "cannot open LevelDB in " + directory + ": " + reason(e);
-            // The Java driver reports damage with whatever exception its parser happens to meet.
-            boolean damaged =
-                    existing && (e instanceof RuntimeException || reason(e).contains("orruption"));
-            throw damaged ? new LevelDamagedException(text, e) : new IOException(text, e);
+            if (db != null) {
+                db.close();
+            }
+            throw failed("open", directory, e);
         }
     }
 
-    private static DBFactory factory(LevelSettings settings) throws IOException {
-        if (!settings.driver().usesNative()) {
+    private static DBFactory factory(Path directory, LevelDriver driver) throws IOException {
+        try {
+            Logs.requireReplaced();
+        } catch (NoSuchMethodError e) {
+            throw new IOException("akkad's jar must come before org.iq80.leveldb on the class path", e);
+        }
+        if (!driver.usesNative(directory)) {
             return Iq80DBFactory.factory;
         }
         if (!NativeLibrary.isLoaded()) {
@@ -176,7 +175,7 @@ final class LevelDb implements Closeable {
     void write(boolean synced, Fill fill) throws IOException {
         try (WriteBatch batch = db.createWriteBatch()) {
             fill.into(batch);
-            WriteOptions options = synced && mayWait ? SYNCED : UNSYNCED;
+            WriteOptions options = synced && settings.sync() ? SYNCED : UNSYNCED;
             if (db instanceof DbImpl) {
                 db.write(batch, options);
             } else {
@@ -188,29 +187,52 @@ final class LevelDb implements Closeable {
     }
 
     /** Rewrites the tables of a key range without what was deleted. Slow: never on a thread that writes. */
-    void compact(byte[] from, byte[] to) throws IOException {
+    void compact(byte[] from, byte[] to, Rewrite.Room room) throws IOException {
+        Rewrite rewrite = new Rewrite(manifest, from, to, room);
         try {
             if (db instanceof DbImpl java) {
-                compactJava(java, from, to);
+                rewrite.byTables(java);
             } else {
-                NativeWork.PROCESS.letting(() -> {
-                    db.compactRange(from, to);
-                    return this;
-                });
+                rewrite.inSlices(db);
             }
         } catch (RuntimeException e) {
             throw failed("compact", e);
         }
+        requireHealthy();
     }
 
-    /** Twice, because this driver forgets a part of a level when a compaction of its own comes in between. */
-    private static void compactJava(DbImpl java, byte[] from, byte[] to) {
-        java.flushMemTable();
-        for (int pass = 0; pass < 2; pass++) {
-            for (int level = 0; level < JAVA_LEVELS; level++) {
-                java.compactRange(level, Slices.wrappedBuffer(from), Slices.wrappedBuffer(to));
-            }
+    /** What the driver may write by itself before it deletes anything: two memory tables, and a compaction. */
+    long workBytes() {
+        try {
+            manifest.follow();
+        } catch (IOException e) {
+            LOG.debug("the manifest in {} is read next time", directory, e);
         }
+        return 2L * settings.writeBufferBytes() + manifest.compactionBytes();
+    }
+
+    /** Throws when a write of the driver's own thread has failed; neither driver tells that to a write that waits. */
+    void requireHealthy() throws IOException {
+        String failure = null;
+        try {
+            if (db instanceof DbImpl java) {
+                java.checkBackgroundException();
+            } else {
+                failure = nativeLog.failure();
+            }
+            manifest.follow();
+        } catch (DbImpl.BackgroundProcessingException e) {
+            failure = reason(e);
+        } catch (IOException e) {
+            LOG.debug("the files in {} are read next time", directory, e);
+        }
+        if (failure != null && !isClosed) {
+            throw new IOException("LevelDB in " + directory + " failed in the background: " + failure);
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
     }
 
     /** Bytes of the tables, without logs. */
@@ -224,11 +246,18 @@ final class LevelDb implements Closeable {
     }
 
     IOException failed(String what, RuntimeException e) {
-        return new IOException("cannot " + what + " LevelDB in " + directory + ": " + reason(e), e);
+        return failed(what, directory, e);
+    }
+
+    /** Damage is only what a checksum says. Too many open files, for one, are no reason to replace a member. */
+    private static IOException failed(String what, Path directory, Exception e) {
+        String text = "cannot " + what + " LevelDB in " + directory + ": " + reason(e);
+        return reason(e).contains("Corruption: ") ? new LevelDamagedException(text, e) : new IOException(text, e);
     }
 
     @Override
     public void close() throws IOException {
+        isClosed = true;
         try {
             NativeWork.PROCESS.letting(() -> {
                 NativeWork.PROCESS.closing(db);
@@ -237,6 +266,8 @@ final class LevelDb implements Closeable {
             });
         } catch (RuntimeException e) {
             throw failed("close", e);
+        } finally {
+            OPEN.remove(directory.toAbsolutePath());
         }
     }
 }

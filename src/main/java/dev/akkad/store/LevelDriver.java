@@ -1,5 +1,6 @@
 package dev.akkad.store;
 
+import java.nio.file.Path;
 import java.util.Locale;
 
 /** Which implementation of LevelDB is used; both read and write the same files. */
@@ -25,8 +26,9 @@ public enum LevelDriver {
         throw new IllegalArgumentException(PROPERTY + ": " + chosen + " (expected: auto, native or java)");
     }
 
-    /** Whether this choice ends at the native driver on this machine. */
-    boolean usesNative() {
-        return this == NATIVE || (this == AUTO && NativeLibrary.isLoaded());
+    /** Whether this choice ends at the native driver, which garbles characters beyond U+FFFF in a path. */
+    boolean usesNative(Path directory) {
+        boolean isSpelled = directory.toAbsolutePath().toString().codePoints().allMatch(Character::isBmpCodePoint);
+        return this == NATIVE || (this == AUTO && isSpelled && NativeLibrary.isLoaded());
     }
 }

@@ -45,7 +45,7 @@ final class LevelIncoming implements CheckpointStore.Incoming {
         Directories.delete(partial);
         space.check(BATCH_BYTES); // opening a new database writes, too
         Directories.createPrivate(partial);
-        this.db = LevelDb.open(partial, settings, space::low);
+        this.db = space.open(LevelFiles.verify(partial), settings);
     }
 
     @Override

@@ -88,6 +88,8 @@ public final class LevelJournal implements JournalLog {
             }
             markFile = JournalMark.open(markPath);
             LevelJournal journal = new LevelJournal(handle, markFile, space, history, writer, verified);
+            // What the last run dropped and did not give back.
+            journal.compactedAtBytes = Math.min(0, verified.kept().bytes() - handle.read(LevelDb::tableBytes));
             journal.writeMark(true);
             return journal;
         } catch (IOException | RuntimeException e) {
@@ -115,7 +117,7 @@ public final class LevelJournal implements JournalLog {
             chain = JournalFormat.checksumOf(values[i]);
             bytes += values[i].length;
         }
-        space.check(bytes);
+        space.checkAwaited(bytes);
         long newLast = last + values.length;
         long newFirst = compactedTo > 0 ? kept.firstAbove(compactedTo, last + 1) : first;
         int newBefore = newFirst == first ? before : checksumBefore(newFirst);
@@ -249,6 +251,7 @@ public final class LevelJournal implements JournalLog {
             }
             while (reclaimedTo < end) {
                 requireOpen();
+                space.checkRewrite();
                 long from = reclaimedTo;
                 long to = Math.min(end, from + DELETES_PER_BATCH);
                 // Synced as all our writes are: a torn log can then only be the last write.
@@ -260,7 +263,7 @@ public final class LevelJournal implements JournalLog {
                 reclaimedTo = to;
             }
             long dropped = droppedBytes.get();
-            if (any && dropped - compactedAtBytes >= COMPACT_AFTER_BYTES) {
+            if (dropped - compactedAtBytes >= (space.low() ? LevelStore.SCARCE_BYTES : COMPACT_AFTER_BYTES)) {
                 compact(end);
                 compactedAtBytes = dropped;
             }
@@ -306,10 +309,10 @@ public final class LevelJournal implements JournalLog {
     }
 
     private void compact(long end) throws IOException {
-        space.check(LevelStore.COMPACTION_BYTES);
+
         LevelDb db = handle.retain();
         try {
-            db.compact(JournalFormat.key(0), JournalFormat.key(end));
+            db.compact(JournalFormat.key(0), JournalFormat.key(end), space::checkRewrite);
         } finally {
             handle.release();
         }

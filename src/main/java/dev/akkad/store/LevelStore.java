@@ -6,6 +6,10 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +40,11 @@ public final class LevelStore implements CheckpointStore {
 
     private static final int OVERHEAD_SHARE = 8;
 
-    /** What a compaction may write before it frees anything. */
-    static final long COMPACTION_BYTES = 16L * 1024 * 1024;
+    /** Garbage that is worth a rewrite while the disk is nearly full. */
+    static final long SCARCE_BYTES = 1024 * 1024;
+
+    /** Records from this size on are not read again to learn what their removal frees. */
+    private static final int LARGE_BYTES = 16 * 1024;
 
     private final StoreHandle handle;
     private final SpaceGuard space;
@@ -45,6 +52,10 @@ public final class LevelStore implements CheckpointStore {
     private final Buckets buckets;
     private final PendingRevisions revisions = new PendingRevisions();
     private final StagingArea staging = new StagingArea();
+    /** Live bytes of the large revisions on disk, as far as they were written or seen by the first scan. */
+    private final Map<Revision, Long> large = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean isScanned = new AtomicBoolean();
     private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicLong pendingLiveBytes = new AtomicLong();
     /** What compactions removed and the files still hold, as far as it is known. */
@@ -173,17 +184,26 @@ public final class LevelStore implements CheckpointStore {
     @Override
     public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
         try {
-            revisions.scan(handle, fromMain, toMain, visitor);
+            revisions.scan(handle, fromMain, toMain, isScanned.getAndSet(true) ? visitor : measuring(visitor));
             handle.requireWhole(writer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    private RevisionVisitor measuring(RevisionVisitor visitor) {
+        return (revision, tombstone, encoded) -> {
+            if (encoded.length() >= LARGE_BYTES) {
+                large.put(revision, Staged.put(revision, tombstone, encoded).liveBytes());
+            }
+            return visitor.visit(revision, tombstone, encoded);
+        };
+    }
+
     @Override
     public void applied(long index, long term) {
         check(index >= appliedIndex, "applied %d after %d", index, appliedIndex);
-        staging.applied();
+        staging.applied(index, term);
         appliedTerm = term;
         appliedIndex = index;
     }
@@ -200,14 +220,25 @@ public final class LevelStore implements CheckpointStore {
 
     @Override
     public @Nullable Sealed seal() {
-        return staging.seal(appliedIndex, appliedTerm);
+        return staging.seal();
     }
 
     @Override
     public synchronized void write(Sealed sealed) throws IOException {
-        StagedBatch batch = (StagedBatch) sealed;
-        check(batch.number() == nextBatch, "batch %d (expected: %d)", batch.number(), nextBatch);
-        space.check(batch.bytes());
+        List<StagedBatch> batches = ((StagingArea.Run) sealed).batches();
+        long done = nextBatch - batches.get(0).number(); // before space ran out
+        check(
+                done >= 0 && done < batches.size(),
+                "batch %d (expected: %d)",
+                batches.get(0).number(),
+                nextBatch);
+        for (StagedBatch batch : batches.subList((int) done, batches.size())) {
+            write(batch);
+        }
+    }
+
+    private void write(StagedBatch batch) throws IOException {
+        space.checkAwaited(batch.diskBytes());
         long removed = bytesRemovedBy(batch);
         StoreFormat.Meta meta =
                 new StoreFormat.Meta(batch.index(), batch.term(), durable.liveBytes() + batch.liveBytes() - removed);
@@ -231,6 +262,7 @@ public final class LevelStore implements CheckpointStore {
             garbageBytes.addAndGet(removed);
         }
         nextBatch++;
+        noteSizes(batch);
         revisions.forget(batch.records());
         pendingBytes.addAndGet(-batch.bytes());
         lookAtFiles(batch);
@@ -241,11 +273,27 @@ public final class LevelStore implements CheckpointStore {
         long removed = 0;
         for (Staged record : batch.records()) {
             if (record.removesUnknownSize()) {
-                byte[] before = handle.get(record.key());
-                removed += before == null ? 0 : record.key().length + before.length;
+                Long known = large.get(record.revision());
+                removed += known == null ? bytesOnDisk(record.key()) : known;
             }
         }
         return removed;
+    }
+
+    private long bytesOnDisk(byte[] key) throws IOException {
+        byte[] value = handle.get(key);
+        return value == null ? 0 : key.length + value.length;
+    }
+
+    private void noteSizes(StagedBatch batch) {
+        for (Staged record : batch.records()) {
+            Revision revision = record.revision();
+            if (revision != null && record.value() == null) {
+                large.remove(revision);
+            } else if (revision != null && record.liveBytes() >= LARGE_BYTES) {
+                large.put(revision, record.liveBytes());
+            }
+        }
     }
 
     private void lookAtFiles(StagedBatch batch) throws IOException {
@@ -326,20 +374,20 @@ public final class LevelStore implements CheckpointStore {
         if (quotaBytes > 0) {
             enough = Math.min(enough, Math.max(1, quotaBytes / COMPACT_AFTER_QUOTA_SHARE));
         }
-        if (garbageBytes.get() >= enough) {
+        if (garbageBytes.get() >= (space.low() ? Math.min(enough, SCARCE_BYTES) : enough)) {
             compact();
         }
     }
 
     /** Rewrites all tables without deleted records; reads and writes go on meanwhile. */
     public void compact() throws IOException {
-        space.check(COMPACTION_BYTES);
+        space.checkRewrite();
         // What is about to be given back counts as given back: whoever waits for room finds it.
         long given = garbageBytes.getAndSet(0);
         boolean done = false;
         LevelDb db = handle.retain();
         try {
-            db.compact(StoreFormat.META_KEY, StoreFormat.END_KEY);
+            db.compact(StoreFormat.META_KEY, StoreFormat.END_KEY, space::checkRewrite);
             done = true;
         } finally {
             handle.release();

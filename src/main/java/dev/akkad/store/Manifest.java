@@ -1,113 +1,186 @@
 package dev.akkad.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.iq80.leveldb.impl.FileMetaData;
+import org.iq80.leveldb.impl.Filename;
+import org.iq80.leveldb.impl.VersionEdit;
+import org.iq80.leveldb.util.Slices;
 
 /**
- * Reads which tables a LevelDB directory consists of, without opening it.
- *
- * <p>The file {@code CURRENT} names the manifest, a log whose writes are edits: tagged fields of variable-length
- * numbers and length-prefixed keys. Of these we need tables added and tables removed. What cannot be read ends the
- * reading: {@link #damage} tells whether that is a crash or worse.
+ * Which files a LevelDB directory consists of, read without the driver. The manifest is a log of edits that grows for
+ * as long as the database is open; memory holds only what they add up to.
  */
 final class Manifest {
-    private static final int COMPARATOR = 1;
-    private static final int LOG_NUMBER = 2;
-    private static final int NEXT_FILE = 3;
-    private static final int LAST_SEQUENCE = 4;
-    private static final int COMPACT_POINTER = 5;
-    private static final int REMOVED_TABLE = 6;
-    private static final int ADDED_TABLE = 7;
-    private static final int PREVIOUS_LOG = 9;
-
-    private final SortedSet<Long> tables = new TreeSet<>();
-
-    private Manifest() {}
-
-    /** Numbers of the tables in use, empty when there is no database. */
-    static SortedSet<Long> tables(Path directory) throws IOException {
-        Manifest manifest = new Manifest();
-        Path current = directory.resolve("CURRENT");
-        if (!Files.exists(current)) {
-            return manifest.tables;
+    /** A table in use. Keys are the user's. */
+    record Table(int level, FileMetaData file) {
+        long number() {
+            return file.getNumber();
         }
-        String name = new String(Files.readAllBytes(current), StandardCharsets.ISO_8859_1).strip();
-        if (!name.matches("MANIFEST-\\d+") || !Files.exists(directory.resolve(name))) {
-            return manifest.tables;
+
+        long bytes() {
+            return file.getFileSize();
         }
-        for (byte[] edit : LogCheck.writes(Files.readAllBytes(directory.resolve(name)))) {
-            manifest.apply(ByteBuffer.wrap(edit));
+
+        byte[] smallest() {
+            return file.getSmallest().getUserKey().getBytes();
         }
-        return manifest.tables;
+
+        byte[] largest() {
+            return file.getLargest().getUserKey().getBytes();
+        }
+
+        boolean overlaps(byte[] from, byte[] to) {
+            return Arrays.compareUnsigned(smallest(), to) <= 0 && Arrays.compareUnsigned(largest(), from) >= 0;
+        }
     }
 
-    /**
-     * What is wrong with the names of this directory's parts, empty when nothing is. A directory without any record is
-     * no database yet. A last edit that was cut short is a crash; one that is whole but changed is damage.
-     */
-    static String damage(Path directory) throws IOException {
-        Path current = directory.resolve("CURRENT");
-        if (!Files.exists(current)) {
-            return holdsRecords(directory) ? "CURRENT is missing" : "";
-        }
-        String name = new String(Files.readAllBytes(current), StandardCharsets.ISO_8859_1).strip();
-        if (!name.matches("MANIFEST-\\d+")) {
-            return "CURRENT names no manifest";
+    /** LevelDB's own bound for what one compaction reads, unless it begins at level 0. */
+    private static final long COMPACTION_BYTES_MAX = 50L << 20;
+
+    private final Path file;
+    private final SortedMap<Long, Table> tables = new TreeMap<>();
+    private long readBytes;
+    private long firstLog;
+    private long nextFile;
+    private long lastSequence;
+    private long compactionBytes;
+    private boolean isTorn;
+
+    private Manifest(Path file) {
+        this.file = file;
+    }
+
+    /** Of a new database. The native driver would make its own first one current without syncing it. */
+    static Manifest empty(Path directory) {
+        return new Manifest(directory);
+    }
+
+    /** The one that {@code CURRENT} names, of a database that is open; nothing of it is read before {@link #follow}. */
+    static Manifest current(Path directory) throws IOException {
+        // Zeros may follow: the native driver trims this file too only after syncing it.
+        String name = new String(Files.readAllBytes(directory.resolve("CURRENT")), UTF_8).trim();
+        if (!name.matches("MANIFEST-\\p{Nd}+")) {
+            throw LevelDamagedException.in(directory, "CURRENT names no manifest");
         }
         if (!Files.exists(directory.resolve(name))) {
-            return name + " is missing";
+            throw LevelDamagedException.in(directory, name + " is missing");
         }
-        byte[] manifest = Files.readAllBytes(directory.resolve(name));
-        boolean intact = !LogCheck.writes(manifest).isEmpty() && LogCheck.isWholeOrCutShort(manifest);
-        return intact ? "" : name + " is damaged";
+        return new Manifest(directory.resolve(name));
     }
 
-    private static boolean holdsRecords(Path directory) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{log,ldb,sst}")) {
-            for (Path file : files) {
-                if (Files.size(file) > 0) {
-                    return true;
-                }
+    /** Reads that of a closed database to its end. A last edit that cannot be read does not count. */
+    static Manifest read(Path directory) throws IOException {
+        Manifest manifest = current(directory);
+        try (LogScan scan = new LogScan(manifest.file, 0)) {
+            manifest.applyAll(scan);
+            LogScan.Rest rest = scan.rest();
+            if (rest == LogScan.Rest.DAMAGED || manifest.nextFile == 0) {
+                throw LevelDamagedException.in(directory, manifest.file.getFileName() + " is damaged");
             }
+            manifest.isTorn = rest == LogScan.Rest.TORN;
         }
-        return false;
+        return manifest;
     }
 
-    private void apply(ByteBuffer edit) {
-        while (edit.hasRemaining()) {
-            switch ((int) TableCheck.number(edit)) {
-                case COMPARATOR -> skipBytes(edit);
-                case LOG_NUMBER, NEXT_FILE, LAST_SEQUENCE, PREVIOUS_LOG -> TableCheck.number(edit);
-                case COMPACT_POINTER -> {
-                    TableCheck.number(edit);
-                    skipBytes(edit);
-                }
-                case REMOVED_TABLE -> {
-                    TableCheck.number(edit);
-                    tables.remove(TableCheck.number(edit));
-                }
-                case ADDED_TABLE -> addTable(edit);
-                default -> edit.position(edit.limit());
+    /** Reads the edits that the driver has added since the last time. */
+    synchronized Manifest follow() throws IOException {
+        try (LogScan scan = new LogScan(file, readBytes)) {
+            applyAll(scan);
+        }
+        return this;
+    }
+
+    private void applyAll(LogScan scan) throws IOException {
+        long before = readBytes;
+        for (ByteArrayOutputStream edit = new ByteArrayOutputStream(); scan.next(edit); edit.reset()) {
+            try {
+                apply(new VersionEdit(Slices.wrappedBuffer(edit.toByteArray())));
+            } catch (RuntimeException e) {
+                throw new LevelDamagedException(file + " holds what is no edit", e);
             }
+            readBytes = scan.wholeBytes();
+        }
+        if (readBytes > before) {
+            compactionBytes = Math.max(bytesUpTo(1), Math.min(bytesUpTo(Integer.MAX_VALUE), COMPACTION_BYTES_MAX));
         }
     }
 
-    private void addTable(ByteBuffer edit) {
-        TableCheck.number(edit);
-        tables.add(TableCheck.number(edit));
-        TableCheck.number(edit);
-        skipBytes(edit);
-        skipBytes(edit);
+    private void apply(VersionEdit edit) {
+        edit.getDeletedFiles().values().forEach(tables::remove);
+        edit.getNewFiles().forEach((level, added) -> tables.put(added.getNumber(), new Table(level, added)));
+        firstLog = Objects.requireNonNullElse(edit.getLogNumber(), firstLog);
+        nextFile = Objects.requireNonNullElse(edit.getNextFileNumber(), nextFile);
+        lastSequence = Objects.requireNonNullElse(edit.getLastSequenceNumber(), lastSequence);
     }
 
-    private static void skipBytes(ByteBuffer edit) {
-        long length = Math.max(0, TableCheck.number(edit));
-        edit.position((int) Math.min(edit.limit(), edit.position() + length));
+    private long bytesUpTo(int level) {
+        return tables.values().stream()
+                .filter(table -> table.level() <= level)
+                .mapToLong(Table::bytes)
+                .sum();
+    }
+
+    synchronized List<Table> tables() {
+        return List.copyOf(tables.values());
+    }
+
+    /** Corrects the length of a table. */
+    void resize(Table table, long bytes) {
+        FileMetaData noted = table.file();
+        tables.put(
+                table.number(),
+                new Table(
+                        table.level(),
+                        new FileMetaData(table.number(), bytes, noted.getSmallest(), noted.getLargest())));
+    }
+
+    synchronized boolean holds(Table table) {
+        return table.equals(tables.get(table.number()));
+    }
+
+    /** What the next compaction may write before it deletes anything. */
+    synchronized long compactionBytes() {
+        return compactionBytes;
+    }
+
+    /** Number of the oldest log that is not in a table yet, 0 = there never was one. */
+    long firstLog() {
+        return firstLog;
+    }
+
+    boolean isTorn() {
+        return isTorn;
+    }
+
+    /** Makes a manifest of one edit the current one of {@code directory}; no number up to {@code lastUsed} is free. */
+    void writeTo(Path directory, long lastUsed) throws IOException {
+        long number = Math.max(nextFile, lastUsed + 1);
+        VersionEdit edit = new VersionEdit();
+        edit.setLogNumber(firstLog);
+        edit.setNextFileNumber(number + 1);
+        edit.setLastSequenceNumber(lastSequence);
+        tables.values().forEach(table -> edit.addFile(table.level(), table.file()));
+        try (SyncedLog log = new SyncedLog(
+                directory.resolve(Filename.descriptorFileName(number)).toFile(), number)) {
+            log.addRecord(edit.encode(), true);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        Filename.setCurrentFile(directory.toFile(), number);
+    }
+
+    void sync() throws IOException {
+        Directories.sync(file);
     }
 }

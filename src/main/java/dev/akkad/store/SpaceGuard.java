@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,27 +16,24 @@ import org.slf4j.LoggerFactory;
  * Stands in front of every write, because LevelDB must never meet a full disk: the native driver kills the JVM, the
  * Java one never returns.
  *
- * <p>Below {@code lowBytes} of usable space {@link #low} says so: the member raises NOSPACE and takes no more from
- * clients, while Raft's own few records still pass. Below {@code stopBytes} {@link #check} refuses everything. A
- * reserve file is given up when space becomes low, so that the database's own background work can end, and no more of
- * it begins ({@link NativeWork}). The usable space
- * is asked for before every write: the disk may be shared, and the question costs microseconds where a synced write
- * costs hundreds of them.
+ * <p>Room is always kept for what the drivers may write by themselves ({@link LevelDb#workBytes}). As the rest
+ * shrinks, first {@link #low} says so: the member raises NOSPACE, while deletes and Raft's own records still pass. Then
+ * {@link #check} refuses every write. What gives space back is refused last ({@link #checkRewrite}), so a volume that
+ * akkad filled itself can be emptied again.
+ *
+ * <p>The usable space is asked for before every write: the disk may be shared, and the question costs microseconds
+ * where a synced write costs hundreds of them.
  */
 public final class SpaceGuard {
     /**
-     * @param lowBytes usable space below which the member should take no more writes
-     * @param stopBytes usable space below which nothing is written
+     * @param lowBytes usable space below which the member takes no more puts, however little the drivers need
+     * @param stopBytes what every write leaves free beside what the drivers need
      * @param reserveBytes size of the reserve file, 0 = none
      */
     public record Marks(long lowBytes, long stopBytes, int reserveBytes) {
         private static final int MIB = 1024 * 1024;
 
-        /**
-         * What both databases may still write in the background after the last write that was let pass: a compaction of
-         * a dozen tables of 4 MiB and what they overlap, twice.
-         */
-        public static final Marks DEFAULT = new Marks(160L * MIB, 96L * MIB, 8 * MIB);
+        public static final Marks DEFAULT = new Marks(160L * MIB, 32L * MIB, 8 * MIB);
 
         public Marks {
             require(stopBytes >= 0, "stopBytes: %d (expected: not negative)", stopBytes);
@@ -47,11 +46,20 @@ public final class SpaceGuard {
     /** A byte is written to the log, then to a table; compactions come on top. */
     private static final int AMPLIFICATION = 3;
 
+    /** With so many times the low mark free, the tables are not looked at. */
+    private static final int PLENTY = 16;
+
+    private final Set<LevelDb> databases = ConcurrentHashMap.newKeySet();
     private final LongSupplier usableBytes;
     private final Marks marks;
     private final Path reserve;
     private long lastBytes;
+    private long workBytes;
+    /** What the largest refused write needs on top, until there is that much. */
+    private long wantedBytes;
+
     private volatile boolean low;
+    private volatile boolean isExhausted;
 
     public SpaceGuard(LongSupplier usableBytes, Marks marks, Path reserve) {
         this.usableBytes = usableBytes;
@@ -60,14 +68,48 @@ public final class SpaceGuard {
         read();
     }
 
-    /** Refuses, with a clear line, when there is too little space to start with; else sets the reserve aside. */
+    /** Opens a database on this disk, and keeps room for it from now on. */
+    LevelDb open(LevelFiles files, LevelSettings settings) throws IOException {
+        LevelDb db = LevelDb.open(files, settings, () -> isExhausted);
+        databases.add(db);
+        return db;
+    }
+
+    /** Those opened here that are open still. */
+    Set<LevelDb> databases() {
+        databases.removeIf(LevelDb::isClosed);
+        return databases;
+    }
+
+    /** Refuses, with a clear line, when there is too little space for a new member; else sets the reserve aside. */
     public synchronized void start() throws IOException {
         read();
-        if (low) {
-            // Opening alone rewrites the logs into tables.
-            throw refusal();
-        }
+        requireUsable(marks.lowBytes);
         restore();
+    }
+
+    /** The same for a member that has data. It starts while space is low too, so that some can be deleted. */
+    synchronized void restart(long openingBytes) throws IOException {
+        read();
+        requireUsable(openingBytes + marks.stopBytes / 4);
+        restore();
+    }
+
+    /** Throws when there is no room even for one step of a compaction. */
+    synchronized void checkRewrite() throws IOException {
+        read();
+        requireUsable(workBytes + marks.stopBytes / 4);
+    }
+
+    /** Like {@link #check}, for a write that the member waits for: space counts as low until it would pass. */
+    synchronized void checkAwaited(long bytes) throws IOException {
+        try {
+            check(bytes);
+        } catch (NoSpaceException e) {
+            wantedBytes = Math.max(wantedBytes, bytes * AMPLIFICATION);
+            read();
+            throw e;
+        }
     }
 
     /**
@@ -77,11 +119,16 @@ public final class SpaceGuard {
      */
     public synchronized void check(long bytes) throws IOException {
         read();
+        requireUsable(workBytes + marks.stopBytes + bytes * AMPLIFICATION);
+    }
+
+    private void requireUsable(long bytes) throws IOException {
         if (isGone()) {
             throw new IOException("the data directory " + reserve.getParent() + " is gone");
         }
-        if (lastBytes - bytes * AMPLIFICATION < marks.stopBytes) {
-            throw refusal();
+        if (lastBytes < bytes) {
+            throw new NoSpaceException("no space left for " + reserve.getParent() + ": " + lastBytes
+                    + " bytes usable (needed: " + bytes + ")");
         }
     }
 
@@ -124,9 +171,17 @@ public final class SpaceGuard {
         if (isGone()) {
             return; // no lack of space: the next write says what it is
         }
-        boolean nowLow = low ? !isRoomy() : lastBytes < marks.lowBytes;
+        // The native driver does one piece of work at a time; the Java driver survives a lack of space.
+        workBytes = lastBytes > PLENTY * marks.lowBytes
+                ? 0
+                : databases().stream().mapToLong(LevelDb::workBytes).max().orElse(0);
+        isExhausted = lastBytes < workBytes + marks.stopBytes;
+        if (lastBytes >= workBytes + marks.stopBytes + wantedBytes) {
+            wantedBytes = 0;
+        }
+        boolean nowLow = low ? !isRoomy() : lastBytes < lowBytes();
         if (nowLow && !low) {
-            LOG.warn("disk space is low: {} bytes usable (mark: {})", lastBytes, marks.lowBytes);
+            LOG.warn("disk space is low: {} bytes usable (mark: {})", lastBytes, lowBytes());
             giveUpReserve();
         }
         low = nowLow;
@@ -140,12 +195,11 @@ public final class SpaceGuard {
 
     /** Well above the mark: the reserve that was given up just now must not count as space that came back. */
     private boolean isRoomy() {
-        return lastBytes >= marks.lowBytes + 2L * marks.reserveBytes;
+        return lastBytes >= lowBytes() + 2L * marks.reserveBytes;
     }
 
-    private NoSpaceException refusal() {
-        return new NoSpaceException("no space left for " + reserve.getParent() + ": " + lastBytes
-                + " bytes usable (needed: " + (low ? marks.lowBytes : marks.stopBytes) + ")");
+    private long lowBytes() {
+        return Math.max(marks.lowBytes, workBytes + marks.stopBytes + Math.max(marks.stopBytes, wantedBytes));
     }
 
     private void giveUpReserve() {

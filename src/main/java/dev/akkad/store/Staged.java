@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Staged {
     /** What an object in the backlog costs beside its bytes, roughly. */
-    private static final long OVERHEAD_BYTES = 96;
+    static final long OVERHEAD_BYTES = 96;
 
     private final byte[] key;
     private final @Nullable Bytes value;

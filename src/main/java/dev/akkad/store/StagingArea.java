@@ -6,14 +6,33 @@ import org.jspecify.annotations.Nullable;
 
 /** Where the writer gathers records until they are sealed; one thread. */
 final class StagingArea {
+    /** One write becomes one table, and needs several times its size in free space: so a backlog is cut up. */
+    private static final long BATCH_BYTES = 4L << 20;
+
+    /** What was sealed at once. */
+    record Run(List<StagedBatch> batches) implements CheckpointStore.Sealed {
+        @Override
+        public long appliedIndex() {
+            return batches.get(batches.size() - 1).index();
+        }
+
+        @Override
+        public long bytes() {
+            return batches.stream().mapToLong(StagedBatch::bytes).sum();
+        }
+    }
+
+    private final List<StagedBatch> batches = new ArrayList<>();
     private List<Staged> records = new ArrayList<>();
+    private long index;
+    private long term;
     private long bytes;
     private long liveBytes;
 
     private int appliedCount;
     private long appliedBytes;
     private long appliedLiveBytes;
-    private boolean appliedSinceSeal;
+    private boolean hasApplied;
     private long number;
 
     /** @param liveBytesDelta change of the live bytes as far as it is known */
@@ -24,18 +43,29 @@ final class StagingArea {
     }
 
     /** Everything added so far belongs to the next batch. */
-    void applied() {
+    void applied(long appliedIndex, long appliedTerm) {
+        index = appliedIndex;
+        term = appliedTerm;
         appliedCount = records.size();
         appliedBytes = bytes;
         appliedLiveBytes = liveBytes;
-        appliedSinceSeal = true;
+        hasApplied = true;
+        if (appliedBytes >= BATCH_BYTES) {
+            endBatch();
+        }
     }
 
     @Nullable
-    StagedBatch seal(long index, long term) {
-        if (!appliedSinceSeal) {
-            return null;
+    Run seal() {
+        if (hasApplied) {
+            endBatch();
         }
+        Run run = batches.isEmpty() ? null : new Run(List.copyOf(batches));
+        batches.clear();
+        return run;
+    }
+
+    private void endBatch() {
         List<Staged> sealed = records;
         records = new ArrayList<>();
         if (appliedCount < sealed.size()) {
@@ -50,7 +80,7 @@ final class StagingArea {
         appliedCount = 0;
         appliedBytes = 0;
         appliedLiveBytes = 0;
-        appliedSinceSeal = false;
-        return batch;
+        hasApplied = false;
+        batches.add(batch);
     }
 }

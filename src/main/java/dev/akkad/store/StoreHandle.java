@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,28 +37,14 @@ final class StoreHandle implements Closeable {
     /** The last writer that removed anything. */
     private volatile @Nullable Object remover;
 
+    /** @param whenClosed runs once, on the thread that releases the last reference, after the database has closed */
     StoreHandle(LevelDb db, Runnable whenClosed) {
         this.db = db;
         this.whenClosed = whenClosed;
     }
 
     static StoreHandle open(Path directory, LevelSettings settings) throws IOException {
-        return open(directory, settings, () -> false, () -> {});
-    }
-
-    /**
-     * @param low whether space is low
-     * @param whenClosed runs once, on the thread that releases the last reference, after the database has closed
-     */
-    static StoreHandle open(Path directory, LevelSettings settings, BooleanSupplier low, Runnable whenClosed)
-            throws IOException {
-        return new StoreHandle(LevelDb.open(directory, settings, low), whenClosed);
-    }
-
-    /** As {@link #open}, for a directory that was verified and not touched since. */
-    static StoreHandle openVerified(Path directory, LevelSettings settings, BooleanSupplier low, Runnable whenClosed)
-            throws IOException {
-        return new StoreHandle(LevelDb.openVerified(directory, settings, low), whenClosed);
+        return new StoreHandle(LevelDb.open(directory, settings), () -> {});
     }
 
     Path directory() {

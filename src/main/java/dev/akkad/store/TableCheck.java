@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
@@ -33,33 +31,15 @@ final class TableCheck {
     private final FileChannel table;
     private final long size;
 
-    private TableCheck(FileChannel table) throws IOException {
+    private TableCheck(FileChannel table, long size) {
         this.table = table;
-        this.size = table.size();
+        this.size = size;
     }
 
-    /**
-     * Name of the first damaged table of a database directory, empty when all are as written. Tables that the manifest
-     * does not name are left alone: a crash while one was being written leaves any part of it.
-     */
-    static String firstDamaged(Path directory) throws IOException {
-        for (Long number : Manifest.tables(directory)) {
-            Path table = file(directory, number);
-            if (!Files.exists(table) || !isIntact(table)) {
-                return table.getFileName().toString();
-            }
-        }
-        return "";
-    }
-
-    private static Path file(Path directory, long number) {
-        Path newer = directory.resolve(String.format(Locale.ROOT, "%06d.ldb", number));
-        return Files.exists(newer) ? newer : directory.resolve(String.format(Locale.ROOT, "%06d.sst", number));
-    }
-
-    static boolean isIntact(Path file) throws IOException {
+    /** @param size of the table; the file may be longer */
+    static boolean isIntact(Path file, long size) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            return new TableCheck(channel).run();
+            return new TableCheck(channel, size).run();
         }
     }
 
@@ -136,7 +116,7 @@ final class TableCheck {
         int left = (int) (end - at);
         ByteBuffer last = read(at, left + Integer.BYTES);
         crc.update(last.duplicate().limit(left));
-        return LogCheck.masked(crc) == last.getInt(left);
+        return LogScan.masked(crc) == last.getInt(left);
     }
 
     private ByteBuffer read(long offset, int length) throws IOException {
@@ -150,7 +130,7 @@ final class TableCheck {
     }
 
     /** A variable-length number as LevelDB writes them, -1 when there is none. */
-    static long number(ByteBuffer from) {
+    private static long number(ByteBuffer from) {
         long value = 0;
         for (int shift = 0; shift < 63 && from.hasRemaining(); shift += 7) {
             byte next = from.get();

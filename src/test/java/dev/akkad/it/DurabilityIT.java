@@ -44,7 +44,7 @@ final class DurabilityIT {
     @ValueSource(strings = {"native", "java"})
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void noPutIsAnsweredBeforeAQuorumHasSyncedItsJournal(String driver) throws Exception {
-        assumeTrue(mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
+        assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
         try (ProcessCluster cluster = ProcessCluster.create(MEMBERS)) {
             for (int i = 0; i < MEMBERS; i++) {
                 cluster.member(i)
@@ -69,7 +69,7 @@ final class DurabilityIT {
     @ValueSource(strings = {"native", "java"})
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void nobodyWaitsForTheDiskWhereThatIsAskedFor(String driver) throws Exception {
-        assumeTrue(mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
+        assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
         try (ProcessCluster cluster = ProcessCluster.create(1, "--unsafe-no-fsync")) {
             cluster.member(0)
                     .tracedBy(tracer(trace(cluster, 0)))
@@ -114,13 +114,6 @@ final class DurabilityIT {
 
     private static Path trace(ProcessCluster cluster, int member) {
         return cluster.directory().resolve("trace-" + member);
-    }
-
-    private static boolean mayTrace() throws IOException, InterruptedException {
-        return new ProcessBuilder(Judges.strace().toString(), "-o", "/dev/null", "true")
-                        .start()
-                        .waitFor()
-                == 0;
     }
 
     private static List<String> tracer(Path output) {

@@ -1,5 +1,6 @@
 package dev.akkad.it;
 
+import dev.akkad.Judges;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,16 +24,26 @@ import java.util.regex.Pattern;
  * 812 1795386625.958120 &lt;... msync resumed>) = 0 &lt;0.000284>
  * </pre>
  */
-final class SystemCalls {
-    /** A successful call. Times in seconds since 1970; {@code file} is empty where the call is not about one. */
-    record Call(String name, double begin, double end, String arguments, String file) {
+public final class SystemCalls {
+    /**
+     * A successful call. Times in seconds since 1970; {@code file} is empty where the call is not about one.
+     *
+     * @param offset in the file, of the memory that {@code msync} names
+     */
+    public record Call(String name, double begin, double end, String arguments, String file, long offset, long result) {
+        /** The argument at a place, counted from the last one, which is 0. */
+        public long numberFromEnd(int place) {
+            String[] all = arguments.split(", ", -1);
+            return Long.decode(all[all.length - 1 - place]);
+        }
+
         /** The first argument: of calls on files and sockets, which one. */
         String descriptor() {
             return arguments.substring(0, Math.max(0, arguments.indexOf(',')));
         }
 
         /** What was read or written, in strace's escapes. */
-        String data() {
+        public String data() {
             int from = arguments.indexOf('"') + 1;
             return arguments.substring(from, Math.max(from, arguments.lastIndexOf('"')));
         }
@@ -50,11 +61,19 @@ final class SystemCalls {
 
     private record Begun(double time, String arguments) {}
 
-    private record Mapping(long end, String file) {}
+    private record Mapping(long end, String file, long shift) {}
 
     private SystemCalls() {}
 
-    static List<Call> read(Path trace) {
+    /** Some containers forbid it. */
+    public static boolean mayTrace() throws IOException, InterruptedException {
+        return new ProcessBuilder(Judges.strace().toString(), "-o", "/dev/null", "true")
+                        .start()
+                        .waitFor()
+                == 0;
+    }
+
+    public static List<Call> read(Path trace) {
         SystemCalls reader = new SystemCalls();
         try {
             // Bytes of messages are escaped, but a process name may hold anything.
@@ -98,22 +117,31 @@ final class SystemCalls {
         }
         String arguments = end.group(1);
         String file = file(arguments);
+        long offset = 0;
         if (name.equals("mmap")) {
             long from = Long.decode(end.group(2));
             long length = Long.parseLong(arguments.split(", ", -1)[1]);
             mappings.subMap(from, from + length).clear(); // unmapped before: that is not traced
-            mappings.put(from, new Mapping(from + length, file));
+            mappings.put(
+                    from, new Mapping(from + length, file, Long.decode(arguments.split(", ", -1)[5]) - from));
         } else if (name.equals("msync")) {
-            file = mapped(Long.decode(arguments.substring(0, arguments.indexOf(','))));
+            long address = Long.decode(arguments.substring(0, arguments.indexOf(',')));
+            file = mapped(address).file();
+            offset = address + mapped(address).shift();
         }
-        calls.add(new Call(name, begin, begin + Double.parseDouble(end.group(3)), arguments, file));
+        calls.add(new Call(
+                name,
+                begin,
+                begin + Double.parseDouble(end.group(3)),
+                arguments,
+                file,
+                offset,
+                Long.decode(end.group(2))));
     }
 
-    private String mapped(long address) {
+    private Mapping mapped(long address) {
         Map.Entry<Long, Mapping> entry = mappings.floorEntry(address);
-        return entry == null || entry.getValue().end() <= address
-                ? ""
-                : entry.getValue().file();
+        return entry == null || entry.getValue().end() <= address ? new Mapping(0, "", 0) : entry.getValue();
     }
 
     /** The file of the descriptor among the arguments; what follows it may be data, and is not looked at. */

@@ -1,17 +1,21 @@
 package dev.akkad.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.iq80.leveldb.util.Slices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,27 +59,68 @@ final class FileChecksTest {
         crc.update(payload);
         return ByteBuffer.allocate(HEADER_BYTES + length)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(LogCheck.masked(crc))
+                .putInt(LogScan.masked(crc))
                 .putShort((short) length)
                 .put(type)
                 .put(payload)
                 .array();
     }
 
+    private LogScan.Rest rest(byte[] log) {
+        return scan(log, new ArrayList<>());
+    }
+
+    private List<byte[]> writes(byte[] log) {
+        List<byte[]> writes = new ArrayList<>();
+        scan(log, writes);
+        return writes;
+    }
+
+    private LogScan.Rest scan(byte[] log, List<byte[]> writes) {
+        try (LogScan scan = new LogScan(Files.write(root.resolve("scanned"), log), 0)) {
+            for (ByteArrayOutputStream write = new ByteArrayOutputStream(); scan.next(write); write.reset()) {
+                writes.add(write.toByteArray());
+            }
+            return scan.rest();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void writesThatEndNearTheEndOfABlockAreWrittenAndFollowed() throws IOException {
+        Path file = root.resolve("written");
+        for (int left = 0; left <= HEADER_BYTES + 1; left++) {
+            int[] lengths = {BLOCK_BYTES - HEADER_BYTES - left, 5, 0, 70_000};
+            try (SyncedLog log = new SyncedLog(file.toFile(), 1)) {
+                long read = 0;
+                for (int length : lengths) {
+                    log.addRecord(Slices.wrappedBuffer("x".repeat(length).getBytes(UTF_8)), false);
+                    try (LogScan scan = new LogScan(file, read)) {
+                        ByteArrayOutputStream write = new ByteArrayOutputStream();
+                        assertThat(scan.next(write)).isTrue();
+                        assertThat(write.size()).isEqualTo(length);
+                        assertThat(scan.next(write)).isFalse();
+                        read = scan.wholeBytes();
+                    }
+                }
+            }
+            assertThat(file).hasBinaryContent(log(lengths));
+        }
+    }
+
     @Test
     void wholeLogIsCleanAndItsWritesAreFound() {
         byte[] log = log(10, 100_000, 1, BLOCK_BYTES, 0, 5);
-        assertThat(LogCheck.bytes(log)).isEqualTo(LogCheck.State.CLEAN);
-        assertThat(LogCheck.writes(log))
-                .extracting(write -> write.length)
-                .isEqualTo(List.of(10, 100_000, 1, BLOCK_BYTES, 0, 5));
-        assertThat(LogCheck.bytes(new byte[0])).isEqualTo(LogCheck.State.CLEAN);
+        assertThat(rest(log)).isEqualTo(LogScan.Rest.CLEAN);
+        assertThat(writes(log)).extracting(write -> write.length).isEqualTo(List.of(10, 100_000, 1, BLOCK_BYTES, 0, 5));
+        assertThat(rest(new byte[0])).isEqualTo(LogScan.Rest.CLEAN);
     }
 
     @Test
     void spaceReservedBehindTheLastWriteIsClean() {
         byte[] log = log(10, 20);
-        assertThat(LogCheck.bytes(Arrays.copyOf(log, 100_000))).isEqualTo(LogCheck.State.CLEAN);
+        assertThat(rest(Arrays.copyOf(log, 100_000))).isEqualTo(LogScan.Rest.CLEAN);
     }
 
     @Test
@@ -85,12 +130,12 @@ final class FileChecksTest {
         for (int at : List.of(lastWrite, lastWrite + 50, BLOCK_BYTES + 3, 2 * BLOCK_BYTES + 9, log.length - 1)) {
             byte[] torn = log.clone();
             torn[at] ^= 4;
-            assertThat(LogCheck.bytes(torn)).as("byte %d", at).isEqualTo(LogCheck.State.TORN);
+            assertThat(rest(torn)).as("byte %d", at).isEqualTo(LogScan.Rest.TORN);
         }
         for (int at = 0; at < lastWrite; at++) {
             byte[] damaged = log.clone();
             damaged[at] ^= 4;
-            assertThat(LogCheck.bytes(damaged)).as("byte %d", at).isEqualTo(LogCheck.State.DAMAGED);
+            assertThat(rest(damaged)).as("byte %d", at).isEqualTo(LogScan.Rest.DAMAGED);
         }
     }
 
@@ -98,7 +143,7 @@ final class FileChecksTest {
     void cutLogIsTornNotDamaged() {
         byte[] log = log(10, 40_000);
         for (int length : List.of(20, 30, BLOCK_BYTES, BLOCK_BYTES + 2, log.length - 1)) {
-            assertThat(LogCheck.bytes(Arrays.copyOf(log, length))).isEqualTo(LogCheck.State.TORN);
+            assertThat(rest(Arrays.copyOf(log, length))).isEqualTo(LogScan.Rest.TORN);
         }
     }
 
@@ -106,18 +151,19 @@ final class FileChecksTest {
     void pageOfZerosBetweenWritesIsDamage() {
         byte[] log = log(3000, 3000, 3000, 3000);
         Arrays.fill(log, 0, 4096, (byte) 0);
-        assertThat(LogCheck.bytes(log)).isEqualTo(LogCheck.State.DAMAGED);
+        assertThat(rest(log)).isEqualTo(LogScan.Rest.DAMAGED);
     }
 
     @Test
     void writesInALaterLogMakeATornOneDamaged() throws IOException {
+        closedDatabase();
         byte[] torn = log(10, 20);
         torn[torn.length - 1] ^= 1;
-        Files.write(root.resolve("000009.log"), torn);
-        Files.write(root.resolve("000010.log"), new byte[0]);
-        assertThat(LogCheck.directory(root)).isEqualTo(LogCheck.State.TORN);
-        Files.write(root.resolve("000010.log"), log(10));
-        assertThat(LogCheck.directory(root)).isEqualTo(LogCheck.State.DAMAGED);
+        Files.write(root.resolve("000109.log"), torn);
+        Files.write(root.resolve("000110.log"), new byte[0]);
+        LevelFiles.verify(root);
+        Files.write(root.resolve("000110.log"), log(10));
+        assertThatThrownBy(() -> LevelFiles.verify(root)).hasMessageContaining("damaged LevelDB log");
     }
 
     @ParameterizedTest
@@ -128,7 +174,7 @@ final class FileChecksTest {
             handle.write(this, true, batch -> batch.put(new byte[] {5}, new byte[100]));
         }
         StoreHandle.open(root, Fixtures.small(driver)).close();
-        assertThat(Manifest.tables(root)).hasSize(1);
+        assertThat(Manifest.read(root).tables()).hasSize(1);
         Files.write(root.resolve("999999.sst"), new byte[5000]);
         try (StoreHandle handle = StoreHandle.open(root, Fixtures.small(driver))) {
             assertThat(handle.get(new byte[] {5})).hasSize(100);
@@ -153,7 +199,7 @@ final class FileChecksTest {
             }
         }
         StoreHandle.open(root, Fixtures.small(LevelDriver.AUTO)).close();
-        LevelDb.verify(root);
+        LevelFiles.verify(root);
     }
 
     @Test
@@ -170,7 +216,7 @@ final class FileChecksTest {
                 byte[] changed = bytes.clone();
                 changed[at] ^= 4;
                 Files.write(file, changed);
-                assertThatThrownBy(() -> LevelDb.verify(root))
+                assertThatThrownBy(() -> LevelFiles.verify(root))
                         .as("byte %d of %s", at, file.getFileName())
                         .isInstanceOf(LevelDamagedException.class)
                         .hasMessageContaining(root.toString())
@@ -178,20 +224,6 @@ final class FileChecksTest {
             }
             Files.write(file, bytes);
         }
-        LevelDb.verify(root);
-    }
-
-    @Test
-    void manifestThatWasCutShortByACrashIsNoDamage() throws IOException {
-        closedDatabase();
-        Path manifest = root.resolve(Files.readString(root.resolve("CURRENT")).strip());
-        byte[] bytes = Files.readAllBytes(manifest);
-        int last = LogCheck.writes(bytes).get(LogCheck.writes(bytes).size() - 1).length;
-        for (int cut = 1; cut < HEADER_BYTES + last; cut++) {
-            Files.write(manifest, Arrays.copyOf(bytes, bytes.length - cut));
-            assertThat(Manifest.damage(root)).as("%d bytes cut", cut).isEmpty();
-        }
-        Files.write(manifest, Arrays.copyOf(bytes, bytes.length + 4096));
-        assertThat(Manifest.damage(root)).isEmpty();
+        LevelFiles.verify(root);
     }
 }

@@ -3,17 +3,17 @@ package dev.akkad.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Directories and settings for the tests of this package. */
 final class Fixtures {
-    private static final int MIB = 1024 * 1024;
 
     private Fixtures() {}
 
     /** Small buffers, so that tables and compactions happen early. */
     static LevelSettings small(LevelDriver driver) {
-        return new LevelSettings(driver, 64 * 1024, MIB, 64, false, true);
+        return LevelSettings.journal().withDriver(driver).withWriteBufferBytes(64 * 1024);
     }
 
     static DataDir.Settings settings(LevelDriver driver) {
@@ -41,5 +41,14 @@ final class Fixtures {
                 }
             }
         }
+    }
+
+    /** The command line of another virtual machine with the classes of this one. */
+    static List<String> java(String... arguments) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return Stream.concat(
+                        Stream.of(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")),
+                        Stream.of(arguments))
+                .toList();
     }
 }

@@ -47,7 +47,7 @@ final class LevelDbTest {
             try {
                 for (int version = 2; version <= VERSIONS; version++) {
                     writeAll(db, version);
-                    db.compact(key(0), key(KEYS));
+                    db.compact(key(0), key(KEYS), () -> {});
                 }
             } finally {
                 over.set(true);
@@ -66,7 +66,7 @@ final class LevelDbTest {
         value[value.length - 1] = 7;
         try (LevelDb db = LevelDb.open(root, Fixtures.small(LevelDriver.NATIVE))) {
             db.write(true, batch -> batch.put(key(1), value));
-            db.compact(key(0), key(KEYS));
+            db.compact(key(0), key(KEYS), () -> {});
         }
 
         try (LevelDb db = LevelDb.open(root, Fixtures.small(LevelDriver.NATIVE))) {
@@ -98,7 +98,7 @@ final class LevelDbTest {
             assertThat(db.get(key(7))).isNull();
             assertThat(version(db, 8)).isEqualTo(1);
             assertThat(db.get(key(KEYS))).isNull();
-            db.compact(key(0), key(KEYS));
+            db.compact(key(0), key(KEYS), () -> {});
             assertThat(db.get(key(7))).isNull();
             assertThat(version(db, 8)).isEqualTo(1);
             assertThat(db.get(new byte[0])).isNull();

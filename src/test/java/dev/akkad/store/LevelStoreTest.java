@@ -239,7 +239,7 @@ final class LevelStoreTest {
             CheckpointStoreContract.writeAll(store);
             long size = store.sizeBytes();
             assertThat(size).isGreaterThan(store.sizeInUseBytes());
-            usable[0] = 40L * MIB;
+            usable[0] = 4L * MIB;
             assertThatThrownBy(store::compact).isInstanceOf(NoSpaceException.class);
             assertThat(store.sizeBytes()).isEqualTo(size);
         }

@@ -51,7 +51,7 @@ final class NativeWorkTest {
         SpaceGuard space = guard();
         try (LevelDb db = open("db", space)) {
             write(db, 0, VALUE_BYTES);
-            db.compact(key(0), key(WRITES));
+            db.compact(key(0), key(WRITES), () -> {});
             write(db, 1, VALUE_BYTES);
         }
         // What was in the log is a table now.
@@ -102,13 +102,13 @@ final class NativeWorkTest {
             try (LevelDb second = open("second", space)) {
                 write(second, 1, VALUE_BYTES);
                 space.refresh();
-                second.compact(key(0), key(WRITES));
+                second.compact(key(0), key(WRITES), () -> {});
                 space.refresh();
                 assertThat(NativeWork.PROCESS.isHeld()).isTrue();
             }
             space.refresh();
             assertThat(NativeWork.PROCESS.isHeld()).isTrue();
-            first.compact(key(0), key(WRITES));
+            first.compact(key(0), key(WRITES), () -> {});
             assertThat(first.get(key(0))).isNotNull();
         }
     }

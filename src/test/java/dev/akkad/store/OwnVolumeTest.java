@@ -1,0 +1,149 @@
+package dev.akkad.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.akkad.Quiet;
+import dev.akkad.mvcc.Revision;
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A volume that holds one data directory and nothing else, with the real marks and buffers. */
+@ExtendWith(Quiet.class)
+final class OwnVolumeTest {
+    private static final int MIB = 1 << 20;
+
+    @TempDir
+    Path root;
+
+    private volatile long capacity = 500L * MIB;
+
+    private static long bytes(File file) {
+        File[] inside = file.listFiles();
+        return inside == null
+                ? file.length()
+                : Stream.of(inside).mapToLong(OwnVolumeTest::bytes).sum();
+    }
+
+    private long usable() {
+        return capacity - bytes(root.toFile());
+    }
+
+    private void leave(long bytes) throws IOException {
+        Files.deleteIfExists(root.resolve("member/reserve"));
+        capacity = bytes(root.toFile()) + bytes;
+    }
+
+    private OpenDirectory open(LevelDriver driver) throws IOException {
+        return new OpenDirectory(
+                root,
+                new DataDir.Settings(
+                                LevelSettings.journal(),
+                                LevelSettings.store(),
+                                SpaceGuard.Marks.DEFAULT,
+                                this::usable,
+                                false)
+                        .withDriver(driver));
+    }
+
+    @BothDrivers
+    void aVolumeFilledWithOwnDataStartsAndIsEmptiedAgain(LevelDriver driver) throws Exception {
+        try (OpenDirectory open = open(driver)) {
+            open.put(140, MIB);
+            open.store.compact();
+        }
+        leave(120L * MIB);
+        try (OpenDirectory open = open(driver)) {
+            assertThat(open.directory.space().low()).isTrue();
+            assertThat(open.revisions()).isEqualTo(140);
+            for (int main = 1; main <= 140; main += 2) {
+                open.store.deleteRevision(new Revision(main, 0), false);
+            }
+            open.put(1, 1);
+            assertThat(open.store.sizeInUseBytes() / MIB).isEqualTo(70);
+
+            FutureTask<Void> reclaiming = new FutureTask<>(() -> {
+                open.store.reclaim(0);
+                return null;
+            });
+            new Thread(reclaiming).start();
+            long least = Long.MAX_VALUE;
+            while (!reclaiming.isDone()) {
+                least = Math.min(least, usable());
+            }
+            reclaiming.get();
+
+            assertThat(least).as("rewritten in small steps").isGreaterThan(70L * MIB);
+            assertThat(open.directory.space().refresh()).as("low").isFalse();
+            assertThat(open.revisions()).isEqualTo(71);
+        }
+    }
+
+    @Test
+    void leftoversGoBeforeSpaceIsJudged() throws IOException {
+        open(LevelDriver.AUTO).close();
+        for (String name : List.of("store-0/000777.sst", "incoming-5.part")) {
+            try (RandomAccessFile file =
+                    new RandomAccessFile(root.resolve("member/" + name).toFile(), "rw")) {
+                file.setLength(capacity);
+            }
+        }
+        try (OpenDirectory open = open(LevelDriver.AUTO)) {
+            assertThat(open.directory.space().low()).isFalse();
+        }
+    }
+
+    @Test
+    void aBacklogIsWrittenInPiecesAsFarAsThereIsRoom() throws IOException {
+        try (OpenDirectory open = open(LevelDriver.AUTO)) {
+            for (int i = 0; i < 64; i++) {
+                open.stage(MIB);
+            }
+            CheckpointStore.Sealed backlog = open.store.seal();
+            leave(100L * MIB);
+
+            assertThatThrownBy(() -> open.store.write(backlog)).isInstanceOf(NoSpaceException.class);
+            assertThat(open.store.durableIndex()).isBetween(1L, 63L);
+
+            leave(200L * MIB);
+            open.store.write(backlog);
+            assertThat(open.store.pendingBytes()).isZero();
+            assertThat(open.revisions()).isEqualTo(64);
+        }
+    }
+
+    @Test
+    void aWriteThatWaitsForSpaceMakesItLow() throws IOException {
+        try (OpenDirectory open = open(LevelDriver.AUTO)) {
+            leave(180L * MIB);
+            assertThatThrownBy(() -> open.append(60 * MIB, 0)).isInstanceOf(NoSpaceException.class);
+            assertThat(open.directory.space().refresh()).isTrue();
+            leave(300L * MIB);
+            assertThat(open.directory.space().refresh()).isFalse();
+        }
+    }
+
+    @BothDrivers
+    void theJournalGivesSpaceBackOnceItsCompactionHasRoom(LevelDriver driver) throws IOException {
+        try (OpenDirectory open = open(driver)) {
+            for (int i = 0; i < 20; i++) {
+                open.append(MIB, 0);
+            }
+            open.append(1, 20);
+            leave(MIB);
+            assertThatThrownBy(open.journal::reclaim).isInstanceOf(NoSpaceException.class);
+            leave(200L * MIB);
+            open.journal.reclaim();
+            assertThat(open.journal.fileBytes()).isLessThan(8L * MIB);
+        }
+    }
+}
