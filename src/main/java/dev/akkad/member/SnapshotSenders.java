@@ -92,7 +92,8 @@ final class SnapshotSenders {
         long to = delivered.to();
         long index = delivered.index();
         Transfer transfer = byPeer.get(to);
-        boolean isOfUse = raft.leader() == raft.id() && overflows.isWholeAfter(index, raft);
+        // Index 0 is a failure, or a store that has written nothing yet and would not name the founders.
+        boolean isOfUse = index > 0 && raft.leader() == raft.id() && overflows.isWholeAfter(index, raft);
         if (transfer == null || transfer.index() != index || !isOfUse) {
             byPeer.remove(to);
             return null;

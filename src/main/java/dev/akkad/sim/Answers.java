@@ -129,7 +129,10 @@ final class Answers {
         if (world.options().of(Setting.LOSS_PERMILLE) > 0 && taken.atNanos <= world.calmSinceNanos()) {
             return true;
         }
-        long quietSince = world.disturbances().majoritySinceNanos(taken.member.id());
+        long id = taken.member.id();
+        long quietSince = Math.max(
+                world.disturbances().majoritySinceNanos(id),
+                world.disturbances().cutFromLeaderNanos(id));
         if (taken.overtakenNanos > 0 && now() - Math.max(taken.overtakenNanos, quietSince) > OVERTAKEN_NANOS) {
             return false;
         }

@@ -26,6 +26,7 @@ final class Disturbances {
     private final World world;
     private final Map<Long, Long> members = new HashMap<>();
     private final Map<Network.Link, Long> links = new HashMap<>();
+    private final Map<Long, Long> cutFromLeader = new HashMap<>();
     private long changedNanos;
 
     Disturbances(World world) {
@@ -49,6 +50,16 @@ final class Disturbances {
 
     void disturbed(Network.Link link) {
         links.put(link, now());
+        for (SimMember member : world.members()) {
+            if (member.leads() && (member.id() == link.from() || member.id() == link.to())) {
+                cutFromLeader.put(member.id() == link.from() ? link.to() : link.from(), now());
+            }
+        }
+    }
+
+    /** When a member last had no link to a leader. While the others have one, they elect nobody for its sake. */
+    long cutFromLeaderNanos(long id) {
+        return cutFromLeader.getOrDefault(id, 0L);
     }
 
     /** Others count from now on, or somebody is gone for good. */

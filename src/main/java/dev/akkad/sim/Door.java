@@ -73,9 +73,11 @@ final class Door {
             world.tally().count("requests lost");
             return;
         }
+        String meant = member.answering();
         world.later(delayNanos(), () -> {
             SimMember.Process process = member.process();
-            if (process == null) {
+            if (process == null || !member.incarnation().equals(meant)) { // no connection outlives its process
+
                 world.later(delayNanos(), refused);
                 return;
             }

@@ -124,7 +124,11 @@ final class Strikes implements Interception {
             messagesLeft = repeats ? 1 : 0;
             listener.struck(name, isBroken);
             if (isLate) {
-                Behavior<T> unused = target.apply(context, its);
+                try {
+                    Behavior<T> unused = target.apply(context, its);
+                } catch (RuntimeException e) {
+                    listener.failed(name, e); // the strike comes on top
+                }
             }
             if (isBroken) {
                 throw new AssertionError("broken on purpose");

@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.sim.loop.Chance;
@@ -65,5 +66,26 @@ final class FullStoreTest {
                     "the alarm is raised",
                     () -> !member.node().status().alarms().isEmpty());
         });
+    }
+
+    /** No entry names the founders, so a snapshot of nothing would leave the new member without them. */
+    @Test
+    void aMemberJoinsOnceTheStoreHoldsSomething() {
+        Options options = Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1).with(Setting.STRICT, 0);
+        Chance.seedThisThread(options.seed());
+        try (World world = new World(options, Trace.NONE)) {
+            SimMember founder = world.members().get(0);
+            founder.trouble().stickStore(true);
+            Stage.play(world, stage -> {
+                world.recruiter().add(MemberChange.Kind.ADD_LEARNER);
+                stage.await("another member is there", () -> world.members().size() == 2);
+                SimMember learner = world.members().get(1);
+                learner.start();
+                stage.pass(Duration.ofSeconds(3));
+                founder.trouble().stickStore(false);
+                stage.await("it knows both", () -> learner.node().members().size() == 2);
+            });
+            assertThat(world.findings().all()).isEmpty();
+        }
     }
 }
