@@ -98,6 +98,7 @@ public final class MemberSystem {
         this.surroundings = surroundings;
         this.random = random;
         this.fatal = fatal;
+        directory.space().keepRoomFor(this::owedBytes);
         this.system = boot();
     }
 
@@ -136,6 +137,12 @@ public final class MemberSystem {
         }
         RemoteSettings first = ownAddress.atStart(remote, isAddressNamed);
         return new MemberSystem(hosted, ownAddress, first, directory, journal, surroundings, random, fatal);
+    }
+
+    /** A proposal is written twice: to the journal, and to the store. */
+    private long owedBytes() {
+        LevelStore store = opened;
+        return 2 * member.pending.bytes() + (store == null ? 0 : store.pendingBytes());
     }
 
     private ActorSystem<MemberGuardian.Command> boot() {

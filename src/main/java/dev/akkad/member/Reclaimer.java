@@ -75,6 +75,9 @@ final class Reclaimer {
         } catch (IOException e) {
             LOG.warn("space not set aside: {}", e.getMessage());
         }
+        if (member.spaceLow()) {
+            alarm.run(); // soon: until then the other members take puts that this one must write
+        }
         timers.startSingleTimer(Look.AT_SPACE, member.spaceLow() ? LOW_SPACE_INTERVAL : SPACE_INTERVAL);
         return Behaviors.same();
     }
@@ -93,9 +96,7 @@ final class Reclaimer {
         } catch (IOException e) {
             LOG.warn("space not reclaimed: {}", e.getMessage());
         }
-        if (member.spaceLow()) {
-            alarm.run();
-        }
+
         return Behaviors.same();
     }
 

@@ -223,6 +223,8 @@ final class LevelDb implements Closeable {
             manifest.follow();
         } catch (DbImpl.BackgroundProcessingException e) {
             failure = reason(e);
+            db.close(); // it would try again without a pause, and leave another table behind each time
+
         } catch (IOException e) {
             LOG.debug("the files in {} are read next time", directory, e);
         }
@@ -233,6 +235,11 @@ final class LevelDb implements Closeable {
 
     boolean isClosed() {
         return isClosed;
+    }
+
+    /** Bytes of replaced tables that a cursor still reads, or read when the driver last deleted any. */
+    long pinnedBytes() throws IOException {
+        return tableBytes() - manifest.follow().bytes();
     }
 
     /** Bytes of the tables, without logs. */

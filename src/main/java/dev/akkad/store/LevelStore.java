@@ -43,6 +43,9 @@ public final class LevelStore implements CheckpointStore {
     /** Garbage that is worth a rewrite while the disk is nearly full. */
     static final long SCARCE_BYTES = 1024 * 1024;
 
+    /** On a nearly full disk a rewrite ends when so much of what it replaced cannot be deleted yet. */
+    private static final long PINNED_BYTES_MAX = 16L * 1024 * 1024;
+
     /** Records from this size on are not read again to learn what their removal frees. */
     private static final int LARGE_BYTES = 16 * 1024;
 
@@ -387,7 +390,13 @@ public final class LevelStore implements CheckpointStore {
         boolean done = false;
         LevelDb db = handle.retain();
         try {
-            db.compact(StoreFormat.META_KEY, StoreFormat.END_KEY, space::checkRewrite);
+            AtomicBoolean hasBegun = new AtomicBoolean(); // the first step deletes what is no longer pinned
+            db.compact(StoreFormat.META_KEY, StoreFormat.END_KEY, () -> {
+                space.checkRewrite();
+                if (hasBegun.getAndSet(true) && space.low() && db.pinnedBytes() > PINNED_BYTES_MAX) {
+                    throw new NoSpaceException("no space to rewrite " + db.directory() + " while it is being copied");
+                }
+            });
             done = true;
         } finally {
             handle.release();

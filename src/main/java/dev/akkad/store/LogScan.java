@@ -86,8 +86,13 @@ final class LogScan implements Closeable {
         do {
             for (; position < block.length; position++) {
                 isZero &= block[position] == 0;
-                if (isBeginning(type())) {
+                int type = type();
+                if (isBeginning(type)) {
                     return Rest.DAMAGED;
+                }
+                if (type != 0) { // a value in it may look like a record
+                    isZero = false;
+                    position += HEADER_BYTES + length() - 1;
                 }
             }
         } while (nextBlock());

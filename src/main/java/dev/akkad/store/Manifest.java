@@ -112,7 +112,9 @@ final class Manifest {
             readBytes = scan.wholeBytes();
         }
         if (readBytes > before) {
-            compactionBytes = Math.max(bytesUpTo(1), Math.min(bytesUpTo(Integer.MAX_VALUE), COMPACTION_BYTES_MAX));
+            long largest =
+                    tables.values().stream().mapToLong(Table::bytes).max().orElse(0); // a record is never split
+            compactionBytes = Math.max(bytesUpTo(1), Math.min(bytes(), COMPACTION_BYTES_MAX + largest));
         }
     }
 
@@ -122,6 +124,10 @@ final class Manifest {
         firstLog = Objects.requireNonNullElse(edit.getLogNumber(), firstLog);
         nextFile = Objects.requireNonNullElse(edit.getNextFileNumber(), nextFile);
         lastSequence = Objects.requireNonNullElse(edit.getLastSequenceNumber(), lastSequence);
+    }
+
+    synchronized long bytes() {
+        return bytesUpTo(Integer.MAX_VALUE);
     }
 
     private long bytesUpTo(int level) {

@@ -55,6 +55,7 @@ public final class SpaceGuard {
     private final Path reserve;
     private long lastBytes;
     private long workBytes;
+    private LongSupplier owedBytes = () -> 0;
     /** What the largest refused write needs on top, until there is that much. */
     private long wantedBytes;
 
@@ -73,6 +74,11 @@ public final class SpaceGuard {
         LevelDb db = LevelDb.open(files, settings, () -> isExhausted);
         databases.add(db);
         return db;
+    }
+
+    /** @param owed what the member has taken from clients and not written yet: deletes would have to wait behind it */
+    public synchronized void keepRoomFor(LongSupplier owed) {
+        owedBytes = owed;
     }
 
     /** Those opened here that are open still. */
@@ -199,7 +205,9 @@ public final class SpaceGuard {
     }
 
     private long lowBytes() {
-        return Math.max(marks.lowBytes, workBytes + marks.stopBytes + Math.max(marks.stopBytes, wantedBytes));
+        return Math.max(
+                marks.lowBytes,
+                workBytes + marks.stopBytes + Math.max(marks.stopBytes + owedBytes.getAsLong(), wantedBytes));
     }
 
     private void giveUpReserve() {

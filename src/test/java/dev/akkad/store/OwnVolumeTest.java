@@ -146,4 +146,23 @@ final class OwnVolumeTest {
             assertThat(open.journal.fileBytes()).isLessThan(8L * MIB);
         }
     }
+
+    @BothDrivers
+    void aRewriteUnderAnOpenSnapshotStopsInTime(LevelDriver driver) throws IOException {
+        try (OpenDirectory open = open(driver)) {
+            open.put(120, MIB);
+            open.store.compact();
+            for (int main = 1; main <= 120; main += 4) {
+                open.store.deleteRevision(new Revision(main, 0), false);
+            }
+            open.put(1, 1);
+            leave(130L * MIB);
+            CheckpointStore.Snapshot snapshot = open.store.snapshot();
+            assertThatThrownBy(open.store::compact).isInstanceOf(NoSpaceException.class);
+            snapshot.close();
+
+            open.store.compact();
+            assertThat(usable()).isGreaterThan(150L * MIB);
+        }
+    }
 }

@@ -130,4 +130,13 @@ final class SpaceGuardTest {
         assertThat(guard.refresh()).isFalse();
         assertThat(reserve).hasSize(100_000);
     }
+
+    @Test
+    void spaceIsLowOnceWhatWasAdmittedWouldUseItUp() throws IOException {
+        SpaceGuard guard = guard();
+        usableBytes = 100 * MIB;
+        assertThat(guard.refresh()).isFalse();
+        guard.keepRoomFor(() -> 60 * MIB);
+        assertThat(guard.refresh()).isTrue();
+    }
 }
