@@ -11,6 +11,7 @@ public final class Failure extends Exception {
     public static final int INTERRUPTED = 5;
     public static final int IO = 6;
     public static final int BAD_ARGUMENTS = 128;
+    public static final int BROKEN_PIPE = 141;
 
     private final int exitCode;
     private final String hint;

@@ -6,11 +6,13 @@ import dev.akkad.ctl.h2.Connection;
 import dev.akkad.ctl.h2.GrpcStatus;
 import dev.akkad.ctl.h2.Loops;
 import dev.akkad.wire.pb.etcdserverpb.AuthenticateRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,15 +23,14 @@ import org.jspecify.annotations.Nullable;
  * A client of etcd v3 that waits for its answers.
  *
  * <p>A call that could not be sent is tried at the next endpoint until its time is over, and so is a read that the
- * server was not available for; a write that may have taken effect is not repeated. Used by one thread at a time; the
- * answers of streams come on the event loop.
+ * server was not available for; a write that may have taken effect is not repeated. Used by one thread at a time.
  */
 public final class Client implements AutoCloseable {
     private static final int ATTEMPTS_MAX = 100;
     private static final int PAUSE_MILLIS = 25;
     private static final int PAUSE_MILLIS_MAX = 400;
-    private static final List<String> STALE_TOKENS =
-            List.of("etcdserver: invalid auth token", "etcdserver: revision of auth store is old");
+    private static final int MOVE_MILLIS = 100;
+    private static final Duration ATTEMPT = Duration.ofSeconds(5);
     private static final String AUTH_IS_OFF = "etcdserver: authentication is not enabled";
 
     private final ClientSettings settings;
@@ -43,6 +44,11 @@ public final class Client implements AutoCloseable {
         this.loops = loops;
         this.dialer = new Dialer(settings, loops);
         this.token = settings.token();
+    }
+
+    /** One of the same kind, for another thread. */
+    public Client another() {
+        return new Client(settings, loops);
     }
 
     /** One of the same kind for other addresses. */
@@ -65,19 +71,41 @@ public final class Client implements AutoCloseable {
             try {
                 return once(connection, rpc, bytes, deadline);
             } catch (RpcException e) {
-                if (mayAuthenticateAnew && !settings.user().isEmpty() && STALE_TOKENS.contains(e.text())) {
+                if (mayAuthenticateAnew && !settings.user().isEmpty() && e.isOfStaleToken()) {
                     mayAuthenticateAnew = false;
                     token = "";
                     continue;
                 }
-                boolean isOver = e.code() != GrpcStatus.UNAVAILABLE || !rpc.repeatable() || attempt >= ATTEMPTS_MAX;
-                if (isOver) {
+                boolean mayRepeat = e.isRefused() || e.code() == GrpcStatus.UNAVAILABLE && rpc.repeatable();
+                if (!mayRepeat || attempt >= ATTEMPTS_MAX) {
                     throw e;
                 }
                 dialer.next();
                 pause = pause(pause, deadline);
             }
         }
+    }
+
+    /** For a request that does no harm when it is carried out twice: it outlasts members that hang or restart. */
+    public <A extends MessageLite> A insist(Rpc<A> rpc, MessageLite request, Deadline deadline)
+            throws RpcException, InterruptedException {
+        while (true) {
+            try {
+                return call(rpc, request, deadline.within(ATTEMPT));
+            } catch (RpcException e) {
+                if (!e.isTransient() || deadline.isOver()) {
+                    throw e;
+                }
+                moveOn(deadline);
+            }
+        }
+    }
+
+    /** After a failure: pauses, and tries the next endpoint, with a new token, for a restarted member knows none. */
+    public void moveOn(Deadline deadline) throws InterruptedException {
+        dialer.next();
+        token = settings.token();
+        int unused = pause(MOVE_MILLIS, deadline);
     }
 
     /** A stream under way. */
@@ -93,7 +121,8 @@ public final class Client implements AutoCloseable {
      * Opens a stream with its first message.
      *
      * @param unary whether the first message is the last one that is sent
-     * @param answers hears each answer, on the event loop
+     * @param listening runs the next two, in order; the server is held up while it lags, the event loop is not
+     * @param answers hears each answer
      * @param end hears the end, absent if all went well
      * @param deadline for getting a connection
      */
@@ -102,6 +131,7 @@ public final class Client implements AutoCloseable {
             MessageLite first,
             boolean unary,
             List<String> metadata,
+            Executor listening,
             Consumer<A> answers,
             Consumer<@Nullable RpcException> end,
             Deadline deadline)
@@ -109,15 +139,18 @@ public final class Client implements AutoCloseable {
         Connection connection = ready(rpc, deadline);
         List<String> all = new ArrayList<>(metadata);
         all.addAll(tokenMetadata());
-        Call<A> call = new Call<>(rpc, first.toByteArray(), unary, all, answers, how -> end.accept(failure(how)));
+        Call<A> call = new Call<>(rpc, first.toByteArray(), unary, all, answers, end);
+        call.heardOn(listening, () -> later(connection, () -> connection.caughtUp(call)));
         connection.loop().execute(() -> connection.open(call));
         return new Stream() {
             @Override
             public void send(MessageLite message) {
                 byte[] bytes = message.toByteArray();
                 later(connection, () -> {
-                    call.request(bytes);
-                    connection.send(call);
+                    if (!call.isOver()) {
+                        call.request(bytes);
+                        connection.send(call);
+                    }
                 });
             }
 
@@ -134,10 +167,6 @@ public final class Client implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             // The client is closed, and with its connection the call has ended.
         }
-    }
-
-    private static @Nullable RpcException failure(Call.End end) {
-        return end.status() == GrpcStatus.OK ? null : new RpcException(end.status(), end.text(), "");
     }
 
     /** A connection on which a call may be made, the user known to the server. */
@@ -184,8 +213,7 @@ public final class Client implements AutoCloseable {
         List<A> answer = new ArrayList<>(1);
         boolean isAuthenticate = rpc.path().equals(AuthCalls.AUTHENTICATE.path());
         Call<A> call =
-                new Call<>(rpc, request, true, isAuthenticate ? List.of() : tokenMetadata(), answer::add, end -> {
-                    RpcException failure = failure(end);
+                new Call<>(rpc, request, true, isAuthenticate ? List.of() : tokenMetadata(), answer::add, failure -> {
                     if (failure != null) {
                         answered.completeExceptionally(failure);
                     } else if (answer.isEmpty()) {

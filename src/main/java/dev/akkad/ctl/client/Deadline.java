@@ -16,6 +16,11 @@ public final class Deadline {
         return new Deadline(System.nanoTime() + time.toNanos());
     }
 
+    /** This one, or {@code time} from now if that is sooner. */
+    public Deadline within(Duration time) {
+        return after(Duration.ofMillis(atMost(time.toMillis())));
+    }
+
     public boolean isOver() {
         return this != NEVER && System.nanoTime() - atNanos >= 0;
     }

@@ -3,11 +3,16 @@ package dev.akkad.ctl.client;
 import dev.akkad.ctl.h2.Connection;
 import dev.akkad.ctl.h2.Loops;
 import dev.akkad.ctl.h2.Reasons;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +22,15 @@ final class Dialer {
     /** As Go's gRPC, which asks no more often however it is configured: servers count more as an attack. */
     private static final long KEEP_ALIVE_MILLIS_MIN = 10_000;
 
+    /** How long an endpoint is waited for before the next one is tried beside it. */
+    private static final Duration HEAD_START = Duration.ofMillis(100);
+
+    private record Attempt(int index, CompletableFuture<Connection> connection) {}
+
     private final ClientSettings settings;
     private final Loops loops;
     private final Map<String, String> failures = new LinkedHashMap<>();
-    private @Nullable Connection connection;
+    private volatile @Nullable Connection connection;
     private int current;
 
     Dialer(ClientSettings settings, Loops loops) {
@@ -35,45 +45,69 @@ final class Dialer {
         if (known != null && known.isOpen()) {
             return known;
         }
-        int count = settings.addresses().size();
-        for (int i = 0; i < count && !deadline.isOver(); i++) {
-            int index = (current + i) % count;
-            Connection fresh = dial(settings.addresses().get(index), deadline);
-            if (fresh != null) {
-                current = index;
-                connection = fresh;
-                watchOver(fresh);
-                return fresh;
+        List<Attempt> pending = new ArrayList<>();
+        try {
+            return race(pending, deadline);
+        } finally {
+            for (Attempt loser : pending) {
+                var unused = loser.connection().thenAccept(Connection::close);
             }
         }
+    }
+
+    private @Nullable Connection race(List<Attempt> pending, Deadline deadline) throws InterruptedException {
+        BlockingQueue<Attempt> finished = new LinkedBlockingQueue<>();
+        int count = settings.addresses().size();
+        long millis = deadline.atMost(settings.dialTimeout().toMillis());
+        Deadline end = deadline;
+        for (int begun = 0; !end.isOver() && (begun < count || !pending.isEmpty()); begun++) {
+            if (begun < count) {
+                Attempt attempt = dial((current + begun) % count, millis);
+                var unused = attempt.connection().whenComplete((fresh, failure) -> finished.add(attempt));
+                pending.add(attempt);
+                end = begun + 1 < count ? deadline : deadline.within(settings.dialTimeout());
+            }
+            Attempt done = finished.poll(
+                    end.atMost(begun + 1 < count ? HEAD_START.toMillis() : millis), TimeUnit.MILLISECONDS);
+            if (done != null && pending.remove(done) && adopt(done)) {
+                return connection;
+            }
+        }
+        // Where the deadline cut it short, what an earlier attempt met says more.
+        boolean isWhole = millis >= settings.dialTimeout().toMillis();
+        pending.forEach(silent -> failures.merge(
+                name(silent), "no answer within " + Deadline.text(millis), (before, now) -> isWhole ? now : before));
         return null;
     }
 
-    private @Nullable Connection dial(Address address, Deadline deadline) throws InterruptedException {
-        long millis = deadline.atMost(settings.dialTimeout().toMillis());
-        var attempt = loops.connect(
-                address.socketAddress(), address.authority(), engine(address), (int) millis, loops.next());
+    private Attempt dial(int index, long millis) {
+        Address address = settings.addresses().get(index);
+        return new Attempt(
+                index,
+                loops.connect(
+                        address.socketAddress(),
+                        address.authority(),
+                        engine(address),
+                        (int) Math.min(millis, Integer.MAX_VALUE),
+                        loops.next()));
+    }
+
+    private boolean adopt(Attempt done) throws InterruptedException {
         try {
-            Connection fresh = attempt.get(millis, TimeUnit.MILLISECONDS);
-            failures.remove(address.text());
-            return fresh;
+            Connection fresh = done.connection().get();
+            failures.remove(name(done));
+            current = done.index();
+            connection = fresh;
+            watchOver(fresh);
+            return true;
         } catch (ExecutionException e) {
-            failures.put(address.text(), Reasons.of(e));
-        } catch (TimeoutException e) {
-            String text = "no answer within " + Deadline.text(millis);
-            if (millis < settings.dialTimeout().toMillis()) {
-                // Cut short by the deadline: what an earlier attempt met says more.
-                failures.putIfAbsent(address.text(), text);
-            } else {
-                failures.put(address.text(), text);
-            }
-            var unused = attempt.whenComplete((late, failure) -> {
-                if (late != null) {
-                    late.close();
-                }
-            });
+            failures.put(name(done), Reasons.of(e));
+            return false;
         }
-        return null;
+    }
+
+    private String name(Attempt attempt) {
+        return settings.addresses().get(attempt.index()).text();
     }
 
     private @Nullable SSLEngine engine(Address address) {
@@ -122,6 +156,10 @@ final class Dialer {
     }
 
     private void ask(Connection asked) {
+        if (!asked.hasCalls()) { // a server counts a ping without a call as an offence
+            watchOver(asked);
+            return;
+        }
         asked.ping();
         schedule(() -> judge(asked), asked, settings.keepAliveTimeout().toMillis());
     }
@@ -136,7 +174,7 @@ final class Dialer {
 
     @SuppressWarnings("FutureReturnValueIgnored") // The loop ends with the client.
     private static void schedule(Runnable task, Connection connection, long millis) {
-        if (connection.isOpen()) {
+        if (!connection.isLost()) {
             connection.loop().schedule(task, millis, TimeUnit.MILLISECONDS);
         }
     }

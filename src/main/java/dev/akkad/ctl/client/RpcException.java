@@ -1,5 +1,6 @@
 package dev.akkad.ctl.client;
 
+import dev.akkad.ctl.h2.GrpcStatus;
 import java.util.List;
 
 /** A call that failed: what the server said, or what kept the call from reaching it. */
@@ -30,6 +31,7 @@ public final class RpcException extends Exception {
     private final String text;
     private final String tried;
     private boolean ofAuthentication;
+    private boolean isRefused;
 
     RpcException(int code, String text, String tried) {
         super(text, null, false, false);
@@ -46,6 +48,31 @@ public final class RpcException extends Exception {
     /** The time ran out; {@code tried} tells what was in the way, and may be empty. */
     public static RpcException timedOut(String tried) {
         return new RpcException(4, TIMED_OUT, tried);
+    }
+
+    /** A call that the server has certainly not begun. */
+    static RpcException refused(String text) {
+        RpcException refusal = new RpcException(GrpcStatus.UNAVAILABLE, text, "");
+        refusal.isRefused = true;
+        return refusal;
+    }
+
+    boolean isRefused() {
+        return isRefused;
+    }
+
+    /** Whether the same call may go through later, or at another endpoint. */
+    public boolean isTransient() {
+        return code == GrpcStatus.UNAVAILABLE
+                || code == GrpcStatus.DEADLINE_EXCEEDED
+                || code == GrpcStatus.CANCELLED
+                || text.equals(TIMED_OUT)
+                || text.equals(ETCD + "too many requests");
+    }
+
+    /** Whether logging in again helps. */
+    public boolean isOfStaleToken() {
+        return text.equals(ETCD + "invalid auth token") || text.equals(ETCD + "revision of auth store is old");
     }
 
     /** gRPC's status. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Watches are numbered from 0 in the order in which they are made, and responses carry that number.
  */
 public final class WatchStream implements AutoCloseable {
-    private static final int UNAVAILABLE = 14;
+
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     /** The server shall refuse and end what it cannot keep up to date, having no leader. */
     private static final List<String> METADATA = List.of("hasleader", "true");
@@ -38,7 +38,7 @@ public final class WatchStream implements AutoCloseable {
 
     private final List<WatchCreateRequest> watches = new ArrayList<>();
     private Client.@Nullable Stream stream;
-    private boolean closed;
+    private volatile boolean closed;
 
     private WatchStream(
             Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed, Consumer<String> warnings) {
@@ -49,13 +49,14 @@ public final class WatchStream implements AutoCloseable {
     }
 
     /**
+     * @param client says where to connect; the stream has a connection and a thread of its own
      * @param events hears responses that have events, that show progress, or that say a watch is over; it may wait
      * @param failed hears why the stream cannot go on
      * @param warnings hears of endpoints that do not answer, while they are tried again
      */
     public static WatchStream open(
             Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed, Consumer<String> warnings) {
-        return new WatchStream(client, events, failed, warnings);
+        return new WatchStream(client.another(), events, failed, warnings);
     }
 
     /** Makes a watch. */
@@ -65,10 +66,10 @@ public final class WatchStream implements AutoCloseable {
                     request.toBuilder().setWatchId(watches.size()).build();
             watches.add(numbered);
             Client.Stream open = stream;
-            if (open == null) {
-                reopen();
-            } else {
+            if (open != null) {
                 open.send(message(numbered));
+            } else if (watches.size() == 1) {
+                reopen();
             }
         });
     }
@@ -90,7 +91,6 @@ public final class WatchStream implements AutoCloseable {
     }
 
     private void reopen() {
-        stream = null;
         String lastWarning = "";
         while (!closed && stream == null && !watches.isEmpty()) {
             try {
@@ -99,6 +99,7 @@ public final class WatchStream implements AutoCloseable {
                         message(watches.get(0)),
                         false,
                         METADATA,
+                        this::later,
                         this::heard,
                         this::lost,
                         Deadline.after(PATIENCE));
@@ -107,7 +108,7 @@ public final class WatchStream implements AutoCloseable {
                 }
             } catch (RpcException e) {
                 if (e.tried().isEmpty()) {
-                    failed.accept(e);
+                    later(() -> lost(e));
                     return;
                 }
                 if (!lastWarning.equals(e.tried())) {
@@ -125,12 +126,12 @@ public final class WatchStream implements AutoCloseable {
         int id = (int) response.getWatchId();
         long next = next(response);
         if (response.getCreated() && !response.getCanceled()) {
-            worker.execute(() -> goesOnAt(id, next, true));
+            goesOnAt(id, next, true);
             return;
         }
         events.accept(response);
         if (!response.getCanceled()) {
-            worker.execute(() -> goesOnAt(id, next, false));
+            goesOnAt(id, next, false);
         }
     }
 
@@ -156,13 +157,17 @@ public final class WatchStream implements AutoCloseable {
     }
 
     private void lost(@Nullable RpcException end) {
-        later(() -> {
-            if (end == null || end.code() == UNAVAILABLE) {
-                reopen();
-            } else {
-                failed.accept(end);
-            }
-        });
+        stream = null;
+        if (end != null && !end.isTransient()) {
+            failed.accept(end);
+            return;
+        }
+        try {
+            client.moveOn(Deadline.NEVER);
+            reopen();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void later(Runnable task) {
@@ -175,13 +180,8 @@ public final class WatchStream implements AutoCloseable {
 
     @Override
     public void close() {
-        later(() -> {
-            closed = true;
-            Client.Stream open = stream;
-            if (open != null) {
-                open.cancel();
-            }
-        });
-        worker.shutdown();
+        closed = true;
+        worker.shutdownNow();
+        client.close();
     }
 }

@@ -1,31 +1,40 @@
 package dev.akkad.ctl.command;
 
-import dev.akkad.ctl.cli.Failure;
+/** Turns Ctrl-C and SIGTERM into an interrupt of the thread that made this. The process lives until that is done. */
+final class Interrupts implements AutoCloseable {
+    private final Thread owner = Thread.currentThread();
+    private final Thread hook = new Thread(this::signalled, "signal");
+    private boolean isDeaf;
 
-/** What is done when somebody presses Ctrl-C: the program ends well. */
-final class Interrupts {
-    private Interrupts() {}
-
-    /** Gives a seat up then. @return takes the readiness back */
-    static Runnable release(Seat seat) {
-        Thread hook = new Thread(() -> {
-            int exitCode = 0;
-            try {
-                seat.leave();
-            } catch (Failure e) {
-                exitCode = e.exitCode();
-            } catch (InterruptedException e) {
-                exitCode = Failure.INTERRUPTED;
-            }
-            Runtime.getRuntime().halt(exitCode);
-        });
+    Interrupts() {
         Runtime.getRuntime().addShutdownHook(hook);
-        return () -> {
-            try {
-                boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException e) {
-                // It runs already.
+    }
+
+    private void signalled() {
+        synchronized (this) {
+            if (!isDeaf) {
+                owner.interrupt();
             }
-        };
+        }
+        try {
+            owner.join(); // it halts the process, with an exit code of its own
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** What follows runs to its end, whatever signal comes. @return whether one has come and was not noticed yet */
+    synchronized boolean ignoreFromNow() {
+        isDeaf = true;
+        return Thread.interrupted();
+    }
+
+    @Override
+    public void close() {
+        try {
+            boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // It runs already.
+        }
     }
 }

@@ -6,22 +6,26 @@ import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Renews one lease over one stream, which is opened anew when it is lost. Used by one thread. */
+/** Renews one lease over one stream, which is opened anew when it is lost or silent. Used by one thread. */
 final class KeepAlive implements AutoCloseable {
+    private static final long ATTEMPT_MILLIS_MIN = 500;
+    private static final long ATTEMPT_MILLIS_MAX = 5000;
+
     private final Client client;
     private final LeaseKeepAliveRequest request;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile CompletableFuture<LeaseKeepAliveResponse> waiting = new CompletableFuture<>();
+    /** Answers of the present stream, then its end. */
+    private BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
 
     private Client.@Nullable Stream stream;
+    private long attemptMillis = ATTEMPT_MILLIS_MAX;
+    private long askedNanos;
 
     KeepAlive(Client client, long id) {
         this.client = client;
@@ -31,49 +35,67 @@ final class KeepAlive implements AutoCloseable {
     /** The server's answer: a time to live of 0 if the lease is gone. */
     LeaseKeepAliveResponse renew(Deadline deadline) throws RpcException, InterruptedException {
         while (true) {
-            CompletableFuture<LeaseKeepAliveResponse> answer = new CompletableFuture<>();
-            waiting = answer;
             try {
-                send(deadline);
-                return answer.get(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
-            } catch (ExecutionException e) {
-                stream = null;
-                boolean isRepeatable = e.getCause() instanceof RpcException failure && failure.code() == 14;
-                if (!isRepeatable || deadline.isOver()) {
-                    throw e.getCause() instanceof RpcException failure ? failure : RpcException.timedOut("");
+                LeaseKeepAliveResponse answer = attempt(deadline.within(Duration.ofMillis(attemptMillis)));
+                // Short enough to leave another member time within the lease's life.
+                attemptMillis = Math.max(ATTEMPT_MILLIS_MIN, Math.min(ATTEMPT_MILLIS_MAX, answer.getTTL() * 1000 / 5));
+                return answer;
+            } catch (RpcException e) {
+                close();
+                boolean mayLogIn =
+                        e.isOfStaleToken() && !client.settings().user().isEmpty();
+                if (!(e.isTransient() || mayLogIn) || deadline.isOver()) {
+                    throw e;
                 }
-            } catch (TimeoutException e) {
-                throw RpcException.timedOut("");
+                attemptMillis = Math.min(ATTEMPT_MILLIS_MAX, attemptMillis * 3 / 2); // all of them may be that slow
+                client.moveOn(deadline);
             }
         }
     }
 
-    private void send(Deadline deadline) throws RpcException, InterruptedException {
-        Client.Stream open = stream;
-        if (open != null) {
-            open.send(request);
-            return;
+    private LeaseKeepAliveResponse attempt(Deadline deadline) throws RpcException, InterruptedException {
+        askedNanos = System.nanoTime();
+        if (stream == null) {
+            BlockingQueue<Object> fresh = new LinkedBlockingQueue<>();
+            heard = fresh;
+            stream = client.open(
+                    LeaseCalls.KEEP_ALIVE,
+                    request,
+                    false,
+                    List.of(),
+                    Runnable::run,
+                    fresh::add,
+                    end -> fresh.add(end == null ? RpcException.lost() : end),
+                    deadline);
+        } else {
+            stream.send(request);
         }
-        stream = client.open(
-                LeaseCalls.KEEP_ALIVE,
-                request,
-                false,
-                List.of(),
-                answer -> waiting.complete(answer),
-                end -> waiting.completeExceptionally(end == null ? RpcException.lost() : end),
-                deadline);
+        Object next = heard.poll(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
+        if (next instanceof LeaseKeepAliveResponse answer) {
+            return answer;
+        }
+        throw next instanceof RpcException failure ? failure : RpcException.timedOut("");
     }
 
-    /** Waits for a third of the lease's time, or until this is closed. */
+    /** When the last renewal was asked for: the lease lasts its time from then at least. */
+    long askedNanos() {
+        return askedNanos;
+    }
+
+    /** Waits until a third of the lease's time has passed, or the stream ends. */
     void rest(long ttlSeconds) throws InterruptedException {
-        boolean unused = closed.await(Math.max(1, ttlSeconds * 1000 / 3), TimeUnit.MILLISECONDS);
+        long left = TimeUnit.SECONDS.toNanos(ttlSeconds) / 3 - (System.nanoTime() - askedNanos);
+        Object end = heard.poll(left, TimeUnit.NANOSECONDS);
+        if (end != null) {
+            heard.add(end);
+        }
     }
 
     @Override
     public void close() {
-        closed.countDown();
         if (stream != null) {
             stream.cancel();
+            stream = null;
         }
     }
 }

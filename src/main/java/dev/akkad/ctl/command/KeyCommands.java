@@ -122,6 +122,7 @@ final class KeyCommands {
                             request,
                             true,
                             List.of(),
+                            Runnable::run,
                             piece -> whole.mergeFrom(piece.getRangeResponse()),
                             end -> {
                                 failure.set(end);

@@ -5,6 +5,7 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.GoParse;
 import dev.akkad.ctl.cli.GoText;
+import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
@@ -15,6 +16,7 @@ import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import java.time.Duration;
 import java.util.List;
 
 /** lease grant, revoke, timetolive, list, keep-alive. */
@@ -111,8 +113,9 @@ final class LeaseCommands {
         long id = session.lease(0);
         boolean isOnce = session.flags().isSet("once");
         try (KeepAlive keepAlive = new KeepAlive(session.client(), id)) {
+            Deadline deadline = session.deadline();
             for (boolean goesOn = true; goesOn; goesOn = !isOnce) {
-                LeaseKeepAliveResponse response = keepAlive.renew(session.deadline());
+                LeaseKeepAliveResponse response = keepAlive.renew(deadline);
                 if (response.getTTL() <= 0) {
                     if (isOnce) {
                         throw new Failure(Failure.BAD_CONNECTION, NOT_FOUND);
@@ -121,6 +124,8 @@ final class LeaseCommands {
                 }
                 session.printer().keepAlive(response);
                 if (!isOnce) {
+                    session.flush();
+                    deadline = Deadline.after(Duration.ofSeconds(response.getTTL()));
                     keepAlive.rest(response.getTTL());
                 }
             }

@@ -10,21 +10,25 @@ import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 
 /** lock, elect. */
 final class LockCommands {
     private static final int ELECTION_TTL_SECONDS = 60;
+    private static final String CANCELLED = "context canceled";
 
     static final Command<Session> LOCK = Command.<Session>of(
                     "lock",
                     "<lockname> [exec-command arg1 arg2 ...]",
                     "Acquires a named lock",
                     LockCommands::lock,
-                    Flag.integer("ttl", 10, "timeout for session"))
+                    Flag.integer("ttl", 10, "timeout for session"),
+                    Flag.bool("stop-on-loss", "send SIGTERM to the command and its children once the lock may be lost"))
             .examples(
                     "lock mutex", "held until Ctrl-C",
                     "lock mutex -- tar -xf file.tar", "held while the command runs");
@@ -44,30 +48,65 @@ final class LockCommands {
             throw Failure.arguments("lock takes a lock name argument and an optional command to execute");
         }
         List<String> command = session.words().subList(1, session.words().size());
-        Seat seat = Seat.of(session, session.word(0), session.flags().number("ttl"));
-        Runnable hook = Interrupts.release(seat);
+        try (Interrupts interrupts = new Interrupts();
+                Seat seat = new Seat(session, session.flags().number("ttl"))) {
+            if (!seat.waitUntilFirst(ByteString.EMPTY)) {
+                throw new Failure(Failure.ERROR, "mutex: session is expired");
+            }
+            if (command.isEmpty()) {
+                hold(session, seat, "session expired");
+            } else if (interrupts.ignoreFromNow()) {
+                throw new InterruptedException();
+            } else {
+                run(session, seat, command);
+            }
+        } catch (InterruptedException e) {
+            throw new Failure(Failure.ERROR, CANCELLED);
+        }
+    }
+
+    /** Until Ctrl-C. */
+    private static void hold(Session session, Seat seat, String loss) throws Failure, InterruptedException {
+        RangeResponse held = seat.read();
+        if (held.getKvsCount() == 0) {
+            throw new Failure(Failure.ERROR, "lock lost on init");
+        }
+        show(session, held);
         try {
-            seat.waitUntilFirst(ByteString.EMPTY);
-            if (!command.isEmpty()) {
-                Map<String, String> variables = Map.of(
-                        "ETCD_LOCK_KEY", seat.key().toStringUtf8(), "ETCD_LOCK_REV", Long.toString(seat.revision()));
-                int exit = Programs.run(session.io(), command, variables);
-                if (exit != 0) {
-                    throw Failure.silent(exit);
-                }
-                return;
-            }
-            RangeResponse held = seat.read();
-            if (held.getKvsCount() == 0) {
-                throw new Failure(Failure.ERROR, "lock lost on init");
-            }
-            session.printer().get(held);
-            session.io().out().flush();
             seat.awaitLoss();
-            throw new Failure(Failure.ERROR, "session expired");
-        } finally {
-            hook.run();
-            seat.leave();
+        } catch (InterruptedException e) {
+            return;
+        }
+        throw new Failure(Failure.ERROR, loss);
+    }
+
+    private static void run(Session session, Seat seat, List<String> command) throws Failure, InterruptedException {
+        Map<String, String> variables =
+                Map.of("ETCD_LOCK_KEY", seat.key().toStringUtf8(), "ETCD_LOCK_REV", Long.toString(seat.revision()));
+        Process process = Programs.start(session.io(), command, variables);
+        Thread guard = new Thread(() -> guard(session, seat, process), "lock");
+        guard.setDaemon(true);
+        guard.start();
+        int exit = Programs.await(session.io(), process);
+        guard.interrupt();
+        guard.join();
+        if (exit != 0) {
+            throw Failure.silent(exit);
+        }
+    }
+
+    private static void guard(Session session, Seat seat, Process command) {
+        try {
+            seat.awaitLoss();
+        } catch (InterruptedException e) {
+            return; // the command has ended
+        }
+        boolean stops = session.flags().isSet("stop-on-loss");
+        session.io().err().println("akkadctl: the lock may be lost; the command " + (stops ? "is stopped" : "goes on"));
+        if (stops) {
+            Stream.concat(Stream.of(command.toHandle()), command.descendants())
+                    .toList()
+                    .forEach(ProcessHandle::destroy);
         }
     }
 
@@ -86,24 +125,23 @@ final class LockCommands {
         if (count == 1) {
             throw Failure.arguments("no proposal argument but -l not set");
         }
-        Seat seat = Seat.of(session, session.word(0), ELECTION_TTL_SECONDS);
-        Runnable hook = Interrupts.release(seat);
-        try {
-            seat.waitUntilFirst(session.bytes(1));
-            session.printer().get(seat.read());
-            session.io().out().flush();
-            seat.awaitLoss();
-            throw new Failure(Failure.ERROR, "elect: session expired");
-        } finally {
-            hook.run();
-            seat.leave();
+        Interrupts interrupts = new Interrupts();
+        try (interrupts;
+                Seat seat = new Seat(session, ELECTION_TTL_SECONDS)) {
+            String loss = "elect: session expired";
+            if (!seat.waitUntilFirst(session.bytes(1))) {
+                throw new Failure(Failure.ERROR, loss);
+            }
+            hold(session, seat, loss);
+        } catch (InterruptedException e) {
+            throw new Failure(Failure.ERROR, CANCELLED);
         }
     }
 
     /** The oldest key leads; what it says may change while it does. */
     private static void observe(Session session) throws Failure, InterruptedException {
         ByteString prefix = Arguments.bytes(session.word(0) + "/");
-        BlockingQueue<Object> changes = new LinkedBlockingQueue<>(1);
+        BlockingQueue<Object> changes = new LinkedBlockingQueue<>();
         RangeRequest first = RangeRequest.newBuilder()
                 .setKey(prefix)
                 .setRangeEnd(Prefixes.end(prefix))
@@ -113,9 +151,13 @@ final class LockCommands {
                 .build();
         RangeResponse leader = session.call(KvCalls.RANGE, first);
         try (WatchStream watch = WatchStream.open(
-                session.client().at(session.client().settings().addresses()),
-                response -> changes.offer(response),
-                failure -> changes.offer(failure),
+                session.client(),
+                response -> {
+                    if (changes.isEmpty() || response.getCanceled()) {
+                        changes.add(response);
+                    }
+                },
+                changes::add,
                 warning -> session.io().err().println("akkadctl: " + warning))) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(prefix)
@@ -125,10 +167,10 @@ final class LockCommands {
             show(session, leader);
             long shown = modified(leader);
             while (true) {
-                if (changes.take() instanceof Exception failure) {
-                    throw new Failure(Failure.ERROR, String.valueOf(failure.getMessage()));
+                if (!(changes.take() instanceof WatchResponse response) || response.getCanceled()) {
+                    throw new Failure(Failure.ERROR, "elect: observer lost");
                 }
-                leader = session.call(KvCalls.RANGE, first);
+                leader = session.insist(KvCalls.RANGE, first);
                 if (modified(leader) != shown) {
                     shown = modified(leader);
                     show(session, leader);
@@ -144,7 +186,7 @@ final class LockCommands {
     private static void show(Session session, RangeResponse leader) throws Failure {
         if (leader.getKvsCount() > 0) {
             session.printer().get(leader);
-            session.io().out().flush();
+            session.flush();
         }
     }
 }

@@ -176,8 +176,7 @@ final class MirrorCommand {
         Arguments.Keys all = Arguments.Keys.of(Arguments.bytes(prefix), ByteString.EMPTY, true, false);
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>(1);
         try (WatchStream watch = WatchStream.open(
-                session.newClient(
-                        session.client().at(session.client().settings().addresses())),
+                session.client(),
                 response -> put(heard, response),
                 failure -> put(heard, failure),
                 warning -> session.io().err().println("akkadctl: " + warning))) {

@@ -105,6 +105,7 @@ final class PutLoad implements AutoCloseable {
                     put,
                     true,
                     List.of(),
+                    Runnable::run,
                     answer -> {},
                     end -> ended(client, end, (System.nanoTime() - beginNanos) / 1e9),
                     Deadline.after(PATIENCE));

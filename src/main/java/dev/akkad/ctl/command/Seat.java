@@ -4,14 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.WatchStream;
+import dev.akkad.ctl.h2.GrpcStatus;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
@@ -25,63 +24,35 @@ import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 
 /**
  * A place in a queue, as locks and elections of etcd's clients have it: a key {@code name/lease}, held by a lease; the
  * oldest key is first. Other clients of the same name wait in the same queue.
  */
-final class Seat {
+final class Seat implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final Client client;
     private final ByteString prefix;
     private final ByteString key;
     private final long lease;
-    private final CountDownLatch lost = new CountDownLatch(1);
-    private final Thread keeper;
-    private long createdAt;
+    private final HeldLease held;
+    private final Session session;
     private long revision;
-    private volatile boolean released;
-
-    private Seat(Client client, Client keeping, String name, long lease) {
-        this.client = client;
-        this.lease = lease;
-        this.prefix = Arguments.bytes(name + "/");
-        this.key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
-        this.keeper = new Thread(() -> keep(keeping), "keep-alive");
-        keeper.setDaemon(true);
-    }
 
     /** Grants a lease for it and keeps that alive, but does not sit down yet. */
-    static Seat of(Session session, String name, long ttlSeconds) throws Failure, InterruptedException {
-        long lease = session.call(
-                        LeaseCalls.GRANT,
-                        LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build())
-                .getID();
-        Client keeping = session.newClient(
-                session.client().at(session.client().settings().addresses()));
-        Seat seat = new Seat(session.client(), keeping, name, lease);
-        seat.keeper.start();
-        return seat;
-    }
-
-    private void keep(Client keeping) {
-        try (KeepAlive keepAlive = new KeepAlive(keeping, lease)) {
-            while (!released) {
-                long ttl = keepAlive.renew(Deadline.after(PATIENCE)).getTTL();
-                if (ttl <= 0) {
-                    break;
-                }
-                keepAlive.rest(ttl);
-            }
-        } catch (RpcException e) {
-            // The lease runs out, or has: the seat is lost.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        lost.countDown();
+    Seat(Session session, long ttlSeconds) throws Failure, InterruptedException {
+        this.client = session.client();
+        this.session = session;
+        long askedNanos = System.nanoTime();
+        var granted = session.call(
+                LeaseCalls.GRANT,
+                LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build());
+        this.lease = granted.getID();
+        this.prefix = Arguments.bytes(session.word(0) + "/");
+        this.key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
+        this.held = new HeldLease(session.newClient(client.another()), lease, granted.getTTL(), askedNanos);
     }
 
     ByteString key() {
@@ -93,10 +64,10 @@ final class Seat {
         return revision;
     }
 
-    /** Sits down, and waits until nobody is ahead. */
-    void waitUntilFirst(ByteString value) throws Failure, InterruptedException {
+    /** Sits down, and waits until nobody is ahead. @return false when the seat was lost meanwhile */
+    boolean waitUntilFirst(ByteString value) throws Failure, InterruptedException {
         RangeRequest own = RangeRequest.newBuilder().setKey(key).build();
-        TxnResponse sat = call(
+        TxnResponse sat = session.insist(
                 KvCalls.TXN,
                 TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder()
@@ -111,26 +82,34 @@ final class Seat {
                                         .setLease(lease)))
                         .addFailure(RequestOp.newBuilder().setRequestRange(own))
                         .build());
-        revision = sat.getHeader().getRevision();
-        createdAt = sat.getSucceeded()
-                ? revision
+        long createdAt = sat.getSucceeded()
+                ? sat.getHeader().getRevision()
                 : sat.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
-        for (RangeResponse ahead = ahead(); ahead.getKvsCount() > 0; ahead = ahead()) {
-            awaitDeletion(ahead.getKvs(0).getKey(), ahead.getHeader().getRevision());
+        while (!held.gone().isDone()) {
+            RangeResponse last = lastTwo(createdAt);
+            revision = last.getHeader().getRevision();
+            if (last.getKvsCount() == 0 || !last.getKvs(0).getKey().equals(key)) {
+                return false;
+            }
+            if (last.getKvsCount() == 1) {
+                return held.awaitFresh();
+            }
+            awaitDeletion(last.getKvs(1).getKey(), revision);
         }
+        return false;
     }
 
-    /** The one right before this. */
-    private RangeResponse ahead() throws Failure, InterruptedException {
-        return call(
+    /** This seat and the one right before it, in one read: nobody is ahead of a seat that is gone, either. */
+    private RangeResponse lastTwo(long createdAt) throws Failure, InterruptedException {
+        return session.insist(
                 KvCalls.RANGE,
                 RangeRequest.newBuilder()
                         .setKey(prefix)
                         .setRangeEnd(Prefixes.end(prefix))
                         .setSortTarget(RangeRequest.SortTarget.CREATE)
                         .setSortOrder(RangeRequest.SortOrder.DESCEND)
-                        .setLimit(1)
-                        .setMaxCreateRevision(createdAt - 1)
+                        .setLimit(2)
+                        .setMaxCreateRevision(createdAt)
                         .build());
     }
 
@@ -142,7 +121,7 @@ final class Seat {
                     .setKey(other)
                     .setStartRevision(since)
                     .build());
-            Boolean unused = deleted.get();
+            Object unused = CompletableFuture.anyOf(deleted, held.gone()).get();
         } catch (ExecutionException e) {
             throw new Failure(Failure.ERROR, Session.reason(e));
         }
@@ -156,29 +135,32 @@ final class Seat {
     }
 
     RangeResponse read() throws Failure, InterruptedException {
-        return call(KvCalls.RANGE, RangeRequest.newBuilder().setKey(key).build());
+        return session.insist(
+                KvCalls.RANGE, RangeRequest.newBuilder().setKey(key).build());
     }
 
-    /** Waits until the lease is gone. */
+    /** Waits until the lease is gone, or may be. */
     void awaitLoss() throws InterruptedException {
-        lost.await();
-    }
-
-    private <A extends com.google.protobuf.MessageLite> A call(Rpc<A> rpc, com.google.protobuf.MessageLite request)
-            throws Failure, InterruptedException {
-        try {
-            return client.call(rpc, request, Deadline.after(PATIENCE));
-        } catch (RpcException e) {
-            throw Session.failure(Failure.ERROR, e);
-        }
+        held.awaitDoubt();
     }
 
     /** Stands up, so that the next one need not wait for the lease to end. */
-    void leave() throws Failure, InterruptedException {
-        if (!released) {
-            released = true;
-            call(KvCalls.DELETE, DeleteRangeRequest.newBuilder().setKey(key).build());
-            call(LeaseCalls.REVOKE, LeaseRevokeRequest.newBuilder().setID(lease).build());
+    @Override
+    public void close() {
+        held.close();
+        try {
+            client.insist(
+                    LeaseCalls.REVOKE,
+                    LeaseRevokeRequest.newBuilder().setID(lease).build(),
+                    Deadline.after(PATIENCE));
+        } catch (RpcException e) {
+            if (e.code() != GrpcStatus.NOT_FOUND) {
+                session.io()
+                        .err()
+                        .println("akkadctl: " + key.toStringUtf8() + " stays until its lease ends: " + e.getMessage());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

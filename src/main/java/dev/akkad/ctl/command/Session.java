@@ -112,6 +112,13 @@ public final class Session implements AutoCloseable {
         return printer;
     }
 
+    /** Shows what was printed. A command that goes on for ever ends here when its reader has, as by SIGPIPE. */
+    void flush() throws Failure {
+        if (io.out().checkError()) {
+            throw Failure.silent(Failure.BROKEN_PIPE);
+        }
+    }
+
     /** The time that a short command has from now on. */
     Deadline deadline() throws Failure {
         readEnvironment();
@@ -129,6 +136,15 @@ public final class Session implements AutoCloseable {
             long received = flags().number("max-recv-bytes");
             requireAtMost("grpc: received", answer, received == 0 ? Integer.MAX_VALUE : received);
             return answer;
+        } catch (RpcException e) {
+            throw failure(Failure.ERROR, e);
+        }
+    }
+
+    /** For a command that goes on for ever: see {@link Client#insist}. */
+    <A extends MessageLite> A insist(Rpc<A> rpc, MessageLite request) throws Failure, InterruptedException {
+        try {
+            return client().insist(rpc, request, Deadline.NEVER);
         } catch (RpcException e) {
             throw failure(Failure.ERROR, e);
         }

@@ -93,6 +93,7 @@ final class SnapshotCommand {
                                 SnapshotRequest.getDefaultInstance(),
                                 true,
                                 List.of(),
+                                Runnable::run,
                                 this::piece,
                                 this::end,
                                 session.deadline());

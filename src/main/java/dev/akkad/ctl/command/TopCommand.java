@@ -85,12 +85,7 @@ final class TopCommand {
         long looks = session.flags().number("count");
         looks = looks == 0 && !session.io().isTerminal() ? 1 : looks;
         long millis = session.flags().duration("interval").toMillis();
-        try (WatchStream watch = WatchStream.open(
-                session.newClient(
-                        session.client().at(session.client().settings().addresses())),
-                this::changed,
-                failure -> {},
-                warning -> {})) {
+        try (WatchStream watch = WatchStream.open(session.client(), this::changed, failure -> {}, warning -> {})) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(Prefixes.ALL)
                     .setRangeEnd(Prefixes.ALL)

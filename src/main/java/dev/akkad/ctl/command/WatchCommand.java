@@ -109,9 +109,9 @@ final class WatchCommand {
             canceled(session, reason.isEmpty() ? "etcdserver: mvcc: required revision is a future revision" : reason);
         }
         session.printer().watch(response);
-        session.io().out().flush();
+        session.flush();
         int id = (int) response.getWatchId();
-        List<String> command = id < watches.size() ? watches.get(id).command() : List.of();
+        List<String> command = id >= 0 && id < watches.size() ? watches.get(id).command() : List.of();
         if (!command.isEmpty()) {
             for (Event event : response.getEventsList()) {
                 execute(session, command, response, event);

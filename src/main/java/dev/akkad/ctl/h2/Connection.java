@@ -43,7 +43,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     private @Nullable ByteBuf output;
     private boolean reading;
     private boolean flushScheduled;
-    private boolean open = true;
+    private volatile boolean open = true;
+    /** The server takes no more calls, and answers those that it has. */
+    private volatile boolean isDraining;
+
     private String farewell = "connection lost";
 
     private int nextStreamId = 1;
@@ -67,9 +70,17 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return (EventLoop) context().executor();
     }
 
-    /** False once the connection is lost: then nothing more can be sent. */
+    /** Whether it takes new calls. */
     public boolean isOpen() {
-        return open;
+        return open && !isDraining;
+    }
+
+    public boolean isLost() {
+        return !open;
+    }
+
+    public boolean hasCalls() {
+        return !streams.isEmpty();
     }
 
     /** Streams that the server allows at the same time. */
@@ -79,9 +90,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     /** Opens a stream and sends the exchange's message; on a lost connection it ends soon. */
     public void open(Exchange exchange) {
-        if (!open) {
+        if (!isOpen()) {
             // Not at once: whoever opens the next exchange from the end of the last one would never come back.
-            context().executor().execute(() -> exchange.ended(GrpcStatus.UNAVAILABLE, farewell));
+            context().executor().execute(() -> exchange.refused(farewell));
         } else if (exchange.requestLength() + GRPC_PREFIX_BYTES > streamSendWindow) {
             sendInBulk(exchange);
         } else {
@@ -102,6 +113,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             frame(out, 4, Frame.RST_STREAM, 0, id);
             out.writeInt(Frame.CANCEL);
             flushSoon();
+            closeIfDrained();
         }
     }
 
@@ -116,7 +128,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Whether the last ping was not answered yet. */
+    /** Whether nothing has come since the last ping. */
     public boolean isSilent() {
         return pingUnanswered;
     }
@@ -295,6 +307,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Http2Exception {
         reading = true;
+        pingUnanswered = false;
         reader.read((ByteBuf) message);
     }
 
@@ -361,7 +374,32 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     void streamEnded(int streamId, int status, String text) {
         Exchange exchange = streams.remove(streamId);
         if (exchange != null) {
+            waiting.remove(exchange);
             end(exchange, status, text);
+            closeIfDrained();
+        }
+    }
+
+    void streamRefused(int streamId, String text) {
+        Exchange exchange = streams.remove(streamId);
+        if (exchange != null) {
+            waiting.remove(exchange);
+            forget(exchange);
+            exchange.refused(text);
+            closeIfDrained();
+        }
+    }
+
+    private void closeIfDrained() {
+        if (isDraining && streams.isEmpty()) {
+            close();
+        }
+    }
+
+    /** The exchange is no longer {@link Exchange#isBehind}. */
+    public void caughtUp(Exchange exchange) {
+        if (exchange.streamId != 0) {
+            received(exchange, 0);
         }
     }
 
@@ -374,7 +412,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
         if (exchange != null) {
             exchange.ungranted += bytes;
-            if (exchange.ungranted >= STREAM_WINDOW_BYTES / 2) {
+            if (exchange.ungranted >= STREAM_WINDOW_BYTES / 2 && !exchange.isBehind()) {
                 grant(exchange.streamId, exchange.ungranted);
                 exchange.ungranted = 0;
             }
@@ -394,7 +432,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         } else {
             Exchange exchange = streams.get(streamId);
             if (exchange != null) {
-                exchange.sendWindow += bytes;
+                exchange.sendWindow = (int) Math.min(Integer.MAX_VALUE, (long) exchange.sendWindow + bytes);
             }
         }
         sendWaiting();
@@ -428,12 +466,18 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         flushSoon();
     }
 
-    void pinged() {
-        pingUnanswered = false;
-    }
-
-    void goAway(int errorCode, String text) {
+    void goAway(int lastStreamId, int errorCode, String text) {
         farewell = "the server closed the connection: error " + errorCode + (text.isEmpty() ? "" : ", " + text);
-        context().close();
+        isDraining = true;
+        List<Exchange> unsent =
+                waiting.stream().filter(exchange -> exchange.streamId == 0).toList();
+        waiting.removeAll(unsent);
+        unsent.forEach(exchange -> exchange.refused(farewell));
+        List.copyOf(streams.keySet()).stream()
+                .filter(id -> id > lastStreamId)
+                .forEach(id -> streamRefused(id, farewell));
+        if (errorCode != 0 || streams.isEmpty()) {
+            close();
+        }
     }
 }

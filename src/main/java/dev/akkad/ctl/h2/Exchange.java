@@ -48,4 +48,14 @@ public abstract class Exchange {
      * @param text the server's words, empty if there are none
      */
     protected abstract void ended(int status, String text);
+
+    /** The call is over, and the server has certainly not begun it. */
+    protected void refused(String text) {
+        ended(GrpcStatus.UNAVAILABLE, text);
+    }
+
+    /** While it is, the server may send no more than one window; see {@link Connection#caughtUp}. */
+    protected boolean isBehind() {
+        return false;
+    }
 }

@@ -40,10 +40,21 @@ public final class GrpcStatus {
 
     static int ofReset(int errorCode) {
         return switch (errorCode) {
-            case Frame.REFUSED_STREAM -> UNAVAILABLE;
             case Frame.CANCEL -> CANCELLED;
             case Frame.ENHANCE_YOUR_CALM -> RESOURCE_EXHAUSTED;
             default -> INTERNAL;
+        };
+    }
+
+    /** Of an answer that is no gRPC, such as a proxy's. */
+    static int ofHttp(String status) {
+        return switch (status) {
+            case "400" -> INTERNAL;
+            case "401" -> NAMES.indexOf("UNAUTHENTICATED");
+            case "403" -> NAMES.indexOf("PERMISSION_DENIED");
+            case "404" -> NAMES.indexOf("UNIMPLEMENTED");
+            case "429", "502", "503", "504" -> UNAVAILABLE;
+            default -> UNKNOWN;
         };
     }
 }

@@ -18,6 +18,7 @@ final class ResponseHeaders {
     static final int NO_STATUS = -1;
 
     private static final long LIST_BYTES_MAX = 65_536;
+    private static final int KNOWN_MAX = 256;
 
     private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder(false, LIST_BYTES_MAX);
     private final LongObjectHashMap<Head> known = new LongObjectHashMap<>();
@@ -34,7 +35,7 @@ final class ResponseHeaders {
             return head;
         }
         head = head(decoder.decodeHeaders(streamId, block));
-        if (places == 0) {
+        if (places == 0 || known.size() >= KNOWN_MAX) {
             known.clear();
         } else {
             known.put(places, head);
@@ -65,10 +66,14 @@ final class ResponseHeaders {
         CharSequence message = headers.get("grpc-message");
         if (grpc != null) {
             String text = message == null ? "" : message.toString();
-            return new Head(Integer.parseInt(grpc.toString()), percentDecoded(text));
+            try {
+                return new Head(Integer.parseInt(grpc.toString()), percentDecoded(text));
+            } catch (NumberFormatException e) {
+                return new Head(GrpcStatus.INTERNAL, "malformed grpc-status: " + grpc);
+            }
         }
-        if (http != null && !http.toString().equals("200")) {
-            return new Head(GrpcStatus.UNKNOWN, "HTTP status " + http);
+        if (http != null && !http.toString().equals("200") && !http.toString().startsWith("1")) {
+            return new Head(GrpcStatus.ofHttp(http.toString()), "HTTP status " + http);
         }
         return new Head(NO_STATUS, "");
     }

@@ -3,12 +3,14 @@ package dev.akkad.ctl.h2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Damage;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.util.ArrayList;
 import java.util.List;
@@ -352,6 +354,86 @@ class ConnectionTest {
         sent();
         receive(headers(Frame.END_STREAM, 1, ":status", "404"));
 
-        assertThat(call.heard).containsExactly("UNKNOWN HTTP status 404");
+        assertThat(call.heard).containsExactly("UNIMPLEMENTED HTTP status 404");
+    }
+
+    @Test
+    void theErrorPageOfAProxyEndsOneCall() {
+        Call call = open(new Call("?", true));
+        receive(
+                headers(0, 1, ":status", "503"),
+                frame(Frame.DATA, Frame.END_STREAM, 1, Unpooled.copiedBuffer("<html>", UTF_8)));
+        assertThat(call.heard).containsExactly("UNAVAILABLE HTTP status 503");
+        assertThat(connection.isOpen()).isTrue();
+    }
+
+    @Test
+    void aGracefulGoAwayEndsNoCallThatItCovers() {
+        Call covered = open(new Call("?", true));
+        Call disowned = open(new Call("?", true));
+        receive(frame(Frame.GOAWAY, 0, 0, Unpooled.buffer().writeInt(1).writeInt(0)));
+        assertThat(connection.isOpen()).isFalse();
+        assertThat(disowned.heard).singleElement().asString().startsWith("UNAVAILABLE");
+        receive(answer(1, "x"), trailers(1, "0", ""));
+        assertThat(covered.heard).containsExactly("x", "OK ");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aMaximumFrameSizeOfZeroEndsTheConnection() {
+        receive(frame(
+                Frame.SETTINGS,
+                0,
+                0,
+                Unpooled.buffer().writeShort(Frame.SETTING_MAX_FRAME_SIZE).writeInt(0)));
+        assertThat(connection.isOpen()).isFalse();
+    }
+
+    @Test
+    void headersWithoutAnEndEndTheConnection() {
+        Call call = open(new Call("?", true));
+        receive(frame(Frame.HEADERS, 0, 1, Unpooled.EMPTY_BUFFER));
+        for (int i = 0; i < 100 && connection.isOpen(); i++) {
+            receive(frame(Frame.CONTINUATION, 0, 1, Unpooled.EMPTY_BUFFER));
+        }
+        assertThat(call.heard).containsExactly("UNAVAILABLE headers without an end");
+    }
+
+    @Test
+    void damagedFrames() {
+        byte[] valid = ByteBufUtil.getBytes(Unpooled.copiedBuffer(
+                frame(
+                        Frame.SETTINGS,
+                        0,
+                        0,
+                        Unpooled.buffer()
+                                .writeShort(5)
+                                .writeInt(1 << 14)
+                                .writeShort(4)
+                                .writeInt(1 << 16)
+                                .writeShort(1)
+                                .writeInt(64)),
+                frame(Frame.PING, 0, 0, Unpooled.buffer().writeLong(1)),
+                frame(Frame.WINDOW_UPDATE, 0, 1, Unpooled.buffer().writeInt(1)),
+                answer(1, "one", "two"),
+                trailers(1, "5", "a%20b"),
+                frame(Frame.RST_STREAM, 0, 3, Unpooled.buffer().writeInt(7)),
+                frame(Frame.GOAWAY, 0, 0, Unpooled.buffer().writeLong(0))));
+        Damage.check(
+                List.of(valid),
+                input -> {
+                    Connection fresh = new Connection("http", "here:1");
+                    EmbeddedChannel wire = new EmbeddedChannel(fresh);
+                    FrameReader reader = new FrameReader(fresh);
+                    try {
+                        fresh.open(new Call("?", true));
+                        reader.read(Unpooled.wrappedBuffer(input));
+                        fresh.open(new Call("with what the server has set", true));
+                    } finally {
+                        reader.release();
+                        wire.finishAndReleaseAll();
+                    }
+                },
+                Http2Exception.class);
     }
 }
