@@ -83,6 +83,9 @@ final class MemberContext {
     final ChangeRequests changes = new ChangeRequests();
     final Connections connections = new Connections();
     final Protocols protocols = new Protocols();
+    /** Hash of the snapshot that the data directory was restored from, 0 = none. */
+    volatile long source;
+
     final AnswerMemory answers = new AnswerMemory();
     final Intake<Proposal> proposals = new Intake<>();
     final Intake<Read> reads = new Intake<>();

@@ -131,6 +131,7 @@ public final class MemberSystem {
                 clock,
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());
+        hosted.context().source = directory.source();
         OwnAddress ownAddress;
         try (LevelStore store = directory.openStore()) {
             ownAddress = OwnAddress.of(settings.memberId(), store);

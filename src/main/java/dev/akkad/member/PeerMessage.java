@@ -121,9 +121,13 @@ public sealed interface PeerMessage {
      *
      * @param protocol number of the {@link dev.akkad.machine.Protocol} that the sender of this message speaks, 0 = the
      *     first
+     * @param source hash of the snapshot that the sender was restored from, 0 = none
      */
     record RoundTrip(
-            long sentNanos, boolean echo, @LaterField int protocol) implements PeerMessage {}
+            long sentNanos,
+            boolean echo,
+            @LaterField int protocol,
+            @LaterField long source) implements PeerMessage {}
 
     /** The receiver wrote the pieces before {@code nextOffset}, or gives the transfer up. */
     record SnapshotAck(long index, long nextOffset, boolean rejected) implements PeerMessage {}

@@ -64,9 +64,9 @@ final class PeerProbe {
         return Behaviors.same();
     }
 
-    /** Says by the way which protocol this member speaks. */
-    static PeerMessage.RoundTrip roundTrip(long sentNanos, boolean echo) {
-        return new PeerMessage.RoundTrip(sentNanos, echo, Protocol.CURRENT.number());
+    /** Says by the way which protocol this member speaks, and what it was restored from. */
+    static PeerMessage.RoundTrip roundTrip(MemberContext member, long sentNanos, boolean echo) {
+        return new PeerMessage.RoundTrip(sentNanos, echo, Protocol.CURRENT.number(), member.source);
     }
 
     private SortedMap<Long, String> peers() {
@@ -86,7 +86,7 @@ final class PeerProbe {
         }
         long now = member.clock().monotonicNanos();
         sentNanos.put(peer, now);
-        member.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(now, false)));
+        member.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(member, now, false)));
     }
 
     private Behavior<Command> onEchoed(Echoed echo) {

@@ -6,6 +6,10 @@ import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.raft.Message;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +21,12 @@ final class PeerRouter implements PeerTransport.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRouter.class);
 
     private static final Bytes GONE = PeerCodec.encode(new PeerMessage.YouAreRemoved());
+
+    /** What each peer was restored from, as it last said. */
+    private final Map<Long, Long> sources = new ConcurrentHashMap<>();
+
+    /** Leaders of another source. They are asked once more: they may have been restored anew since they told. */
+    private final Set<Long> outvotedBy = ConcurrentHashMap.newKeySet();
 
     private final long self;
     private final ActorRef<RaftMember.Command> raft;
@@ -50,7 +60,9 @@ final class PeerRouter implements PeerTransport.Receiver {
             List<Message> genuine = batch.messages().stream()
                     .filter(m -> m.from() == from && m.to() == self)
                     .toList();
-            raft.tell(new RaftMember.FromPeer(genuine));
+            if (member.source == 0 || sharesSource(from, genuine)) {
+                raft.tell(new RaftMember.FromPeer(genuine));
+            }
         } else if (message instanceof PeerMessage.RoundTrip trip) {
             onRoundTrip(from, trip);
         } else {
@@ -67,11 +79,40 @@ final class PeerRouter implements PeerTransport.Receiver {
     /** Sent back from here: what is measured is the way, not how busy an actor is. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
         member.protocols.told(from, trip.protocol());
+        Long before = sources.put(from, trip.source());
+        if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
+            LOG.error(
+                    "member {} was restored from another snapshot than this one, and is not heard",
+                    Long.toHexString(from));
+        }
+        if (outvotedBy.remove(from) && differs(trip.source())) {
+            guardian.tell(new MemberGuardian.Fatal(
+                    Ending.REFUSED,
+                    "this member was restored from another snapshot than the majority; restore it from theirs",
+                    null));
+        }
         if (trip.echo()) {
             probe.tell(new PeerProbe.Echoed(from, trip.sentNanos()));
         } else {
-            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(trip.sentNanos(), true));
+            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(member, trip.sentNanos(), true));
             member.transport().send(from, PeerTransport.Lane.RAFT, echo);
         }
+    }
+
+    private boolean differs(long source) {
+        return source != 0 && member.source != 0 && source != member.source;
+    }
+
+    /** Members of different snapshots would apply one log to different data. So Raft hears nobody before it is known. */
+    private boolean sharesSource(long from, List<Message> messages) {
+        Long source = sources.get(from);
+        if (source != null && !differs(source)) {
+            return true;
+        }
+        if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {
+            outvotedBy.add(from);
+        }
+        member.transport().send(from, PeerTransport.Lane.RAFT, PeerCodec.encode(PeerProbe.roundTrip(member, 0, false)));
+        return false;
     }
 }

@@ -154,7 +154,7 @@ public final class DataDir implements Closeable {
         } catch (LevelDamagedException e) {
             throw journalDamaged(e);
         }
-        Path store = layout.store(currentStore());
+        Path store = layout.store(layout.currentStore());
         verified.put(store, LevelFiles.verify(store));
     }
 
@@ -227,8 +227,18 @@ public final class DataDir implements Closeable {
         // The identity last: with it the rest must be there, without it the rest is started anew.
         JournalMark.create(layout.journalMark());
         Directories.createPrivate(layout.store(0));
-        Directories.replace(layout.identity(), founder.encode());
+        Directories.replace(layout.identity(), founder.encode(0));
         identity = founder;
+    }
+
+    /** Notes the hash of the snapshot that it was made of. */
+    synchronized void restoredFrom(long source) throws IOException {
+        Directories.replace(layout.identity(), identity().orElseThrow().encode(source));
+    }
+
+    /** The hash of the snapshot that it was restored from, 0 = none is known. */
+    public long source() throws IOException {
+        return Identity.source(Files.readAllBytes(layout.identity()));
     }
 
     /** Makes an unused directory nobody's. Wherever it is cut short, it is one that is unused, or nobody's. */
@@ -262,17 +272,9 @@ public final class DataDir implements Closeable {
     /** The checkpoint at its durable state; a former one from here is refused further writes. */
     public synchronized LevelStore openStore() throws IOException {
         requireFounded();
-        StoreHandle handle = usable(storeHandle, layout.store(currentStore()), settings.store());
+        StoreHandle handle = usable(storeHandle, layout.store(layout.currentStore()), settings.store());
         storeHandle = handle;
         return LevelStore.open(handle, space);
-    }
-
-    private long currentStore() throws IOException {
-        List<Long> stores = layout.stores();
-        if (stores.isEmpty()) {
-            throw new LevelDamagedException("data directory " + layout.root() + " is damaged: its store is missing");
-        }
-        return stores.get(stores.size() - 1);
     }
 
     private StoreHandle usable(@Nullable StoreHandle open, Path directory, LevelSettings with) throws IOException {
@@ -319,7 +321,7 @@ public final class DataDir implements Closeable {
      */
     public synchronized void adopt(long index) throws IOException {
         requireFounded();
-        long current = currentStore();
+        long current = layout.currentStore();
         require(index > current, "index: %d (expected: above %d)", index, current);
         if (!Files.isDirectory(layout.incoming(index))) {
             throw new IOException("no snapshot of index " + index + " was received in " + layout.root());
@@ -370,10 +372,10 @@ public final class DataDir implements Closeable {
         if (!closed || openDatabases > 0) {
             return;
         }
-        try {
-            lock.close();
+        try (lock) {
+            Ownership.follow(layout.member(), layout.member());
         } catch (IOException e) {
-            LOG.warn("cannot unlock {}", layout.root(), e);
+            LOG.warn("cannot let go of {}", layout.root(), e);
         }
     }
 

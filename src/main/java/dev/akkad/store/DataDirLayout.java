@@ -106,6 +106,15 @@ final class DataDirLayout {
         return numbered(STORE);
     }
 
+    /** Index of the store that counts. */
+    long currentStore() throws IOException {
+        List<Long> stores = stores();
+        if (stores.isEmpty()) {
+            throw new LevelDamagedException("data directory " + root + " is damaged: its store is missing");
+        }
+        return stores.get(stores.size() - 1);
+    }
+
     /** Indexes of received snapshots, ascending. */
     List<Long> received() throws IOException {
         return numbered(INCOMING);

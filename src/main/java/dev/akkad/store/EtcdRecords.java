@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * know of Raft in addition: {@code consistent_index}, {@code term}, {@code confState}, {@code storageVersion}.
  */
 final class EtcdRecords {
-    private static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
+    static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
     /** Whose buckets and records these are, should the members not have agreed on a version yet. */
     private static final String SCHEMA_VERSION = "3.7.0";
     /** What a cluster has for a version until every member was heard; no schema is so old. */

@@ -12,18 +12,21 @@ import java.util.zip.CRC32C;
  * Whose data directory it is: the cluster, the member in it, and the format of everything beside it.
  *
  * <p>On disk: lines {@code format=1}, {@code cluster-id=…}, {@code member-id=…} (lower-case hex, as etcd prints
- * ids), {@code name=…}, and {@code crc32c=…} over the lines before it.
+ * ids), {@code name=…}, after a restore {@code restored-from=…}, and {@code crc32c=…} over the lines before it.
  */
 public record Identity(long clusterId, long memberId, String name) {
     private static final String FORMAT = "1";
+    private static final String SOURCE = "restored-from=";
 
     public Identity {
         require(name.chars().noneMatch(Character::isISOControl), "name: %s (expected: no control characters)", name);
     }
 
-    byte[] encode() {
+    /** @param source hash of the snapshot that the directory was restored from, 0 = none */
+    byte[] encode(long source) {
         String lines = "format=" + FORMAT + "\ncluster-id=" + Long.toHexString(clusterId) + "\nmember-id="
-                + Long.toHexString(memberId) + "\nname=" + name + "\n";
+                + Long.toHexString(memberId) + "\nname=" + name + "\n"
+                + (source == 0 ? "" : SOURCE + Long.toHexString(source) + "\n");
         return (lines + "crc32c=" + checksum(lines) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -54,6 +57,16 @@ public record Identity(long clusterId, long memberId, String name) {
         } catch (IllegalArgumentException e) {
             throw new DamagedException(where + " is damaged", e);
         }
+    }
+
+    /** Of a file that {@link #decode} takes. */
+    static long source(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith(SOURCE))
+                .mapToLong(line -> Long.parseUnsignedLong(line.substring(SOURCE.length()), 16))
+                .findFirst()
+                .orElse(0);
     }
 
     private static String checksum(String lines) {

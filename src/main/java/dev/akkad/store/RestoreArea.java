@@ -73,8 +73,9 @@ public final class RestoreArea implements Closeable {
      *
      * @param bump how much to add to the revision, marking all before as compacted; 0 = nothing of the kind
      * @param firstRecord journal record that says: the log begins with a snapshot at INDEX and TERM
+     * @return the revision of the newest record
      */
-    public void fill(
+    public long fill(
             Path source,
             SnapshotFile file,
             List<MemberRecord> members,
@@ -82,13 +83,17 @@ public final class RestoreArea implements Closeable {
             Bytes firstRecord,
             ReadProgress progress)
             throws IOException {
+        SnapshotImport copy;
         try (CheckpointStore.Incoming incoming = directory.incoming(INDEX)) {
-            new SnapshotImport(source, file, incoming, progress).run(members, bump, INDEX, TERM);
+            copy = new SnapshotImport(source, file, incoming, progress);
+            copy.run(members, bump, INDEX, TERM);
         }
+        directory.restoredFrom(copy.source());
         directory.adopt(INDEX);
         try (LevelJournal journal = directory.openJournal()) {
             journal.append(List.of(new JournalLog.Record(1, 0, firstRecord)), INDEX);
         }
+        return copy.revision();
     }
 
     /** The store as a member will find it, to be looked at before {@link #publish}. */
@@ -111,6 +116,7 @@ public final class RestoreArea implements Closeable {
             }
         }
         Directories.syncAll(made);
+        Ownership.follow(isTargetNew ? target.resolve("..") : target, isTargetNew ? target : made);
         Files.move(made, new DataDirLayout(target).member(), java.nio.file.StandardCopyOption.ATOMIC_MOVE);
         Directories.sync(target);
         Directories.delete(staging);

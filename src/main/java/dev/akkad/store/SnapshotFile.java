@@ -1,6 +1,8 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MachineSettings;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltDamagedException;
@@ -108,7 +110,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    private static MessageDigest sha256() {
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -131,6 +133,15 @@ public final class SnapshotFile implements Closeable {
 
     BoltFile database() {
         return database;
+    }
+
+    /**
+     * The machine that a restore would give, to be hashed or looked at, for as long as this is open.
+     *
+     * @param withKeys whether it has the keys too, whose index takes memory
+     */
+    public Machine machine(boolean withKeys) throws IOException {
+        return Machine.open(new SnapshotStore(database, withKeys), MachineSettings.DEFAULT);
     }
 
     /** Looks at every page, as bbolt's own check does. */

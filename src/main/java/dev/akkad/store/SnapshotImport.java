@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.zip.CRC32C;
 
 /**
  * Makes a checkpoint of the records of etcd's database: keys, leases, alarms, users and roles as they are, the members
@@ -30,6 +31,7 @@ final class SnapshotImport {
     private final CheckpointStore.Incoming target;
     private final ReadProgress progress;
     private final SnapshotFormat.Writer writer = new SnapshotFormat.Writer();
+    private final CRC32C content = new CRC32C();
     private long liveBytes;
     private long revision;
 
@@ -48,6 +50,7 @@ final class SnapshotImport {
                 // As etcd does it: a record of no key, which only says how far the revision is.
                 record(StoreFormat.revisionKey(new Revision(revision + bump, 0), false), new byte[0]);
             }
+            revision += bump;
             for (EtcdBucket bucket : KEPT) {
                 database.scan(bucket.text(), (key, value) -> small(bucket, key, value));
             }
@@ -61,7 +64,7 @@ final class SnapshotImport {
             throw SnapshotFile.damaged(source, e);
         }
         if (bump > 0) {
-            Bytes compacted = RevisionCodec.encode(new Revision(revision + bump, 0));
+            Bytes compacted = RevisionCodec.encode(new Revision(revision, 0));
             small(EtcdBucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
         }
         for (MemberRecord member : members) {
@@ -75,7 +78,16 @@ final class SnapshotImport {
         progress.at(ReadProgress.Phase.COPYING, database.bytes(), database.bytes());
     }
 
-    /** Newest main revision that was read. */
+    static boolean keeps(EtcdBucket bucket, Bytes key) {
+        return KEPT.contains(bucket) || bucket == EtcdBucket.META && META_KEPT.contains(key);
+    }
+
+    /** Never 0; the same for files that give the same data, whichever member they were taken from. */
+    long source() {
+        return 1L << Integer.SIZE | content.getValue();
+    }
+
+    /** Of the newest record. */
     long revision() {
         return revision;
     }
@@ -116,6 +128,10 @@ final class SnapshotImport {
     private void record(byte[] key, byte[] value) throws IOException {
         if (key != StoreFormat.META_KEY) {
             liveBytes += key.length + value.length;
+        }
+        if (key != StoreFormat.META_KEY && !StoreFormat.isInBucket(key, EtcdBucket.MEMBERS.bucket())) {
+            content.update(key);
+            content.update(value);
         }
         writer.record(key, value);
         handOver(PIECE_BYTES);

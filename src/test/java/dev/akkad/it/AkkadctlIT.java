@@ -261,7 +261,12 @@ final class AkkadctlIT {
         akkadctl.run("export", file.toString(), "e/").ok();
         String whole = Files.readString(file);
 
-        assertThat(whole.lines()).hasSize(6).first().asString().startsWith("{\"revision\":");
+        assertThat(whole.lines())
+                .hasSize(7)
+                .endsWith("{\"keys\":5}")
+                .first()
+                .asString()
+                .startsWith("{\"revision\":");
         assertThat(whole).contains(Base64.getEncoder().encodeToString("value 3".getBytes(StandardCharsets.UTF_8)));
         assertThat(akkadctl.run("export", file.toString(), "e/").exit()).isEqualTo(6);
         Files.writeString(file, whole.substring(0, whole.length() * 2 / 3));
@@ -273,8 +278,6 @@ final class AkkadctlIT {
         assertThat(akkadctl.run("import", file.toString(), "--max-txn-ops=2").ok())
                 .startsWith("imported 5 keys");
         assertThat(value(akkadctl, "e/3")).isEqualTo("value 3");
-        Files.writeString(Path.of(file + ".done"), "4\n");
-        assertThat(akkadctl.run("import", "--resume", file.toString()).ok()).startsWith("imported 2 keys");
     }
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ public final class Progress {
     private long lastNanos;
     private boolean isShown;
 
-    Progress(Io io, String title) {
+    public Progress(Io io, String title) {
         this(io, title, System::nanoTime);
     }
 

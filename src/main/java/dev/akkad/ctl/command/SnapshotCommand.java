@@ -3,6 +3,7 @@ package dev.akkad.ctl.command;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.FileText;
+import dev.akkad.ctl.cli.PrivateFile;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
@@ -11,11 +12,7 @@ import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -51,35 +48,32 @@ final class SnapshotCommand {
                                     " ", addresses.stream().map(Address::text).toList()) + "]");
         }
         Path file = Path.of(session.word(0));
-        Path part = Path.of(session.word(0) + ".part");
-        try (FileChannel channel = FileChannel.open(
-                part, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            Receiver receiver = new Receiver(channel, new Progress(session.io(), "snapshot"));
+        try (PrivateFile part = new PrivateFile(file)) {
+            Receiver receiver = new Receiver(part, new Progress(session.io(), "snapshot"));
             receiver.receive(session);
-            channel.force(true);
-            if (channel.size() % PAGE_BYTES != HASH_BYTES) {
-                throw new Failure(Failure.INTERRUPTED, "sha256 checksum not found [bytes: " + channel.size() + "]");
+            if (part.size() % PAGE_BYTES != HASH_BYTES) {
+                throw new Failure(Failure.INTERRUPTED, "sha256 checksum not found [bytes: " + part.size() + "]");
             }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            part.publish();
             session.io().out().println("Snapshot saved at " + session.word(0));
             if (!receiver.version.isEmpty()) {
                 session.io().out().println("Server version " + receiver.version);
             }
         } catch (IOException e) {
-            throw new Failure(Failure.INTERRUPTED, "could not open " + part + " (" + FileText.of(e) + ")");
+            throw new Failure(Failure.INTERRUPTED, "could not open " + file + ".part (" + FileText.of(e) + ")");
         }
     }
 
     /** Writes what comes, on the thread it comes on: the server is held up by a slow disk. */
     private static final class Receiver {
-        private final FileChannel channel;
+        private final PrivateFile part;
         private final Progress progress;
         private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         private String version = "";
         private long written;
 
-        private Receiver(FileChannel channel, Progress progress) {
-            this.channel = channel;
+        private Receiver(PrivateFile part, Progress progress) {
+            this.part = part;
             this.progress = progress;
         }
 
@@ -113,9 +107,7 @@ final class SnapshotCommand {
             try {
                 ByteBuffer blob = piece.getBlob().asReadOnlyByteBuffer();
                 written += blob.remaining();
-                while (blob.hasRemaining()) {
-                    channel.write(blob);
-                }
+                part.write(blob);
                 version = piece.getVersion().isEmpty() ? version : piece.getVersion();
                 progress.at(written, written + piece.getRemainingBytes());
             } catch (IOException e) {

@@ -37,8 +37,8 @@ public final class Tree {
                         HistoryCommands.HISTORY,
                         HistoryCommands.DIFF,
                         TreeCommand.TREE,
-                        ExportCommands.EXPORT,
-                        ExportCommands.IMPORT,
+                        ExportCommand.EXPORT,
+                        ImportCommand.IMPORT,
                         CompletionCommand.COMPLETION,
                         VersionCommand.OPTIONS,
                         VersionCommand.VERSION));

@@ -1,10 +1,9 @@
 package dev.akkad.ctl.snapshot;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Machine;
-import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.codec.EventCodec;
+import dev.akkad.mvcc.HistoryCheck;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
@@ -19,7 +18,7 @@ import java.util.List;
 
 /**
  * Makes a data directory: a store with what the snapshot holds, and a journal that begins with it. Before it gets its
- * place it is opened once as a member opens it, so that what is there in the end is known to start.
+ * place it is checked as a member checks it, so that what is there in the end is known to start.
  *
  * @param bump how much to add to the revision, marking all before as compacted; 0 = nothing of the kind
  */
@@ -30,8 +29,8 @@ public record Restore(Path file, boolean skipHashCheck, long bump) {
                         skipHashCheck ? SnapshotFile.open(file) : SnapshotFile.openVerified(file, progress);
                 RestoreArea area = RestoreArea.open(directory, member.identity(), DataDir.Settings.standard())) {
             snapshot.check();
-            area.fill(file, snapshot, member.members(), bump, firstRecord(member), progress);
-            long revision = revision(area);
+            long newest = area.fill(file, snapshot, member.members(), bump, firstRecord(member), progress);
+            long revision = Math.max(newest, check(snapshot, area));
             area.publish();
             return revision;
         }
@@ -44,9 +43,11 @@ public record Restore(Path file, boolean skipHashCheck, long bump) {
                 RestoreArea.INDEX, RestoreArea.TERM, new HardState(RestoreArea.TERM, 0), voters)));
     }
 
-    private long revision(RestoreArea area) throws IOException {
+    /** @return the revision of the machine without its keys: that of the last compaction */
+    private long check(SnapshotFile snapshot, RestoreArea area) throws IOException {
         try {
-            return Machine.open(area.store(), MachineSettings.DEFAULT).revision();
+            HistoryCheck.run(area.store(), Runtime.getRuntime().maxMemory() / 3);
+            return snapshot.machine(false).revision();
         } catch (AssertionError | RuntimeException e) {
             // The machine's own invariants: a history with a hole, a member on which it would stop.
             throw new DamagedException(file + " holds a history that does not fit together: " + e.getMessage(), e);

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.snapshot;
 
 import dev.akkad.ctl.command.Io;
+import dev.akkad.store.Ownership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -109,6 +110,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .getErr()
                 .println("restored " + file + " at revision " + revision + " into " + directory + " for "
                         + member.identity());
+        Ownership.advice(directory).ifPresent(spec.commandLine().getErr()::println);
         spec.commandLine().getErr().flush();
         return 0;
     }

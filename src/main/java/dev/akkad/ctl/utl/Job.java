@@ -4,8 +4,12 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.store.DataDirLockedException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** One run of one command: what it was given. */
 public record Job(Io io, Parsed<Job> line) {
@@ -40,5 +44,27 @@ public record Job(Io io, Parsed<Job> line) {
             case "simple", "json", "fields", "table", "protobuf" -> format;
             default -> throw new Failure(Failure.BAD_FEATURE, "unsupported output format");
         };
+    }
+
+    /** Opens something that needs the lock of a data directory. */
+    @FunctionalInterface
+    interface Opening<T> {
+        T open() throws IOException;
+    }
+
+    /** Waits for the lock as long as {@code --timeout} says; 0 = for ever. */
+    <T> T whenUnlocked(Opening<T> opening) throws IOException {
+        long patience = flags().duration("timeout").toNanos();
+        long began = System.nanoTime();
+        while (true) {
+            try {
+                return opening.open();
+            } catch (DataDirLockedException e) {
+                if (patience != 0 && System.nanoTime() - began >= patience) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            }
+        }
     }
 }

@@ -43,7 +43,7 @@ final class LogDump {
         }
         Path path = Path.of(job.words().get(0));
         SnapshotFiles.requireDataDir(path);
-        try (DataDir directory = DataDir.open(path);
+        try (DataDir directory = job.whenUnlocked(() -> DataDir.open(path));
                 LevelJournal journal = directory.openJournal()) {
             LogDump dump = new LogDump(job.io().out());
             journal.replayHistory(record -> dump.record(record.payload()));

@@ -1,7 +1,10 @@
 package dev.akkad.ctl.utl;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.PrivateFile;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.ctl.command.Progress;
 import dev.akkad.ctl.command.Versions;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.ctl.print.Table;
@@ -12,20 +15,22 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
+import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelStore;
-import dev.akkad.store.ReadProgress;
+import dev.akkad.store.OfflineStore;
+import dev.akkad.store.Ownership;
 import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.security.MessageDigest;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** snapshot status, restore, hashkv; defrag and version. */
+/** snapshot status, save, restore, hashkv; defrag and version. */
 final class SnapshotFiles {
-    private static final String RESTORED_URL = "http://localhost:2380";
+    private static final int PIECE_BYTES = 1 << 20;
 
     private SnapshotFiles() {}
 
@@ -89,12 +94,61 @@ final class SnapshotFiles {
                 job.flags().text("initial-cluster"),
                 job.flags().text("initial-cluster-token"),
                 job.flags().text("initial-advertise-peer-urls"));
+        if (DataDir.isFounded(Path.of(job.words().get(0)))) {
+            throw new Failure(Failure.ERROR, "read " + job.words().get(0) + ": is a directory")
+                    .withHint("Make a file of it first: akkadutl snapshot save "
+                            + job.words().get(0) + " backup.db");
+        }
         Restore restore = new Restore(Path.of(job.words().get(0)), job.flags().isSet("skip-hash-check"), bump);
         long revision = restored(restore, target, member, job.io());
         job.io()
                 .err()
                 .println("restored " + job.words().get(0) + " at revision " + revision + " into " + target + " for "
                         + member.identity());
+        Ownership.advice(target).ifPresent(job.io().err()::println);
+    }
+
+    static void save(Job job) throws Failure, IOException {
+        if (job.words().size() != 2) {
+            throw Failure.arguments("snapshot save requires a data directory and a file name");
+        }
+        Path directory = Path.of(job.words().get(0));
+        Path file = Path.of(job.words().get(1));
+        String version = job.flags().text("cluster-version");
+        if (!version.matches("(3\\.[5-7])?")) {
+            throw Failure.arguments("--cluster-version=" + version + " (expected: 3.5, 3.6 or 3.7)");
+        }
+        requireDataDir(directory);
+        try (PrivateFile part = new PrivateFile(file);
+                OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory, file.resolveSibling(".")))) {
+            if (!version.isEmpty()) {
+                offline.clusterVersion(version + ".0");
+            }
+            copy(offline.store(), part, new Progress(job.io(), "snapshot"));
+            part.publish();
+            job.io().out().println("Snapshot saved at " + file);
+            job.io()
+                    .err()
+                    .println("it holds the log up to index " + offline.store().durableIndex()
+                            + "; later writes, if there were any, are in the journal alone");
+        }
+    }
+
+    private static void copy(CheckpointStore store, PrivateFile to, Progress progress) throws IOException {
+        MessageDigest sha = SnapshotFile.sha256();
+        try (CheckpointStore.EtcdFile copy = store.etcdFile()) {
+            while (!copy.measure(10_000)) {
+                progress.at(0, store.sizeInUseBytes());
+            }
+            for (Bytes piece = copy.next(PIECE_BYTES); piece != null; piece = copy.next(PIECE_BYTES)) {
+                sha.update(piece.unsafeArray());
+                to.write(ByteBuffer.wrap(piece.unsafeArray()));
+                progress.at(to.size(), copy.bytes());
+            }
+        } finally {
+            progress.end();
+        }
+        to.write(ByteBuffer.wrap(sha.digest()));
     }
 
     private static long restored(Restore restore, Path target, RestoredMember member, Io io) throws IOException {
@@ -103,7 +157,7 @@ final class SnapshotFiles {
         }
     }
 
-    /** Of a data directory as it is, or of a snapshot file, restored aside: the hash is that of a running member. */
+    /** Of a data directory as it is, or of a snapshot file: the hash is that of a running member. */
     static void hashKv(Job job) throws Failure, IOException {
         Path file = job.onlyFile(
                 job.line().title().substring(job.line().path().get(0).name().length() + 1));
@@ -112,21 +166,21 @@ final class SnapshotFiles {
             hashDirectory(job, file);
             return;
         }
-        Path aside = Files.createTempDirectory("akkadutl-");
-        try {
-            RestoredMember member = RestoredMember.of("default", "default=" + RESTORED_URL, "akkadutl", RESTORED_URL);
-            long unused = new Restore(file, true, 0).into(aside.resolve("data"), member, ReadProgress.NONE);
-            hashDirectory(job, aside.resolve("data"));
-        } finally {
-            delete(aside);
+        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
+            snapshot.check();
+            print(job, snapshot.machine(true).hashKv(job.flags().number("rev")));
+        } catch (AssertionError e) {
+            throw new Failure(Failure.ERROR, file + " holds a history that does not fit together: " + e.getMessage());
         }
     }
 
     private static void hashDirectory(Job job, Path path) throws Failure, IOException {
-        try (DataDir directory = DataDir.open(path);
-                LevelStore store = directory.openStore()) {
-            Machine machine = Machine.open(store, MachineSettings.DEFAULT);
-            print(job, machine.hashKv(job.flags().number("rev")));
+        try (OfflineStore offline =
+                job.whenUnlocked(() -> new OfflineStore(path, Path.of(System.getProperty("java.io.tmpdir"))))) {
+            print(
+                    job,
+                    Machine.open(offline.store(), MachineSettings.DEFAULT)
+                            .hashKv(job.flags().number("rev")));
         }
     }
 
@@ -161,18 +215,10 @@ final class SnapshotFiles {
         }
     }
 
-    private static void delete(Path root) throws IOException {
-        try (Stream<Path> paths = Files.walk(root)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
-    }
-
     static void defragment(Job job) throws Failure, IOException {
         Path directory = Path.of(job.required("data-dir"));
         requireDataDir(directory);
-        try (DataDir dir = DataDir.open(directory);
+        try (DataDir dir = job.whenUnlocked(() -> DataDir.open(directory));
                 LevelStore store = dir.openStore()) {
             long before = store.sizeBytes();
             store.compact();

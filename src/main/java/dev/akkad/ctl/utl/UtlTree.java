@@ -77,6 +77,16 @@ public final class UtlTree {
                                         SnapshotFiles::status)
                                 .examples("snapshot status backup.db -w table", "checks it, and says what is in it"),
                         Command.<Job>of(
+                                        "save",
+                                        "<data directory> <filename>",
+                                        "Stores a snapshot of a member that does not run, whatever its journal is like",
+                                        SnapshotFiles::save,
+                                        Flag.text(
+                                                "cluster-version",
+                                                "",
+                                                "version of the etcd that is to restore it, such as 3.6"))
+                                .examples("snapshot save default.etcd backup.db", "writes nothing to default.etcd"),
+                        Command.<Job>of(
                                         "restore",
                                         "<filename> [options]",
                                         "Restores an etcd member snapshot to an etcd directory",

@@ -72,7 +72,7 @@ class PeerCodecTest {
                 new PeerMessage.ChangeRefused(7, EtcdError.UNHEALTHY, 12),
                 "9f6d6368616e6765526566757365649f0769554e4845414c5448590cffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
-        GOLDEN.put(new PeerMessage.RoundTrip(7, false, 2), "9f69726f756e64547269709f07f402ffff");
+        GOLDEN.put(new PeerMessage.RoundTrip(7, false, 2, 5), "9f69726f756e64547269709f07f40205ffff");
         GOLDEN.put(new PeerMessage.YouAreKnown(true), "9f6b796f754172654b6e6f776e9ff5ffff");
     }
 
@@ -145,7 +145,7 @@ class PeerCodecTest {
     @Test
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
                 .isEqualTo(new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0));
     }

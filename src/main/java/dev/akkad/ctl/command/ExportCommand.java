@@ -1,0 +1,114 @@
+package dev.akkad.ctl.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.PrivateFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * export: keys as {@link ExportLine}s. The first line says at which revision all of it was read, so that an export that
+ * was cut off can go on with the same picture.
+ */
+final class ExportCommand {
+    static final Command<Session> EXPORT = Command.<Session>of(
+                    "export",
+                    "[options] <file> [prefix]",
+                    "Writes keys and values to a file, as JSON lines",
+                    ExportCommand::export,
+                    Flag.bool("resume", "go on with a file that was cut off"),
+                    Flag.integer("rev", 0, "specify the kv revision"))
+            .examples("export keys.jsonl foo/", "all keys that begin so, at one revision");
+
+    private final Session session;
+    private final Path file;
+    private final ByteString prefix;
+    private ByteString last = ByteString.EMPTY;
+    private long revision;
+    private boolean hasHead;
+    private long keys;
+
+    private ExportCommand(Session session) {
+        this.session = session;
+        this.file = Path.of(session.word(0));
+        this.prefix = session.words().size() > 1 ? session.bytes(1) : ByteString.EMPTY;
+        this.revision = session.flags().number("rev");
+    }
+
+    private static void export(Session session) throws Failure, InterruptedException, IOException {
+        if (session.words().isEmpty() || session.words().size() > 2) {
+            throw Failure.arguments("export command needs one argument as file and an optional argument as prefix");
+        }
+        new ExportCommand(session).run();
+    }
+
+    private void run() throws Failure, InterruptedException, IOException {
+        boolean exists = Files.exists(file);
+        if (exists && !session.flags().isSet("resume")) {
+            throw new Failure(Failure.IO, file + " exists already (--resume goes on with it)");
+        }
+        long whole = exists ? readBegun() : 0;
+        long before = keys;
+        Progress progress = new Progress(session.io(), "export");
+        try (FileChannel channel =
+                        exists ? FileChannel.open(file, StandardOpenOption.APPEND) : PrivateFile.create(file);
+                Writer out = Channels.newWriter(channel.truncate(whole), UTF_8)) {
+            long read = Pages.after(session, prefix, last, revision, false, (keyValue, page) -> {
+                begin(out, page.getHeader().getRevision());
+                out.write(ExportLine.key(keyValue));
+                progress.at(++keys - before, page.getCount());
+            });
+            begin(out, read);
+            out.write(ExportLine.count(keys));
+            out.flush();
+            channel.force(true);
+            progress.end();
+            session.io().out().println("exported " + (keys - before) + " keys at revision " + read + " to " + file);
+        }
+    }
+
+    private void begin(Writer out, long current) throws IOException {
+        if (!hasHead) {
+            hasHead = true;
+            out.write(ExportLine.head(revision == 0 ? current : revision, prefix));
+        }
+    }
+
+    /** Finds out how far the file has come. @return where its last whole line of a key ends */
+    private long readBegun() throws Failure, IOException {
+        long size = Files.size(file);
+        long whole = 0;
+        try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
+            for (String text = in.readLine(); text != null && whole + text.length() < size; text = in.readLine()) {
+                ExportLine line = ExportLine.parse(text);
+                if (hasHead && line.isKey()) {
+                    last = line.bytes("key");
+                    keys++;
+                } else if (!hasHead && line.isHead() && line.bytes("prefix").equals(prefix)) {
+                    hasHead = true;
+                    revision = line.number("revision");
+                } else {
+                    break;
+                }
+                whole += text.length() + 1;
+            }
+        } catch (IllegalArgumentException e) {
+            // What a power cut left of a line: it is written again.
+        }
+        if (size > 0 && !hasHead) {
+            throw new Failure(Failure.INVALID_INPUT, file + " was not begun by an export of this prefix");
+        }
+        return whole;
+    }
+}

@@ -1,0 +1,69 @@
+package dev.akkad.store;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.MachineStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+
+/**
+ * The store of a member that does not run, opened without its journal and without a write to its directory: that may
+ * be damaged, full or read-only. LevelDB works in a scratch directory that links to the tables.
+ */
+public final class OfflineStore implements Closeable {
+    /** What is to be closed, last first. */
+    private final Deque<Closeable> opened = new ArrayDeque<>();
+
+    private final LevelStore store;
+
+    /** @param scratch where a directory of some tens of MiB may be made */
+    public OfflineStore(Path dataDirectory, Path scratch) throws IOException {
+        try {
+            store = open(new DataDirLayout(dataDirectory), scratch);
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private LevelStore open(DataDirLayout layout, Path scratch) throws IOException {
+        if (Files.isWritable(layout.member().resolve("lock"))) {
+            opened.push(DirectoryLock.take(layout.member()));
+        }
+        LevelFiles files = LevelFiles.verify(layout.store(layout.currentStore()));
+        Path links = Files.createTempDirectory(scratch, ".akkad-");
+        opened.push(() -> Directories.delete(links));
+        SpaceGuard space =
+                new SpaceGuard(links.toFile()::getUsableSpace, new SpaceGuard.Marks(0, 0, 0), links.resolve("reserve"));
+        space.restart(files.openingBytes());
+        files.linkInto(links);
+        StoreHandle handle = StoreHandle.open(links, LevelSettings.store());
+        opened.push(handle);
+        LevelStore linked = LevelStore.open(handle, space);
+        opened.push(linked);
+        return linked;
+    }
+
+    /** What is written to it is gone with it. */
+    public CheckpointStore store() {
+        return store;
+    }
+
+    /** Makes its copies those of a cluster of another version, such as {@code 3.6.0}. */
+    public void clusterVersion(String version) throws IOException {
+        store.put(MachineStore.Bucket.CLUSTER, EtcdRecords.CLUSTER_VERSION, Bytes.utf8(version));
+        store.applied(store.appliedIndex(), store.appliedTerm());
+        store.write(Objects.requireNonNull(store.seal()));
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!opened.isEmpty()) {
+            opened.pop().close();
+        }
+    }
+}
