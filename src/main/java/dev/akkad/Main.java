@@ -9,6 +9,7 @@ import dev.akkad.ctl.SimProgram;
 import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Launcher;
+import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class Main {
         if (isGuide(program, all)) {
             System.exit(GuideProgram.run(all));
         }
+        TlsContext.configureProcess();
         Launcher launcher = new Launcher(ActorMember::start, System.getenv(), System.out, System.err);
         if (program.equals("help")) {
             Launcher.end(launcher.member(List.of("--help")));

@@ -132,6 +132,33 @@ public final class Pki {
                 pair.certificate().toString());
     }
 
+    /** With an RSA key. @param extensions lines in openssl's form, @param digest such as {@code sha256} */
+    public Pair issueAs(String file, String subject, String digest, String... extensions) {
+        Pair pair = pair(file);
+        Path lines = directory.resolve(name + "-" + file + ".ext");
+        write(lines, String.join("\n", extensions) + "\n");
+        openssl(
+                "req",
+                "-newkey",
+                "rsa:2048",
+                "-nodes",
+                "-subj",
+                subject,
+                "-keyout=" + pair.key(),
+                "-out=" + request(file));
+        openssl(
+                "x509",
+                "-req",
+                "-in=" + request(file),
+                "-CA=" + certificate(),
+                "-CAkey=" + key(),
+                "-CAcreateserial",
+                "-" + digest,
+                "-extfile=" + lines,
+                "-out=" + pair.certificate());
+        return pair;
+    }
+
     private Pair pair(String commonName) {
         return new Pair(
                 directory.resolve(name + "-" + commonName + ".pem"),

@@ -81,7 +81,9 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private Caller caller() {
         String token = transport.header("token");
-        return Caller.of(token == null ? transport.header("authorization") : token, transport.peerCommonName());
+        String name = transport.peerCommonName();
+        Caller caller = Caller.of(token == null ? transport.header("authorization") : token, name == null ? "" : name);
+        return caller == Caller.NOBODY && name != null ? Caller.NAMELESS : caller;
     }
 
     boolean isEnded() {

@@ -47,7 +47,7 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
     private final GracefulClose closing;
     private final AnswerBuffer answers;
     private final Queue<GrpcExchange> blocked = new ArrayDeque<>();
-    private final String peerCommonName;
+    private final @Nullable String peerCommonName;
     private boolean isAdmitted;
     private boolean isFlushDue;
     private boolean isSentAway;
@@ -68,7 +68,7 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
         this.answers = new AnswerBuffer(context);
         SslHandler ssl = namesUsers ? context.pipeline().get(SslHandler.class) : null;
         this.peerCommonName =
-                ssl == null ? "" : TlsContext.commonName(ssl.engine().getSession());
+                ssl == null ? null : TlsContext.commonName(ssl.engine().getSession());
         this.idlePing = new IdlePing(loop, new Line());
         this.closing = new GracefulClose(loop, new LastCalls());
     }
@@ -100,7 +100,8 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
         return loop;
     }
 
-    /** Of the client's certificate, verified in the handshake; empty where certificates do not name users. */
+    /** Of the client's certificate, verified in the handshake; null where certificates do not name users. */
+    @Nullable
     String peerCommonName() {
         return peerCommonName;
     }

@@ -62,8 +62,10 @@ final class GrpcExchange implements Transport {
     }
 
     @Override
-    public String peerCommonName() {
-        return connection.peerCommonName();
+    public @Nullable String peerCommonName() {
+        // A gateway in front of us shows its own certificate, not that of whom it speaks for (CVE-2018-16886).
+        String name = connection.peerCommonName();
+        return name == null || header("grpcgateway-accept") != null ? null : name;
     }
 
     @Override

@@ -91,6 +91,7 @@ final class HttpPages implements Handler<HttpServerRequest> {
     /** On the gateway a certificate names nobody: it may be that of a proxy. Who counts on it is told. */
     private boolean isNamedByItsCertificateAlone(HttpServerRequest request) {
         return request.isSSL()
+                && loop.settings().listen().stream().anyMatch(ListenAddress::namesUsers)
                 && loop.member().isAuthEnabled()
                 && request.getHeader("Authorization") == null
                 && !TlsContext.commonName(request.connection().sslSession()).isEmpty()

@@ -152,8 +152,8 @@ final class JsonTransport implements Transport, GatewayChannel.Listener, JsonObj
 
     /** Whoever forwards plain HTTP shows its own certificate, not that of whom it speaks for (CVE-2018-16886). */
     @Override
-    public String peerCommonName() {
-        return "";
+    public @Nullable String peerCommonName() {
+        return null;
     }
 
     @Override

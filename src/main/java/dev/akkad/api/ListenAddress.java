@@ -42,4 +42,9 @@ public record ListenAddress(String host, int port, @Nullable TlsContext tls) {
     boolean isUnix() {
         return port == UNIX;
     }
+
+    /** Whether certificates say who calls: {@code --client-cert-auth}. */
+    boolean namesUsers() {
+        return tls != null && tls.settings().namesUsers();
+    }
 }

@@ -28,7 +28,8 @@ interface Transport {
     @Nullable
     String header(CharSequence name);
 
-    /** The common name in the client's verified certificate; empty = none, or it says nothing about who calls. */
+    /** The common name in the client's verified certificate; null = none that says who calls. */
+    @Nullable
     String peerCommonName();
 
     /** Address of the client, for the log. */

@@ -22,7 +22,30 @@ class AuthRules {
         this.leases = leases;
     }
 
-    /** Whether {@code asker} may do what needs no more than to be somebody. */
+    /** Whether {@code asker} has shown a name: that of a certificate or of an old token will do, as in etcd. */
+    @Nullable
+    EtcdError named(Accounts accounts, Asker asker) {
+        return accounts.isEnabled() && !asker.isSelf() && asker.authRevision() == 0 ? EtcdError.USER_EMPTY : null;
+    }
+
+    /**
+     * In whose name a request goes into the log. A name is enough to be granted a lease, but members of earlier
+     * releases want a present user when they apply it, and all must decide alike.
+     */
+    final Asker proposer(Accounts accounts, Asker asker, Request request) {
+        boolean isHarmless = request instanceof Request.LeaseGrant
+                && named(accounts, asker) == null
+                && somebody(accounts, asker) != null;
+        return isHarmless ? Asker.SELF : asker;
+    }
+
+    /** Whether {@code asker} may renew a lease. */
+    final @Nullable EtcdError renew(Accounts accounts, Asker asker, long leaseId) {
+        EtcdError error = leaseWrite(accounts, asker, leaseId);
+        return error != null && leases.keys(leaseId).isEmpty() ? named(accounts, asker) : error;
+    }
+
+    /** Whether {@code asker} is a user, known at the present revision. */
     @Nullable
     EtcdError somebody(Accounts accounts, Asker asker) {
         if (!accounts.isEnabled() || asker.isSelf()) {
@@ -129,7 +152,7 @@ class AuthRules {
 
     @Nullable
     EtcdError alarm(Accounts accounts, Asker asker, Request.Alarm alarm) {
-        return alarm.action() == Request.Alarm.Action.GET ? somebody(accounts, asker) : root(accounts, asker);
+        return alarm.action() == Request.Alarm.Action.GET ? named(accounts, asker) : root(accounts, asker);
     }
 
     private @Nullable EtcdError op(Accounts accounts, Asker asker, Request.Op op) {
@@ -200,7 +223,10 @@ class AuthRules {
     /** Whether {@code asker} may hear of these keys, as of those on a lease. */
     @Nullable
     EtcdError hear(Accounts accounts, Asker asker, List<Bytes> keys) {
-        EtcdError error = somebody(accounts, asker);
+        if (root(accounts, asker) == null) {
+            return null;
+        }
+        EtcdError error = named(accounts, asker);
         for (Bytes key : error == null ? keys : List.<Bytes>of()) {
             error = error == null ? read(accounts, asker, KeyRange.single(key)) : error;
         }
@@ -213,11 +239,11 @@ class AuthRules {
         }
         EtcdError error = root(accounts, asker);
         if (request instanceof AuthRequest.UserGet get && get.name().equals(asker.user())) {
-            return somebody(accounts, asker);
+            return named(accounts, asker);
         }
         if (error != null && request instanceof AuthRequest.RoleGet get) {
             User user = accounts.user(asker.user());
-            return user != null && user.roles().contains(get.name()) ? somebody(accounts, asker) : error;
+            return user != null && user.roles().contains(get.name()) ? named(accounts, asker) : error;
         }
         return error;
     }

@@ -266,7 +266,10 @@ public final class Machine {
             return new Outcome.Refused(error);
         }
         Outcome answer = auth.query(request, accounts);
-        Outcome outcome = answer == null ? reads.read(request, room) : answer;
+        if (answer != null) {
+            return answer;
+        }
+        Outcome outcome = reads.read(request, room);
         boolean isOld = asker.authRevision() != 0
                 && !asker.isSelf()
                 && asker.authRevision() != auth.accounts().revision();
@@ -351,7 +354,7 @@ public final class Machine {
 
     /** Why {@code asker} may not do what needs a privilege, or null. */
     public @Nullable EtcdError refusal(Asker asker, Privilege privilege) {
-        return privilege == Privilege.ROOT ? rules.root(accounts(), asker) : rules.somebody(accounts(), asker);
+        return privilege == Privilege.ROOT ? rules.root(accounts(), asker) : rules.named(accounts(), asker);
     }
 
     /** Why {@code asker} may not carry out {@code request} as things stand here, or null. */
@@ -366,7 +369,12 @@ public final class Machine {
 
     /** Why {@code asker} may not keep a lease alive, or null. */
     public @Nullable EtcdError keepAliveRefusal(Asker asker, long leaseId) {
-        return rules.leaseWrite(accounts(), asker, leaseId);
+        return rules.renew(accounts(), asker, leaseId);
+    }
+
+    /** In whose name a request of {@code asker} goes into the log. */
+    public Asker proposer(Asker asker, Request request) {
+        return rules.proposer(accounts(), asker, request);
     }
 
     /** Why {@code asker} may not hear which keys hang on a lease, or null. */

@@ -2,7 +2,7 @@ package dev.akkad.machine;
 
 /** What a call needs that is about no keys. */
 public enum Privilege {
-    /** To be a user. */
+    /** To have shown a name. */
     SOMEBODY,
     /** To have the role root. */
     ROOT

@@ -10,6 +10,9 @@ public final class Caller {
     /** The member itself; never what a client sent. */
     public static final Caller SELF = new Caller(null, "");
 
+    /** Has shown a verified certificate without a common name. */
+    public static final Caller NAMELESS = new Caller(null, "");
+
     private static final String BEARER = "Bearer ";
 
     private final @Nullable String token;

@@ -224,7 +224,7 @@ public final class MemberNode implements Member {
         } else if (caller == Caller.NOBODY) {
             propose(machine, Asker.NOBODY, request, reply);
         } else {
-            identified(caller, reply, (same, asker) -> propose(same, asker, request, reply));
+            identified(caller, reply, (same, asker) -> propose(same, same.proposer(asker, request), request, reply));
         }
     }
 

@@ -103,7 +103,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         return source != 0 && member.source != 0 && source != member.source;
     }
 
-    /** Members of different snapshots would apply one log to different data. So Raft hears nobody before it is known. */
+    /** Members of different snapshots would apply one log to different data. Raft hears nobody who may be one. */
     private boolean sharesSource(long from, List<Message> messages) {
         Long source = sources.get(from);
         if (source != null && !differs(source)) {

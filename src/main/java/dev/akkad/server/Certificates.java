@@ -19,18 +19,19 @@ import org.jspecify.annotations.Nullable;
 record Certificates(@Nullable TlsContext client, @Nullable TlsContext peer) {
     /** @throws StartupException when a file cannot be used, or one that is missing cannot be made */
     static Certificates open(TransportSecurity security) {
-        return new Certificates(
-                open(security.client(), security.selfSignedYears()), open(security.peer(), security.selfSignedYears()));
+        long years = security.selfSignedYears();
+        return new Certificates(open(security.client(), years, false), open(security.peer(), years, true));
     }
 
-    private static @Nullable TlsContext open(TransportSecurity.@Nullable Side side, long years) {
+    private static @Nullable TlsContext open(TransportSecurity.@Nullable Side side, long years, boolean isForPeers) {
         if (side == null) {
             return null;
         }
         try {
             TransportSecurity.Made made = side.made();
             TlsSettings settings = side.settings();
-            return TlsContext.open(made == null ? settings : settings.withFiles(files(settings.files(), made, years)));
+            settings = made == null ? settings : settings.withFiles(files(settings.files(), made, years));
+            return isForPeers ? TlsContext.openForPeers(settings) : TlsContext.open(settings);
         } catch (TlsException e) {
             throw StartupException.refused(e.text());
         } catch (IOException e) {

@@ -98,6 +98,10 @@ final class SecurityReader {
         }
         boolean hasClientFiles = requireBothOrNone("peer-client-cert-file", "peer-client-key-file");
         boolean isAuthorityKnown = !values.text("peer-trusted-ca-file").isEmpty();
+        boolean asks = isAuthorityKnown || hasFiles && values.bool("peer-client-cert-auth");
+        if (!asks && values.bool("peer-client-cert-auth")) {
+            warnings.add("ignoring --peer-client-cert-auth: no authority knows the certificates of --peer-auto-tls");
+        }
         return side(
                 "peer-auto-tls",
                 "peer",
@@ -111,7 +115,7 @@ final class SecurityReader {
                                 hasClientFiles ? file("peer-client-key-file") : null,
                                 optional("peer-trusted-ca-file"),
                                 optional("peer-crl-file")),
-                        isAuthorityKnown || values.bool("peer-client-cert-auth"),
+                        asks,
                         false,
                         allowed("peer-cert-allowed-"),
                         protocols,

@@ -12,6 +12,10 @@ final class Mercy {
     private static final int ELECTIONS = 2;
     private static final long SECONDS = 4;
     private static final long LOOK_MILLIS = 500;
+    /** With so much loss most transfers of a snapshot fail, each at the cost of an election time-out or more. */
+    private static final int LOSSY_PERMILLE = 200;
+
+    private static final int LOSSY_PATIENCE = 3;
 
     /** A majority that must show that it serves. */
     private record Trial(Disturbances.Majority majority, List<SimMember> members, Service service, long until) {}
@@ -63,7 +67,8 @@ final class Mercy {
         List<SimMember> members = world.members().stream()
                 .filter(member -> majority.members().contains(member.id()))
                 .toList();
-        long until = now + world.servesWithinNanos();
+        boolean isLossy = world.options().of(Setting.LOSS_PERMILLE) >= LOSSY_PERMILLE;
+        long until = now + world.servesWithinNanos() * (isLossy ? LOSSY_PATIENCE : 1);
         world.nemesis().holdUntil(until);
         trial = new Trial(majority, members, new Service(world, members, 0), until);
     }

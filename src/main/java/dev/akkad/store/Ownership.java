@@ -1,9 +1,11 @@
 package dev.akkad.store;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,7 +17,7 @@ public final class Ownership {
 
     private Ownership() {}
 
-    /** Gives what root owns in {@code tree} to the owner of {@code model}. Does nothing unless this process is root's. */
+    /** Gives what root owns in {@code tree} to the owner of {@code model}. Only root can. */
     static void follow(Path model, Path tree) throws IOException {
         if (!isRoot() || !Files.exists(model) || isRoots(model.toRealPath())) {
             return;
@@ -33,11 +35,20 @@ public final class Ownership {
         }
     }
 
-    /** What to type if a data directory is still root's, empty if it is not. */
+    /** What to type if a data directory is still root's on a machine that has the service's user. */
     public static Optional<String> advice(Path directory) throws IOException {
-        return isRoot() && isRoots(new DataDirLayout(directory).member())
+        return isRoot() && hasServiceUser() && isRoots(new DataDirLayout(directory).member())
                 ? Optional.of("only root can read it; for a service of the user akkad: chown -R akkad: " + directory)
                 : Optional.empty();
+    }
+
+    private static boolean hasServiceUser() throws IOException {
+        try {
+            FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName("akkad");
+            return true;
+        } catch (UserPrincipalNotFoundException e) {
+            return false;
+        }
     }
 
     private static boolean isRoot() {

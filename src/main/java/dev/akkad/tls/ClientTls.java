@@ -25,7 +25,8 @@ public final class ClientTls {
             throws TlsException {
         OwnKey own = certificate == null || key == null ? null : Material.ownKey(certificate, key);
         List<X509Certificate> authorities = authority == null ? List.of() : Material.certificates(authority);
-        TrustManager trust = PeerCheck.of(settings(authority, trustsAnyServer), authorities, Set.of());
+        TrustManager trust =
+                PeerCheck.of(settings(authority, trustsAnyServer), PeerCheck.Legacy.REFUSED, authorities, Set.of());
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(own == null ? new KeyManager[0] : new KeyManager[] {own}, new TrustManager[] {trust}, null);

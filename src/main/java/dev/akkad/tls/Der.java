@@ -1,9 +1,14 @@
 package dev.akkad.tls;
 
+import static dev.akkad.base.Checks.require;
+
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 /** The few shapes of ASN.1's distinguished encoding that keys and a self-signed certificate need. */
 final class Der {
@@ -16,6 +21,8 @@ final class Der {
     static final int GENERALIZED_TIME = 0x18;
     static final int SEQUENCE = 0x30;
     static final int SET = 0x31;
+    /** Plus the number of a field that is known by it. */
+    static final int FIELD = 0xa0;
 
     private static final int LONG_FORM = 0x80;
 
@@ -77,11 +84,31 @@ final class Der {
         return tagged(OBJECT_IDENTIFIER, out.toByteArray());
     }
 
-    /** The first element inside the one that {@code encoded} is, with its tag and length. */
-    static byte[] firstInside(byte[] encoded) {
-        int start = contentStart(encoded, 0);
-        int end = contentStart(encoded, start) + contentLength(encoded, start);
-        return Arrays.copyOfRange(encoded, start, end);
+    /**
+     * The elements inside the one that {@code encoded} is, each with its tag and length.
+     *
+     * @throws IllegalArgumentException when a length does not fit
+     */
+    static List<byte[]> inside(byte[] encoded) {
+        byte[] content = content(encoded);
+        List<byte[]> elements = new ArrayList<>();
+        for (int at = 0; at < content.length; at = end(content, at)) {
+            elements.add(Arrays.copyOfRange(content, at, end(content, at)));
+        }
+        return elements;
+    }
+
+    /** The first of {@link #inside} with this tag. */
+    static Optional<byte[]> find(byte[] encoded, int tag) {
+        return inside(encoded).stream()
+                .filter(element -> element[0] == (byte) tag)
+                .findFirst();
+    }
+
+    /** Without tag and length. */
+    static byte[] content(byte[] encoded) {
+        int end = end(encoded, 0);
+        return Arrays.copyOfRange(encoded, contentStart(encoded, 0), end);
     }
 
     private static int contentStart(byte[] encoded, int at) {
@@ -89,10 +116,14 @@ final class Der {
         return at + 2 + (first < LONG_FORM ? 0 : first & 0x7f);
     }
 
-    private static int contentLength(byte[] encoded, int at) {
-        int first = encoded[at + 1] & 0xff;
-        return first < LONG_FORM
-                ? first
-                : new BigInteger(1, Arrays.copyOfRange(encoded, at + 2, contentStart(encoded, at))).intValueExact();
+    private static int end(byte[] encoded, int at) {
+        require(at + 2 <= encoded.length, "an element at byte %d (expected: a tag and a length)", at);
+        int start = contentStart(encoded, at);
+        long length = encoded[at + 1] >= 0 ? encoded[at + 1] : 0;
+        for (int i = at + 2; i < Math.min(start, encoded.length) && length <= encoded.length; i++) {
+            length = length << 8 | encoded[i] & 0xff;
+        }
+        require(start + length <= encoded.length, "an element of %d bytes (expected: within its input)", length);
+        return (int) (start + length);
     }
 }

@@ -7,14 +7,15 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /** Whom a certificate names: by Go's rules, where a host is never looked for in the common name. */
 final class HostNames {
-    private static final int DNS_NAME = 2;
-    private static final int IP_ADDRESS = 7;
+    static final int DNS_NAME = 2;
+    static final int IP_ADDRESS = 7;
 
     private HostNames() {}
 
@@ -26,7 +27,29 @@ final class HostNames {
                 : alternatives(certificate, DNS_NAME).stream().anyMatch(name -> covers(name, wanted));
     }
 
-    private static List<String> alternatives(X509Certificate certificate, int kind) {
+    /** As clients did before there were alternative names. */
+    static boolean matchesByCommonName(X509Certificate certificate, String host) {
+        return !Addresses.isLiteral(host)
+                && alternatives(certificate, DNS_NAME).isEmpty()
+                && covers(commonName(certificate), host);
+    }
+
+    /** By a wildcard for a part of the first label, {@code etcd-*.example.com}: the JDK takes it, Go does not. */
+    static boolean matchesInPart(X509Certificate certificate, String host) {
+        return alternatives(certificate, DNS_NAME).stream()
+                .map(name -> trimmed(name).split("\\*", 2))
+                .filter(parts -> parts.length == 2 && !parts[0].contains(".") && parts[1].contains("."))
+                .anyMatch(parts -> trimmed(host).matches(Pattern.quote(parts[0]) + "[^.]*" + Pattern.quote(parts[1])));
+    }
+
+    /** For people. */
+    static String all(X509Certificate certificate) {
+        List<String> names = new ArrayList<>(alternatives(certificate, DNS_NAME));
+        names.addAll(alternatives(certificate, IP_ADDRESS));
+        return names.isEmpty() ? "no host" : String.join(", ", names);
+    }
+
+    static List<String> alternatives(X509Certificate certificate, int kind) {
         List<String> names = new ArrayList<>();
         try {
             Collection<List<?>> all = certificate.getSubjectAlternativeNames();

@@ -3,7 +3,6 @@ package dev.akkad.tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -34,7 +33,7 @@ final class Material {
         this.trust = trust;
     }
 
-    static Material read(TlsSettings settings) throws TlsException {
+    static Material read(TlsSettings settings, PeerCheck.Legacy legacy) throws TlsException {
         TlsFiles files = settings.files();
         OwnKey own = ownKey(files.certificate(), files.key());
         Path client = files.clientCertificate();
@@ -48,7 +47,7 @@ final class Material {
         return new Material(
                 own,
                 client == null || clientKey == null ? own : ownKey(client, clientKey),
-                PeerCheck.of(settings, authorities, revoked == null ? Set.of() : serials(revoked)));
+                PeerCheck.of(settings, legacy, authorities, revoked == null ? Set.of() : serials(revoked)));
     }
 
     /**
@@ -66,26 +65,30 @@ final class Material {
     }
 
     static OwnKey ownKey(Path certificateFile, Path keyFile) throws TlsException {
-        String certificateText = text(certificateFile);
-        String keyText = text(keyFile);
-        List<X509Certificate> chain = certificates(certificateFile, certificateText);
+        byte[] certificate = bytes(certificateFile);
+        byte[] key = bytes(keyFile);
+        List<X509Certificate> chain = certificates(certificateFile, certificate);
+        if (chain.isEmpty() && KeyFiles.block(certificate, "PRIVATE KEY").isPresent()) {
+            throw new TlsException(
+                    "tls: failed to find certificate PEM data in certificate input, but did find a private"
+                            + " key; PEM inputs may have been switched (" + certificateFile + ")");
+        }
         if (chain.isEmpty()) {
             throw new TlsException("tls: failed to find any PEM data in certificate input (" + certificateFile + ")");
         }
-        return new OwnKey(PrivateKeys.read(keyFile, keyText, chain.get(0).getPublicKey()), chain);
+        return new OwnKey(KeyFiles.certified(keyFile, key, chain.get(0).getPublicKey()), chain);
     }
 
     static List<X509Certificate> certificates(Path file) throws TlsException {
-        return certificates(file, text(file));
+        return certificates(file, bytes(file));
     }
 
-    private static List<X509Certificate> certificates(Path file, String text) throws TlsException {
+    private static List<X509Certificate> certificates(Path file, byte[] text) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (Pem.Block block : Pem.blocks(text)) {
             if (block.label().equals("CERTIFICATE")) {
                 try {
-                    certificates.add(
-                            (X509Certificate) factory().generateCertificate(new ByteArrayInputStream(block.content())));
+                    certificates.add(CertificateReader.read(block.content()));
                 } catch (GeneralSecurityException e) {
                     throw new TlsException("x509: malformed certificate in " + file + ": " + e.getMessage(), e);
                 }
@@ -96,7 +99,7 @@ final class Material {
 
     private static Set<BigInteger> serials(Path file) throws TlsException {
         byte[] bytes = bytes(file);
-        List<Pem.Block> blocks = Pem.blocks(new String(bytes, StandardCharsets.ISO_8859_1));
+        List<Pem.Block> blocks = Pem.blocks(bytes);
         Set<BigInteger> serials = new HashSet<>();
         if (blocks.isEmpty()) {
             addSerials(file, bytes, serials);
@@ -114,17 +117,13 @@ final class Material {
             if (entries != null) {
                 entries.forEach(entry -> serials.add(entry.getSerialNumber()));
             }
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | RuntimeException e) {
             throw new TlsException("x509: malformed crl in " + file + ": " + e.getMessage(), e);
         }
     }
 
     private static CertificateFactory factory() throws GeneralSecurityException {
         return CertificateFactory.getInstance("X.509");
-    }
-
-    private static String text(Path file) throws TlsException {
-        return new String(bytes(file), StandardCharsets.ISO_8859_1);
     }
 
     private static byte[] bytes(Path file) throws TlsException {

@@ -1,79 +1,110 @@
 package dev.akkad.tls;
 
-import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
- * Judges the certificate of the other side: it leads to the authority, is valid now and made for this use (the JDK's
- * PKIX rules), is not revoked, and names somebody who is allowed.
+ * Judges the certificate of the other side by Go's rules, not the JDK's. It leads to an authority, its extended key
+ * usage allows this use, it is not revoked, and it names the host that was dialled and somebody who is allowed.
  *
  * <p>A certificate counts as revoked by its serial number, whoever issued it, and so does each of the chain it comes
  * with: as in etcd.
  */
 final class PeerCheck extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager authority;
+    /** What becomes of certificates that the JDK takes and Go does not. */
+    enum Legacy {
+        REFUSED,
+        /** Between members: an upgraded cluster must not lose its majority. */
+        LOGGED
+    }
+
+    private static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_USE = "1.3.6.1.5.5.7.3.2";
+
+    private final Authorities authorities;
     private final Set<BigInteger> revoked;
     private final TlsSettings settings;
+    private final Legacy legacy;
 
-    private PeerCheck(X509ExtendedTrustManager authority, Set<BigInteger> revoked, TlsSettings settings) {
-        this.authority = authority;
-        this.revoked = revoked;
+    private PeerCheck(TlsSettings settings, Legacy legacy, Authorities authorities, Set<BigInteger> revoked) {
         this.settings = settings;
+        this.legacy = legacy;
+        this.authorities = authorities;
+        this.revoked = revoked;
     }
 
     /** @param authorities none = what the JDK trusts */
-    static PeerCheck of(TlsSettings settings, List<X509Certificate> authorities, Set<BigInteger> revoked)
+    static PeerCheck of(TlsSettings settings, Legacy legacy, List<X509Certificate> authorities, Set<BigInteger> revoked)
             throws TlsException {
+        CertificateReader.install();
         try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(authorities.isEmpty() ? null : store(authorities));
-            X509ExtendedTrustManager manager = Arrays.stream(factory.getTrustManagers())
-                    .filter(X509ExtendedTrustManager.class::isInstance)
-                    .map(X509ExtendedTrustManager.class::cast)
-                    .findFirst()
-                    .orElseThrow(() -> new TlsException("this JDK checks no certificates"));
-            return new PeerCheck(manager, revoked, settings);
-        } catch (GeneralSecurityException | IOException e) {
+            return new PeerCheck(settings, legacy, new Authorities(authorities), revoked);
+        } catch (GeneralSecurityException e) {
             throw new TlsException("cannot use the trusted certificates: " + e, e);
         }
-    }
-
-    private static KeyStore store(List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (int i = 0; i < authorities.size(); i++) {
-            store.setCertificateEntry("authority-" + i, authorities.get(i));
-        }
-        return store;
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        authority.checkClientTrusted(chain, authType, engine);
-        requireNotRevoked(chain);
-        requireAllowed(chain[0]);
+        requireGood(chain, CLIENT_USE);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        if (!settings.trustsAnyServer()) {
-            authority.checkServerTrusted(chain, authType, engine);
-            requireNotRevoked(chain);
+        if (settings.trustsAnyServer()) {
+            return;
         }
+        requireGood(chain, SERVER_USE);
+        String host = engine.getPeerHost();
+        if (HostNames.matchesByCommonName(chain[0], host)) {
+            tolerate(chain[0], "x509: certificate relies on legacy Common Name field, use SANs instead");
+        } else if (!HostNames.matches(chain[0], host)) {
+            String flaw = "x509: certificate is valid for " + HostNames.all(chain[0]) + ", not " + host;
+            if (!HostNames.matchesInPart(chain[0], host)) {
+                throw new CertificateException(flaw);
+            }
+            tolerate(chain[0], flaw);
+        }
+    }
+
+    private void requireGood(X509Certificate[] chain, String use) throws CertificateException {
+        List<TrustPath> paths = authorities.paths(chain);
+        if (!paths.get(0).signed().isEmpty() && !TrustPath.allows(chain[0], use)) {
+            throw new CertificateException(TrustPath.WRONG_USE);
+        }
+        List<String> flaws = new ArrayList<>();
+        for (TrustPath path : paths) {
+            path.flaw(use).ifPresent(flaws::add);
+        }
+        if (flaws.size() == paths.size()) {
+            tolerate(chain[0], flaws.get(0));
+        }
+        requireNotRevoked(chain);
+        requireAllowed(chain[0]);
+    }
+
+    private void tolerate(X509Certificate certificate, String flaw) throws CertificateException {
+        if (legacy == Legacy.REFUSED) {
+            throw new CertificateException(flaw);
+        }
+        // No field: akkadctl runs without a logging framework.
+        LoggerFactory.getLogger(PeerCheck.class)
+                .warn(
+                        "replace the certificate {}, which etcd refuses: {}",
+                        certificate.getSubjectX500Principal(),
+                        flaw);
     }
 
     private void requireNotRevoked(X509Certificate[] chain) throws CertificateException {
@@ -120,6 +151,6 @@ final class PeerCheck extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authority.getAcceptedIssuers();
+        return authorities.all();
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.tls;
 
+import dev.akkad.base.TextFiles;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -41,12 +42,12 @@ final class Pem {
     }
 
     /** In the order of the text; a block that is not closed or is not base64 is left out, as in Go. */
-    static List<Block> blocks(String text) {
+    static List<Block> blocks(byte[] file) {
         List<Block> blocks = new ArrayList<>();
         String label = null;
         StringBuilder body = new StringBuilder();
         boolean isEncrypted = false;
-        for (String line : text.lines().map(String::strip).toList()) {
+        for (String line : TextFiles.decode(file).lines().map(String::strip).toList()) {
             if (line.startsWith(BEGIN) && line.endsWith(DASHES)) {
                 label = line.substring(BEGIN.length(), line.length() - DASHES.length());
                 isEncrypted = label.contains("ENCRYPTED");

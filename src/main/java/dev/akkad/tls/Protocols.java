@@ -1,10 +1,12 @@
 package dev.akkad.tls;
 
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.net.ssl.SSLContext;
 
 /**
  * Versions and cipher suites, by the JDK's names.
@@ -90,6 +92,10 @@ public record Protocols(List<String> versions, List<String> suites) {
             if (!SUITES_13.contains(suite) && !SUITES_12.contains(suite) && !WEAKER_12.contains(suite)) {
                 throw new IllegalArgumentException("unexpected TLS cipher suite \"" + name + "\"");
             }
+            if (!isEnabledInTheJdk(suite)) {
+                throw new IllegalArgumentException(
+                        "TLS cipher suite \"" + name + "\" is disabled in this Java (jdk.tls.disabledAlgorithms)");
+            }
             suites.add(suite);
         }
         return List.copyOf(suites);
@@ -99,5 +105,14 @@ public record Protocols(List<String> versions, List<String> suites) {
         Set<String> all = new LinkedHashSet<>(SUITES_13);
         all.addAll(suites12);
         return List.copyOf(all);
+    }
+
+    private static boolean isEnabledInTheJdk(String suite) {
+        try {
+            return List.of(SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites())
+                    .contains(suite);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JDK has no TLS", e);
+        }
     }
 }

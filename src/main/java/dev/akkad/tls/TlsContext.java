@@ -4,7 +4,6 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
@@ -23,21 +22,34 @@ public final class TlsContext {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
 
     private final TlsSettings settings;
+    private final PeerCheck.Legacy legacy;
     private final Object reading = new Object();
     private volatile Loaded loaded;
     private String lastFailure = "";
 
     private record Loaded(FileMarks marks, Material material) {}
 
-    private TlsContext(TlsSettings settings, Loaded loaded) {
+    private TlsContext(TlsSettings settings, PeerCheck.Legacy legacy) throws TlsException {
         this.settings = settings;
-        this.loaded = loaded;
+        this.legacy = legacy;
+        this.loaded = new Loaded(FileMarks.of(settings.files().all()), Material.read(settings, legacy));
     }
 
-    /** @throws TlsException when a file cannot be used */
+    /** For the client port. @throws TlsException when a file cannot be used */
     public static TlsContext open(TlsSettings settings) throws TlsException {
-        FileMarks marks = FileMarks.of(settings.files().all());
-        return new TlsContext(settings, new Loaded(marks, Material.read(settings)));
+        return new TlsContext(settings, PeerCheck.Legacy.REFUSED);
+    }
+
+    /** The same between members. */
+    public static TlsContext openForPeers(TlsSettings settings) throws TlsException {
+        return new TlsContext(settings, PeerCheck.Legacy.LOGGED);
+    }
+
+    /** What the JDK lets only a whole process choose, before its first handshake. */
+    public static void configureProcess() {
+        System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
+        // The JDK refuses a client that asks for a host with an underscore, and we have one certificate for all.
+        System.setProperty("jdk.tls.server.disableExtensions", "server_name");
     }
 
     public TlsSettings settings() {
@@ -65,11 +77,6 @@ public final class TlsContext {
         SSLEngine engine = current().context(true).createSSLEngine(name, port);
         engine.setUseClientMode(true);
         configure(engine);
-        if (!settings.trustsAnyServer()) {
-            SSLParameters parameters = engine.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            engine.setSSLParameters(parameters);
-        }
         return engine;
     }
 
@@ -89,7 +96,7 @@ public final class TlsContext {
                 return loaded.material();
             }
             try {
-                loaded = new Loaded(marks, Material.read(settings));
+                loaded = new Loaded(marks, Material.read(settings, legacy));
                 lastFailure = "";
                 LOG.info("certificates read anew: {}", settings.files().certificate());
             } catch (TlsException e) {

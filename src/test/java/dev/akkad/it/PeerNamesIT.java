@@ -40,14 +40,14 @@ final class PeerNamesIT {
     @Test
     void whoeverHasAnotherNameOrIsRevokedStaysOutside() {
         Pki authority = new Pki(directory, "peers");
-        Pki.Pair server = authority.issue("server", "IP:127.0.0.1", "serverAuth");
+        Pki.Pair server = authority.issue("server", "IP:127.0.0.1,DNS:member.example", "serverAuth");
         Pki.Pair client = authority.issue("member", "DNS:member.example", "clientAuth");
         Pki.Pair lost = authority.issue("lost", "DNS:member.example", "clientAuth");
         Pki.Pair other = authority.issue("other", "DNS:other.example", "clientAuth");
         Path list = authority.revoke(directory.resolve("peers.crl"));
         try (ProcessCluster cluster = ProcessCluster.create(4)) {
             MemberProcess first = secure(cluster.member(0), authority, server, client)
-                    .flags("--peer-crl-file=" + list, "--peer-cert-allowed-cn=member,lost");
+                    .flags("--peer-crl-file=" + list, "--peer-cert-allowed-cn=member,lost,server");
             MemberProcess second = secure(cluster.member(1), authority, server, client)
                     .flags("--peer-crl-file=" + list, "--peer-cert-allowed-hostname=member.example,else.example");
             MemberProcess third = secure(cluster.member(2), authority, server, lost);
@@ -91,7 +91,7 @@ final class PeerNamesIT {
 
     @Test
     void membersWithoutCertificatesMakeTheirOwn() {
-        try (ProcessCluster cluster = ProcessCluster.create(2, "--peer-auto-tls")) {
+        try (ProcessCluster cluster = ProcessCluster.create(2, "--peer-auto-tls", "--peer-client-cert-auth")) {
             cluster.members().forEach(MemberProcess::peersOverTls);
             cluster.startAll();
             PeerTlsIT.put(cluster, 0, "from one");

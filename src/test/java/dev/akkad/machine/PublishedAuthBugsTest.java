@@ -166,7 +166,13 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError somebody(Accounts accounts, Asker asker) {
+        EtcdError named(Accounts accounts, Asker asker) {
+            return null;
+        }
+
+        @Override
+        @Nullable
+        EtcdError leaseGrant(Accounts accounts, Asker asker) {
             return null;
         }
 

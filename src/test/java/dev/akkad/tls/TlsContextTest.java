@@ -1,15 +1,21 @@
 package dev.akkad.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.akkad.Damage;
 import dev.akkad.Pki;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
@@ -277,5 +283,141 @@ final class TlsContextTest {
                 .isEqualTo("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
         assertThat(shake(any, modern).getSession().getProtocol()).isEqualTo("TLSv1.3");
         assertThatThrownBy(() -> shake(old, modern)).isInstanceOf(SSLException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/CN=a|keyUsage=keyEncipherment,dataEncipherment",
+                "/CN=a|nsCertType=email",
+                "/CN=a|extendedKeyUsage=critical,anyExtendedKeyUsage",
+                "/|basicConstraints=CA:FALSE"
+            })
+    void whatGoTakesIsTakenOnBothSides(String subject, String extension) throws Exception {
+        TlsContext both = TlsContext.open(
+                settings(authority.issueAs("odd", subject, "sha256", "subjectAltName=DNS:etcd_1", extension)));
+        Handshake.between(both.clientEngine("etcd_1", 1), both.serverEngine());
+        assertThatThrownBy(() -> Handshake.between(both.clientEngine("etcd_2", 1), both.serverEngine()))
+                .hasMessageContaining("valid for etcd_1, not etcd_2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/CN=a"})
+    void anAuthorityOfTheSameNameIsAnother(String subject) throws Exception {
+        Pki twin = new Pki(Files.createDirectory(directory.resolve("twin")), "authority");
+        TlsContext forged = TlsContext.open(settings(twin.issueAs(
+                "forged", subject, "sha256", "subjectAltName=IP:127.0.0.1", "authorityKeyIdentifier=none")));
+        TlsContext good = TlsContext.open(settings(authority.issue("good")));
+        assertThatThrownBy(() -> shake(forged, good)).hasMessageContaining("signature");
+        assertThatThrownBy(() -> shake(good, forged)).hasMessageContaining("signature");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChainLeadsThroughAuthoritiesOnlyInAnyOrder(boolean isAuthority) throws Exception {
+        Pki.Pair middle = authority.issueAs("middle", "/CN=middle", "sha256", "basicConstraints=CA:" + isAuthority);
+        Pki below = new Pki(directory, "below");
+        Files.write(below.certificate(), Files.readAllBytes(middle.certificate()));
+        Files.write(directory.resolve("below.key"), Files.readAllBytes(middle.key()));
+        Pki.Pair leaf = below.issue("leaf");
+        Files.writeString(
+                leaf.certificate(),
+                Files.readString(authority.certificate()) + Files.readString(middle.certificate()),
+                StandardOpenOption.APPEND);
+        TlsContext both = TlsContext.open(settings(leaf));
+        assertThat(catchThrowable(() -> shake(both, both)) == null).isEqualTo(isAuthority);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sha1, subjectAltName=DNS:host, insecure algorithm",
+        "sha256, basicConstraints=CA:FALSE, legacy Common Name"
+    })
+    void whatGoRefusesPassesBetweenMembersOnly(String digest, String extension, String refusal) throws Exception {
+        TlsSettings legacy = settings(authority.issueAs("legacy", "/CN=host", digest, extension));
+        TlsContext strict = TlsContext.open(legacy);
+        assertThatThrownBy(() -> Handshake.between(strict.clientEngine("host", 1), strict.serverEngine()))
+                .hasMessageContaining(refusal);
+        TlsContext peers = TlsContext.openForPeers(legacy);
+        Handshake.between(peers.clientEngine("host", 1), peers.serverEngine());
+    }
+
+    @Test
+    void allowedNamesHoldForWhomAMemberDials() throws Exception {
+        TlsContext member = TlsContext.open(
+                settings(authority.issue("member"), new TlsSettings.Allowed(List.of("member"), List.of()), null));
+        shake(member, member);
+        TlsContext other = TlsContext.open(settings(authority.issue("other")));
+        assertThatThrownBy(() -> shake(member, other)).hasMessageContaining("CN=other is not allowed");
+    }
+
+    @Test
+    void aCertificateAndItsKeySwappedAreToldSo() {
+        Pki.Pair pair = authority.issue("a");
+        assertThatThrownBy(() -> TlsContext.open(settings(new Pki.Pair(pair.key(), pair.certificate()))))
+                .hasMessageContaining("may have been switched");
+    }
+
+    @Test
+    void damagedPemAndDer() throws Exception {
+        for (Pki.Pair pair :
+                List.of(authority.issueSec1("sec1"), authority.issueAs("rsa", "/", "sha256", "subjectAltName=DNS:a"))) {
+            byte[] key = Files.readAllBytes(pair.key());
+            Pem.Block block = KeyFiles.block(key, "PRIVATE KEY").orElseThrow();
+            X509Certificate certificate =
+                    Material.certificates(pair.certificate()).get(0);
+            String algorithm = certificate.getPublicKey().getAlgorithm();
+            assertThat(KeyFiles.publicKey(key, algorithm)).isEqualTo(certificate.getPublicKey());
+            Damage.check(List.of(key), Pem::blocks);
+            Damage.check(List.of(block.content()), Der::inside, IllegalArgumentException.class);
+            Damage.check(
+                    List.of(block.content()),
+                    der -> KeyFiles.publicKey(Pem.text(block.label(), der).getBytes(UTF_8), algorithm),
+                    GeneralSecurityException.class);
+            Damage.check(List.of(certificate.getEncoded()), CertificateReader::read, GeneralSecurityException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "basicConstraints=CA:FALSE|unknown authority",
+                "keyUsage=digitalSignature|unknown authority",
+                "extendedKeyUsage=clientAuth|incompatible key usage",
+                "nameConstraints=permitted;DNS:other.test|not authorized to sign for this name",
+                "nameConstraints=permitted;DNS:own.test|"
+            })
+    void whoIsTrustedIssuesOnlyWhatItsOwnCertificateAllows(String extension, String refusal) throws Exception {
+        Pki.Pair trusted = authority.issueAs("trusted", "/CN=trusted", "sha256", "basicConstraints=CA:TRUE", extension);
+        Files.write(authority.certificate(), Files.readAllBytes(trusted.certificate()));
+        Files.write(directory.resolve("authority.key"), Files.readAllBytes(trusted.key()));
+        TlsContext both = TlsContext.open(
+                settings(authority.issue("root", "IP:127.0.0.1,DNS:*.own.test", "serverAuth,clientAuth")));
+
+        if (refusal == null) {
+            shake(both, both);
+        } else {
+            assertThatThrownBy(() -> shake(both, both)).hasMessageContaining(refusal);
+        }
+    }
+
+    @Test
+    void anExpiredAuthorityIsRefusedAndItsRenewalBesideItIsNot() throws Exception {
+        TlsSettings settings = settings(authority.issue("a"));
+        String renewed = Files.readString(authority.certificate());
+        Files.writeString(
+                authority.certificate(),
+                Pki.openssl(
+                        "x509",
+                        "-in=" + authority.certificate(),
+                        "-signkey=" + directory.resolve("authority.key"),
+                        "-days=0"));
+        TlsContext expired = TlsContext.open(settings);
+        assertThatThrownBy(() -> shake(expired, expired)).hasMessageContaining("has expired");
+
+        Files.writeString(authority.certificate(), renewed, StandardOpenOption.APPEND);
+        shake(TlsContext.open(settings), TlsContext.open(settings));
     }
 }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Where a client goes, and how.
  *
  * @param tls for the endpoints that are spoken to over TLS; absent if none is configured
- * @param verifiesHost whether a server's certificate must be for the host
  * @param user empty = nobody
  * @param token sent with each call instead of a user's name and password; empty = none
  * @param dialTimeout for one attempt to connect
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record ClientSettings(
         List<Address> addresses,
         @Nullable SSLContext tls,
-        boolean verifiesHost,
         String user,
         String password,
         String token,
@@ -32,7 +30,6 @@ public record ClientSettings(
 
     /** The same for some addresses only. */
     public ClientSettings at(List<Address> others) {
-        return new ClientSettings(
-                others, tls, verifiesHost, user, password, token, dialTimeout, keepAliveTime, keepAliveTimeout);
+        return new ClientSettings(others, tls, user, password, token, dialTimeout, keepAliveTime, keepAliveTimeout);
     }
 }

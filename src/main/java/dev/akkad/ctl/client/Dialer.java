@@ -123,9 +123,7 @@ final class Dialer {
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
-        if (settings.verifiesHost()) {
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        }
+
         engine.setSSLParameters(parameters);
         return engine;
     }

@@ -64,7 +64,6 @@ public final class GlobalFlags {
                 tls != null || addresses.stream().noneMatch(GlobalFlags::needsTls)
                         ? tls
                         : tls(null, null, null, values),
-                !values.isSet("insecure-skip-tls-verify"),
                 user,
                 password,
                 token,

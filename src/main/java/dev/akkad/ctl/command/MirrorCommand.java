@@ -115,7 +115,6 @@ final class MirrorCommand {
             return new ClientSettings(
                     addresses,
                     tls,
-                    source.verifiesHost(),
                     user,
                     password,
                     "",

@@ -51,7 +51,7 @@ public final class Identities {
         }
         String token = caller.token();
         if (token == null) {
-            return caller.commonName().isEmpty()
+            return caller == Caller.NOBODY
                     ? Identity.NOBODY
                     : new Identity(new Asker(caller.commonName(), accounts.revision()), null);
         }

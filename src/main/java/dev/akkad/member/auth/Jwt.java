@@ -1,16 +1,23 @@
 package dev.akkad.member.auth;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.text.ParseException;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +28,10 @@ public final class Jwt {
     /** @param revision of users and roles when the token was made */
     public record Claims(String user, long revision) {}
 
-    private record Verified(Claims claims, long expiresAtSeconds) {}
+    private record Verified(Claims claims, long notBeforeSeconds, long expiresAtSeconds) {}
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int VERIFIED_MAX = 1000;
-    private static final int TOKEN_CHARS_MAX = 16 * 1024;
+    static final int TOKEN_CHARS_MAX = 16 * 1024;
 
     private final JwtSigner signer;
     private final long ttlSeconds;
@@ -50,17 +56,16 @@ public final class Jwt {
     }
 
     public String sign(Claims claims, long nowSeconds) {
-        ObjectNode header =
-                JSON.createObjectNode().put("alg", signer.algorithm()).put("typ", "JWT");
-        ObjectNode body = JSON.createObjectNode()
-                .put("exp", nowSeconds + ttlSeconds)
-                .put("revision", claims.revision())
-                .put("username", claims.user());
-        String signed = base64(text(header)) + "." + base64(text(body));
-        return signed + "." + base64(signer.sign(ascii(signed)));
+        JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.parse(signer.algorithm()))
+                .type(JOSEObjectType.JWT)
+                .build();
+        Map<String, Object> body = new TreeMap<>(
+                Map.of("exp", nowSeconds + ttlSeconds, "revision", claims.revision(), "username", claims.user()));
+        byte[] signed = new JWSObject(header, new Payload(JSONObjectUtils.toJSONString(body))).getSigningInput();
+        return new String(signed, StandardCharsets.US_ASCII) + "." + Base64URL.encode(signer.sign(signed));
     }
 
-    /** What a token claims if its signature holds and it has not ended, or null. */
+    /** What a token claims if its signature holds and its time has come and not ended, or null. */
     public @Nullable Claims verify(String token, long nowSeconds) {
         Verified known = verified.get(token);
         if (known == null && token.length() <= TOKEN_CHARS_MAX) {
@@ -69,63 +74,36 @@ public final class Jwt {
                 verified.put(token, known);
             }
         }
-        return known != null && nowSeconds < known.expiresAtSeconds() ? known.claims() : null;
+        return known != null && known.notBeforeSeconds() <= nowSeconds && nowSeconds < known.expiresAtSeconds()
+                ? known.claims()
+                : null;
     }
 
     private @Nullable Verified check(String token) {
-        int first = token.indexOf('.');
-        int second = token.indexOf('.', first + 1);
-        if (first < 0 || second < 0 || token.indexOf('.', second + 1) >= 0) {
-            return null;
-        }
         try {
-            JsonNode header = json(token.substring(0, first));
-            if (!signer.algorithm().equals(header.path("alg").asText())
-                    || !signer.verify(
-                            ascii(token.substring(0, second)),
-                            Base64.getUrlDecoder().decode(token.substring(second + 1)))) {
+            SignedJWT jwt = SignedJWT.parse(token);
+            // Strictly: the library passes over what is no base64.
+            byte[] signature = Base64.getUrlDecoder().decode(jwt.getSignature().toString());
+            if (!signer.algorithm().equals(jwt.getHeader().getAlgorithm().getName())
+                    || !signer.verify(jwt.getSigningInput(), signature)) {
                 return null;
             }
-            JsonNode body = json(token.substring(first + 1, second));
-            JsonNode expiry = body.path("exp");
+            JWTClaimsSet body = jwt.getJWTClaimsSet();
+            String user = body.getStringClaim("username");
+            Long revision = body.getLongClaim("revision");
             // As in etcd a token without an end never ends: only who has the key can make one.
-            if (!body.path("username").isTextual()
-                    || !body.path("revision").isNumber()
-                    || !expiry.isMissingNode() && !expiry.isNumber()) {
-                return null;
-            }
-            return new Verified(
-                    new Claims(
-                            body.path("username").asText(),
-                            body.path("revision").asLong()),
-                    expiry.isMissingNode() ? Long.MAX_VALUE : expiry.asLong());
-        } catch (IOException | IllegalArgumentException | GeneralSecurityException garbage) {
+            return user == null || revision == null
+                    ? null
+                    : new Verified(
+                            new Claims(user, revision),
+                            seconds(body.getNotBeforeTime(), Long.MIN_VALUE),
+                            seconds(body.getExpirationTime(), Long.MAX_VALUE));
+        } catch (ParseException | RuntimeException | GeneralSecurityException garbage) {
             return null;
         }
     }
 
-    private static JsonNode json(String base64) throws IOException {
-        JsonNode node = JSON.readTree(Base64.getUrlDecoder().decode(base64));
-        if (node == null) {
-            throw new IllegalArgumentException("empty (expected: a JSON object)");
-        }
-        return node;
-    }
-
-    private static byte[] text(ObjectNode node) {
-        try {
-            return JSON.writeValueAsBytes(node);
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private static String base64(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    /** Whatever is not ASCII is no token, and its signature will not hold. */
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+    private static long seconds(@Nullable Date time, long otherwise) {
+        return time == null ? otherwise : time.toInstant().getEpochSecond();
     }
 }

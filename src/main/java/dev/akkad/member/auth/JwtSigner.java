@@ -16,7 +16,10 @@ import java.util.Set;
 import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
-/** One signing method of JSON web tokens with its keys, on the JDK's own cryptography. From any thread. */
+/**
+ * One signing method of JSON web tokens with its keys, from any thread. On the JDK's own cryptography: the library's
+ * signers refuse short secrets and keys that etcd takes, and need another library for EdDSA.
+ */
 public final class JwtSigner {
     /** What the JDK calls a method. */
     private record Method(

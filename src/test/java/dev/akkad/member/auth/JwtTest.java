@@ -1,8 +1,10 @@
 package dev.akkad.member.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Damage;
 import dev.akkad.auth.Accounts;
 import dev.akkad.auth.Role;
 import dev.akkad.auth.User;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,5 +175,46 @@ final class JwtTest {
     private static Accounts accounts() {
         return Accounts.of(
                 true, 7, List.of(new User("alice", Bytes.EMPTY, List.of(), false)), List.of(new Role("r", List.of())));
+    }
+
+    private static String withClaims(String more) {
+        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+        String signed = base64.encodeToString("{\"alg\":\"HS256\"}".getBytes(UTF_8)) + "."
+                + base64.encodeToString(("{\"username\":\"alice\",\"revision\":7," + more + "}").getBytes(UTF_8));
+        return signed + "."
+                + base64.encodeToString(
+                        JwtSigner.ofSecret("HS256", secret("a secret")).sign(signed.getBytes(UTF_8)));
+    }
+
+    @Test
+    void aTokenIsNotValidBeforeItsTime() {
+        Jwt jwt = signing("HS256");
+        String token = withClaims("\"nbf\":" + NOW);
+        assertThat(jwt.verify(token, NOW - 1)).isNull();
+        assertThat(jwt.verify(token, NOW)).isEqualTo(ALICE);
+        assertThat(jwt.verify(token, NOW - 1)).as("once it is known").isNull();
+        assertThat(jwt.verify(withClaims("\"nbf\":\"soon\""), NOW)).isNull();
+    }
+
+    @Test
+    void theLongestTokenPassesAndALongerOneDoesNot() {
+        IntFunction<String> padded = letters -> withClaims("\"pad\":\"" + "x".repeat(letters) + "\"");
+        int most = IntStream.range(12_000, 13_000)
+                .filter(letters -> padded.apply(letters).length() <= Jwt.TOKEN_CHARS_MAX)
+                .max()
+                .orElseThrow();
+        assertThat(signing("HS256").verify(padded.apply(most), NOW)).isEqualTo(ALICE);
+        assertThat(signing("HS256").verify(padded.apply(most + 1), NOW)).isNull();
+    }
+
+    @Test
+    void damagedTokens() {
+        Jwt jwt = signing("HS256");
+        Damage.checkText(
+                List.of(jwt.sign(ALICE, NOW)),
+                token -> assertThat(jwt.verify(token, NOW)).isIn(null, ALICE));
+        Damage.check(
+                Damage.utf8(List.of("{\"alg\":\"HS256\",\"a\":[{\"b\":1}]}")),
+                header -> jwt.verify(Base64.getUrlEncoder().encodeToString(header) + ".e30.AA", NOW));
     }
 }

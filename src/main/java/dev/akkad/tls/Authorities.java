@@ -1,0 +1,104 @@
+package dev.akkad.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.Principal;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/** Those whom one side trusts, and the check that a chain leads to one of them: PKIX, without a rule for its use. */
+final class Authorities {
+    /** Steps of the search for a path, as in Go: a stranger chooses the chain. */
+    private static final int STEPS_MAX = 100;
+
+    private static final int SIGNS_CERTIFICATES = 5;
+
+    private final List<X509Certificate> trusted;
+    private final List<TrustAnchor> anchors;
+
+    /** @param given none = those of the JDK */
+    Authorities(List<X509Certificate> given) throws GeneralSecurityException {
+        this.trusted = given.isEmpty() ? ofTheJdk() : List.copyOf(given);
+        this.anchors = trusted.stream()
+                .filter(Authorities::mayIssue)
+                .map(authority -> new TrustAnchor(authority, null))
+                .toList();
+    }
+
+    /** Who is trusted without being an authority stands for itself alone. */
+    private static boolean mayIssue(X509Certificate certificate) {
+        boolean[] uses = certificate.getKeyUsage();
+        return certificate.getVersion() < 3
+                || certificate.getBasicConstraints() >= 0 && (uses == null || uses[SIGNS_CERTIFICATES]);
+    }
+
+    private static List<X509Certificate> ofTheJdk() throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init((KeyStore) null);
+        return List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers());
+    }
+
+    X509Certificate[] all() {
+        return trusted.toArray(X509Certificate[]::new);
+    }
+
+    /**
+     * @param chain as it was shown: the first one's issuers may stand in any order, among others
+     * @return every way in which its signatures lead to somebody trusted, at least one
+     */
+    List<TrustPath> paths(X509Certificate[] chain) throws CertificateException {
+        if (trusted.contains(chain[0])) {
+            return List.of(new TrustPath(List.of(), chain[0]));
+        }
+        List<TrustPath> found = new ArrayList<>();
+        Deque<List<X509Certificate>> paths = new ArrayDeque<>();
+        paths.add(List.of(chain[0] instanceof SubjectlessCertificate leaf ? leaf.readable() : chain[0]));
+        CertificateException refusal = new CertificateException("x509: certificate signed by unknown authority");
+        for (int step = 0; step < STEPS_MAX && !paths.isEmpty(); step++) {
+            List<X509Certificate> path = paths.remove();
+            Principal issuer = path.get(path.size() - 1).getIssuerX500Principal();
+            Predicate<X509Certificate> hasIssued =
+                    other -> other.getSubjectX500Principal().equals(issuer);
+            for (TrustAnchor anchor : anchors) {
+                try {
+                    if (hasIssued.test(anchor.getTrustedCert())) {
+                        validate(path, anchor);
+                        found.add(new TrustPath(path, anchor.getTrustedCert()));
+                    }
+                } catch (GeneralSecurityException e) {
+                    refusal = new CertificateException("x509: " + e.getMessage(), e);
+                }
+            }
+            Stream.of(chain)
+                    .filter(hasIssued)
+                    .filter(next -> !path.contains(next) && !trusted.contains(next))
+                    .forEach(next -> paths.add(
+                            Stream.concat(path.stream(), Stream.of(next)).toList()));
+        }
+        if (found.isEmpty()) {
+            throw refusal;
+        }
+        return found;
+    }
+
+    private static void validate(List<X509Certificate> path, TrustAnchor anchor) throws GeneralSecurityException {
+        PKIXParameters parameters = new PKIXParameters(Set.of(anchor));
+        parameters.setRevocationEnabled(false);
+        parameters.setPolicyQualifiersRejected(false);
+        CertPathValidator.getInstance("PKIX")
+                .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.akkad.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.security.GeneralSecurityException;
+import java.security.Provider;
+import java.security.Security;
+import java.security.cert.CRL;
+import java.security.cert.CRLException;
+import java.security.cert.CertPath;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateFactorySpi;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * The JDK's reader of certificates, which here also takes a {@link SubjectlessCertificate}. The JDK's TLS reads what
+ * the other side shows with the first provider that it finds, so this is one.
+ */
+public final class CertificateReader extends CertificateFactorySpi {
+    private static final String TYPE = "X.509";
+
+    private final CertificateFactory jdk;
+
+    public CertificateReader() throws GeneralSecurityException {
+        jdk = CertificateFactory.getInstance(TYPE, "SUN");
+    }
+
+    /** For the whole process; a second time changes nothing. */
+    static void install() {
+        Provider provider = new Provider("akkad", "1", "certificates without a subject") {};
+        provider.put("CertificateFactory." + TYPE, CertificateReader.class.getName());
+        Security.insertProviderAt(provider, 1);
+    }
+
+    static X509Certificate read(byte[] der) throws GeneralSecurityException {
+        try {
+            return (X509Certificate) new CertificateReader().engineGenerateCertificate(new ByteArrayInputStream(der));
+        } catch (RuntimeException e) {
+            throw new CertificateException(e);
+        }
+    }
+
+    @Override
+    public Certificate engineGenerateCertificate(InputStream in) throws CertificateException {
+        if (!(in instanceof ByteArrayInputStream bytes)) {
+            return jdk.generateCertificate(in);
+        }
+        bytes.mark(0);
+        try {
+            return jdk.generateCertificate(bytes);
+        } catch (CertificateException refusal) {
+            bytes.reset();
+            return SubjectlessCertificate.read(bytes.readAllBytes(), jdk).orElseThrow(() -> refusal);
+        }
+    }
+
+    @Override
+    public Collection<? extends Certificate> engineGenerateCertificates(InputStream in) throws CertificateException {
+        return jdk.generateCertificates(in);
+    }
+
+    @Override
+    public CertPath engineGenerateCertPath(InputStream in) throws CertificateException {
+        return jdk.generateCertPath(in);
+    }
+
+    @Override
+    public CertPath engineGenerateCertPath(InputStream in, String encoding) throws CertificateException {
+        return jdk.generateCertPath(in, encoding);
+    }
+
+    @Override
+    public CertPath engineGenerateCertPath(List<? extends Certificate> path) throws CertificateException {
+        return jdk.generateCertPath(path);
+    }
+
+    @Override
+    public Iterator<String> engineGetCertPathEncodings() {
+        return jdk.getCertPathEncodings();
+    }
+
+    @Override
+    public CRL engineGenerateCRL(InputStream in) throws CRLException {
+        return jdk.generateCRL(in);
+    }
+
+    @Override
+    public Collection<? extends CRL> engineGenerateCRLs(InputStream in) throws CRLException {
+        return jdk.generateCRLs(in);
+    }
+}

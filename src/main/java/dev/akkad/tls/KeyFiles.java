@@ -1,0 +1,149 @@
+package dev.akkad.tls;
+
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyException;
+import java.security.KeyFactory;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.interfaces.EdECPrivateKey;
+import java.security.interfaces.RSAKey;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.spec.KeySpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.RSAPublicKeySpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.List;
+import java.util.Optional;
+
+/** Keys in PEM, for TLS and for tokens, as openssl, cfssl and keytool write them: PKCS #8, PKCS #1 and SEC 1. */
+public final class KeyFiles {
+    private static final byte[] PROBE = "whose key is it".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] RSA = Der.sequence(Der.oid("1.2.840.113549.1.1.1"), new byte[] {5, 0});
+    private static final byte[] EC = Der.oid("1.2.840.10045.2.1");
+
+    private KeyFiles() {}
+
+    /** The key in {@code file} that belongs to {@code certified}, the key of a certificate. */
+    static PrivateKey certified(Path path, byte[] file, PublicKey certified) throws TlsException {
+        if (block(file, "PRIVATE KEY").isEmpty()) {
+            throw new TlsException(
+                    block(file, "CERTIFICATE").isPresent()
+                            ? "tls: found a certificate rather than a key in the PEM for the private key (" + path + ")"
+                            : "tls: failed to find any PEM data in key input (" + path + ")");
+        }
+        try {
+            PrivateKey key = privateKey(file, certified.getAlgorithm());
+            if (!matches(key, certified)) {
+                throw new TlsException("tls: private key does not match public key (" + path + ")");
+            }
+            return key;
+        } catch (GeneralSecurityException e) {
+            throw new TlsException("tls: failed to parse private key: " + path + " " + e.getMessage(), e);
+        }
+    }
+
+    /** @param algorithm by the JDK's name */
+    public static PrivateKey privateKey(byte[] file, String algorithm) throws GeneralSecurityException {
+        Pem.Block block = block(file, "PRIVATE KEY").orElseThrow(() -> new KeyException("holds no private key in PEM"));
+        if (block.encrypted()) {
+            throw new KeyException("needs a password");
+        }
+        try {
+            return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8(block)));
+        } catch (GeneralSecurityException | RuntimeException e) {
+            throw new KeyException("holds no " + algorithm + " key", e);
+        }
+    }
+
+    /** The old forms are the new one without the name of the algorithm around. */
+    private static byte[] pkcs8(Pem.Block block) {
+        if (block.label().equals("PRIVATE KEY")) {
+            return block.content();
+        }
+        byte[] algorithm = Der.find(block.content(), Der.FIELD)
+                .map(curve -> Der.sequence(EC, Der.content(curve)))
+                .orElse(RSA);
+        return Der.sequence(Der.integer(BigInteger.ZERO), algorithm, Der.octets(block.content()));
+    }
+
+    /** Of a file that holds a public key, a certificate, or a private key. */
+    public static PublicKey publicKey(byte[] file, String algorithm) throws GeneralSecurityException {
+        Optional<Pem.Block> certificate = block(file, "CERTIFICATE");
+        if (certificate.isPresent()) {
+            return CertificateReader.read(certificate.get().content()).getPublicKey();
+        }
+        Pem.Block block = block(file, " KEY").orElseThrow(() -> new KeyException("holds no key in PEM"));
+        try {
+            return KeyFactory.getInstance(algorithm)
+                    .generatePublic(
+                            switch (block.label()) {
+                                case "PUBLIC KEY" -> new X509EncodedKeySpec(block.content());
+                                case "RSA PUBLIC KEY" ->
+                                    new X509EncodedKeySpec(Der.sequence(RSA, Der.bits(0, block.content())));
+                                default -> publicPart(privateKey(file, algorithm), pkcs8(block));
+                            });
+        } catch (GeneralSecurityException | RuntimeException e) {
+            throw new KeyException("holds no public " + algorithm + " key", e);
+        }
+    }
+
+    private static KeySpec publicPart(PrivateKey key, byte[] pkcs8) throws GeneralSecurityException {
+        if (key instanceof RSAPrivateCrtKey rsa) {
+            return new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent());
+        }
+        if (key instanceof EdECPrivateKey edwards) {
+            // The JDK derives the public key only for a new pair, whose private key is the chance that it is given.
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EdDSA");
+            generator.initialize(
+                    edwards.getParams(), new GivenBytes(edwards.getBytes().orElseThrow()));
+            return new X509EncodedKeySpec(
+                    generator.generateKeyPair().getPublic().getEncoded());
+        }
+        List<byte[]> parts = Der.inside(pkcs8);
+        byte[] point = Der.find(Der.content(parts.get(2)), Der.FIELD + 1).orElseThrow();
+        return new X509EncodedKeySpec(Der.sequence(parts.get(1), Der.content(point)));
+    }
+
+    static Optional<Pem.Block> block(byte[] file, String labelEnd) {
+        return Pem.blocks(file).stream()
+                .filter(block -> block.label().endsWith(labelEnd))
+                .findFirst();
+    }
+
+    private static boolean matches(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
+        if (key instanceof RSAKey one && certified instanceof RSAKey other) {
+            return one.getModulus().equals(other.getModulus());
+        }
+        Signature signature = Signature.getInstance(
+                certified.getAlgorithm().equals("EC") ? "SHA256withECDSA" : certified.getAlgorithm());
+        try {
+            signature.initSign(key);
+            signature.update(PROBE);
+            byte[] signed = signature.sign();
+            signature.initVerify(certified);
+            signature.update(PROBE);
+            return signature.verify(signed);
+        } catch (RuntimeException e) {
+            return false; // numbers that are no key
+        }
+    }
+
+    private static final class GivenBytes extends SecureRandom {
+        private final byte[] given;
+
+        GivenBytes(byte[] given) {
+            this.given = given;
+        }
+
+        @Override
+        public void nextBytes(byte[] bytes) {
+            System.arraycopy(given, 0, bytes, 0, bytes.length);
+        }
+    }
+}

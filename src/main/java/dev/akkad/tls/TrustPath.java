@@ -1,0 +1,66 @@
+package dev.akkad.tls;
+
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A chain that PKIX has accepted, and what Go asks of it besides.
+ *
+ * @param signed from the other side's own certificate upwards; empty if that itself is trusted
+ */
+record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
+    private static final String ANY_USE = "2.5.29.37.0";
+    private static final String NAME_CONSTRAINTS = "2.5.29.30";
+    static final String WRONG_USE = "x509: certificate specifies an incompatible key usage";
+
+    /** Why Go would refuse it for an extended key usage; empty if it would not. */
+    Optional<String> flaw(String use) throws CertificateException {
+        for (X509Certificate certificate : signed) {
+            if (certificate.getSigAlgName().startsWith("SHA1")) {
+                return Optional.of("x509: cannot verify signature: insecure algorithm " + certificate.getSigAlgName());
+            }
+            if (!allows(certificate, use)) {
+                return Optional.of(WRONG_USE);
+            }
+        }
+        try {
+            trusted.checkValidity();
+        } catch (CertificateException e) {
+            return Optional.of(
+                    "x509: certificate has expired or is not yet valid: " + trusted.getSubjectX500Principal());
+        }
+        if (trusted.getBasicConstraints() >= 0 && signed.size() - 1 > trusted.getBasicConstraints()) {
+            return Optional.of("x509: too many intermediates for path length constraint");
+        }
+        if (!areNamesPermitted()) {
+            return Optional.of("x509: a root or intermediate certificate is not authorized to sign for this name");
+        }
+        return allows(trusted, use) ? Optional.empty() : Optional.of(WRONG_USE);
+    }
+
+    static boolean allows(X509Certificate certificate, String use) throws CertificateException {
+        List<String> uses = certificate.getExtendedKeyUsage();
+        return uses == null || uses.contains(use) || uses.contains(ANY_USE);
+    }
+
+    private boolean areNamesPermitted() throws CertificateException {
+        if (signed.isEmpty() || trusted.getExtensionValue(NAME_CONSTRAINTS) == null) {
+            return true;
+        }
+        X509CertSelector permitting = new X509CertSelector();
+        try {
+            for (int kind : List.of(HostNames.DNS_NAME, HostNames.IP_ADDRESS)) {
+                for (String name : HostNames.alternatives(signed.get(0), kind)) {
+                    permitting.addPathToName(kind, name.replaceAll("[*_]", "x--x")); // the JDK reads neither
+                }
+            }
+        } catch (IOException e) {
+            throw new CertificateException("x509: " + e.getMessage(), e);
+        }
+        return permitting.match(trusted);
+    }
+}

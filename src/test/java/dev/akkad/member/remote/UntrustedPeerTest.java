@@ -1,0 +1,48 @@
+package dev.akkad.member.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.ExtendedActorSystem;
+import akka.actor.InternalActorRef;
+import akka.actor.Kill;
+import akka.actor.PoisonPill;
+import akka.actor.typed.javadsl.Adapter;
+import dev.akkad.Quiet;
+import dev.akkad.base.Bytes;
+import dev.akkad.member.PeerTransport;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Akka's own commands from a peer are not obeyed. */
+@ExtendWith(Quiet.class)
+final class UntrustedPeerTest {
+    @Test
+    void aPeerStopsNoActor() throws InterruptedException {
+        List<Integer> ports = Node.freePorts(2);
+        try (Node peer = new Node(1, ports.get(0));
+                Node member = new Node(2, ports.get(1))) {
+            peer.transport.resolve(member.id, member.peerUrl);
+            Node.sendUntilReceived(peer, member, PeerTransport.Lane.RAFT, Bytes.utf8("before"));
+            ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(peer.system);
+            String inbox = PeerAddress.ofUrl(member.peerUrl).actor(ArteryPeerTransport.RAFT_INBOX);
+            for (String path : List.of(inbox, inbox.replaceAll("/system/.*", "/user"))) {
+                InternalActorRef victim = (InternalActorRef) system.provider().resolveActorRef(path);
+                victim.stop();
+                for (Object command : List.of(PoisonPill.getInstance(), Kill.getInstance(), "no message of its own")) {
+                    victim.tell(command, null);
+                    system.actorSelection(path).tell(command, null);
+                }
+            }
+
+            // By the same stream, so behind all of that.
+            Bytes after = Bytes.utf8("after");
+            while (!Node.sendUntilReceived(peer, member, PeerTransport.Lane.RAFT, after)
+                    .payload()
+                    .equals(after)) {
+                // One more of those from before.
+            }
+            assertThat(member.system.getWhenTerminated().toCompletableFuture()).isNotDone();
+        }
+    }
+}
