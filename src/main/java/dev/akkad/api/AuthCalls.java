@@ -203,9 +203,8 @@ final class AuthCalls {
 
     static void roleGrantPermission(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         AuthRoleGrantPermissionRequest request = AuthRoleGrantPermissionRequest.parseFrom(message);
-        EtcdError refusal = AuthMessages.refusal(request);
-        if (refusal != null) {
-            call.refuse(refusal);
+        if (!request.hasPerm()) {
+            call.refuse(EtcdError.PERMISSION_NOT_GIVEN);
             return;
         }
         submit(

@@ -5,7 +5,7 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 
-/** The metrics of the checks behind /livez and /readyz, all there from the start. */
+/** The metrics of the checks behind /livez and /readyz. A check that has not run has no result. */
 final class CheckMetrics {
     private static final String SUCCESS = "success";
     private static final String ERROR = "error";
@@ -30,7 +30,7 @@ final class CheckMetrics {
 
     private void start(String type, List<String> names) {
         for (String name : names) {
-            last.labelValues(type, name).set(0);
+
             runs.labelValues(type, name, SUCCESS);
             runs.labelValues(type, name, ERROR);
         }

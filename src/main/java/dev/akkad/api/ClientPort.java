@@ -9,6 +9,7 @@ import io.vertx.core.file.FileSystemOptions;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
 
 /**
  * The port clients connect to: gRPC over HTTP/2 and plain HTTP on each listen address, with TLS or without.
@@ -17,7 +18,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * out to them in turn. {@link #start} fails as a whole when one address cannot be had.
  */
 public final class ClientPort {
+    private static final long DESCRIPTORS_MILLIS = 600_000;
+
     private final Vertx vertx;
+    private final long descriptorTimer;
     private final String deployment;
     private final List<PortVerticle> loops;
     private final List<Integer> ports;
@@ -26,6 +30,9 @@ public final class ClientPort {
     private ClientPort(Vertx vertx, String deployment, List<PortVerticle> loops, int listenCount) {
         List<Integer> allPorts = loops.get(0).ports();
         this.vertx = vertx;
+        this.descriptorTimer = vertx.setPeriodic(DESCRIPTORS_MILLIS, id -> {
+            var unused = vertx.executeBlocking(Executors.callable(RuntimeMetrics::warnOfDescriptors));
+        });
         this.deployment = deployment;
         this.loops = loops;
         this.ports = allPorts.subList(0, listenCount);
@@ -96,6 +103,7 @@ public final class ClientPort {
 
     /** Stops listening and closes every connection. */
     public Future<Void> close() {
+        vertx.cancelTimer(descriptorTimer);
         return vertx.undeploy(deployment);
     }
 }

@@ -111,7 +111,7 @@ final class Deframer {
             return;
         }
         byte[] message;
-        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+        try (GZIPInputStream in = new Gunzip(compressed)) {
             message = in.readNBytes(bytesMax + 1);
         } catch (IOException e) {
             fail(GrpcErrors.internal("grpc: failed to decompress the received message: " + e.getMessage()));
@@ -131,5 +131,26 @@ final class Deframer {
 
     private long size() {
         return (prefix[1] & 0xffL) << 24 | (prefix[2] & 0xffL) << 16 | (prefix[3] & 0xffL) << 8 | prefix[4] & 0xffL;
+    }
+
+    /** The JDK's calls itself for each empty member, until the stack is full. */
+    private static final class Gunzip extends GZIPInputStream {
+        private static final int EMPTY_MEMBERS_MAX = 100;
+
+        private int depth;
+
+        Gunzip(byte[] compressed) throws IOException {
+            super(new ByteArrayInputStream(compressed));
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (++depth > EMPTY_MEMBERS_MAX) {
+                throw new IOException("too many empty gzip members");
+            }
+            int read = super.read(into, offset, length);
+            depth--;
+            return read;
+        }
     }
 }

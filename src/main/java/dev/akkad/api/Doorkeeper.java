@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Doorkeeper {
     private static final String DECODER = "httpDecoder";
-    private static final String UPGRADE = "h2c";
+    static final String UPGRADE = "h2c";
 
     private final Limits limits;
     private final Map<EventLoop, Newcomers> byLoop = new ConcurrentHashMap<>();
@@ -55,7 +55,7 @@ final class Doorkeeper {
         listener.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object accepted) {
-                ((Channel) accepted).pipeline().addLast(new Entry());
+                ((Channel) accepted).pipeline().addLast(new Entry(), new FirstBytes());
                 ctx.fireChannelRead(accepted);
             }
         });

@@ -48,6 +48,8 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Whether the port waits for it before it closes. */
     private boolean isAnsweredSoon;
 
+    private boolean isReadOnlyTxn;
+    private boolean isUnreadable;
     private int requestBytes;
     /** For the log, if it is short. */
     private @Nullable Bytes request;
@@ -111,7 +113,7 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
         long millis = Deadline.millis(timeout);
         if (millis == Deadline.MALFORMED) {
-            fail(GrpcErrors.internal("malformed grpc-timeout: " + timeout));
+            onMalformed(GrpcErrors.internal("malformed grpc-timeout: " + timeout));
             return false;
         }
         if (millis == 0) {
@@ -157,12 +159,13 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             open.onMessage(received);
         } catch (InvalidProtocolBufferException malformed) {
             method.metrics().onStreamFailure();
-            fail(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
+            onMalformed(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
         }
     }
 
     @Override
     public void onMalformed(GrpcError error) {
+        isUnreadable = true;
         fail(error);
     }
 
@@ -179,7 +182,7 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         if (stream != null) {
             stream.onHalfClose();
         } else if (message == null) {
-            fail(GrpcErrors.internal("a request of one message came without any"));
+            onMalformed(GrpcErrors.internal("a request of one message came without any"));
         } else {
             handle(message);
         }
@@ -202,7 +205,7 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
                 serverStream.handler().handle(this, received);
             }
         } catch (InvalidProtocolBufferException malformed) {
-            fail(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
+            onMalformed(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
         }
     }
 
@@ -409,14 +412,19 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
+    void countAsReadOnlyTxn() {
+        isReadOnlyTxn = true;
+    }
+
     void refuse(EtcdError error) {
+        method.metrics().onRefused(error);
         fail(GrpcErrors.of(error));
     }
 
     void fail(GrpcError error) {
         if (!ended) {
             finish(error.code());
-            method.metrics().onFailed(error);
+
             tellIfSlow(error);
             transport.fail(error);
         }
@@ -452,7 +460,9 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             isAnsweredSoon = false;
             loop.drain().onCallEnded();
         }
-        method.metrics().onHandled(code, tookNanos());
+        if (!isUnreadable || !method.isUnary()) { // as in etcd: a client's garbage must not page the operator
+            method.metrics().onHandled(code, tookNanos(), isReadOnlyTxn);
+        }
         if (timer != NO_TIMER) {
             loop.vertx().cancelTimer(timer);
             timer = NO_TIMER;

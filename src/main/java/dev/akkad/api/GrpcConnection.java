@@ -43,6 +43,7 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
     private final ChannelHandlerContext context;
     private final Http2Connection.PropertyKey exchangeKey;
     private final PingGuard pings;
+    private final boolean policesPings;
     private final IdlePing idlePing;
     private final GracefulClose closing;
     private final AnswerBuffer answers;
@@ -57,7 +58,7 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
             Consumer<GrpcExchange> router,
             Http2ConnectionHandler handler,
             ChannelHandlerContext context,
-            boolean namesUsers) {
+            ListenAddress listen) {
         super(handler.decoder().frameListener());
         this.loop = loop;
         this.router = router;
@@ -66,9 +67,12 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
         this.exchangeKey = handler.connection().newKey();
         this.pings = new PingGuard(loop.settings().limits().pingIntervalMin().toNanos());
         this.answers = new AnswerBuffer(context);
-        SslHandler ssl = namesUsers ? context.pipeline().get(SslHandler.class) : null;
-        this.peerCommonName =
-                ssl == null ? null : TlsContext.commonName(ssl.engine().getSession());
+        SslHandler ssl = context.pipeline().get(SslHandler.class);
+        // Where etcd serves gRPC beside HTTP over TLS, Go's web server answers pings, and it counts none.
+        this.policesPings = ssl == null || listen.has(ListenAddress.Option.NO_HTTP);
+        this.peerCommonName = ssl == null || !listen.namesUsers()
+                ? null
+                : TlsContext.commonName(ssl.engine().getSession());
         this.idlePing = new IdlePing(loop, new Line());
         this.closing = new GracefulClose(loop, new LastCalls());
     }
@@ -77,16 +81,17 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
      * From now on, for all streams of a connection.
      *
      * @param router told of each call
-     * @param namesUsers whether clients show certificates that say which user they are
+     * @param listen where it came in
      */
     static void install(
             Loop loop,
             Consumer<GrpcExchange> router,
             Http2ConnectionHandler handler,
             ChannelHandlerContext context,
-            boolean namesUsers) {
-        GrpcConnection connection = new GrpcConnection(loop, router, handler, context, namesUsers);
+            ListenAddress listen) {
+        GrpcConnection connection = new GrpcConnection(loop, router, handler, context, listen);
         handler.decoder().frameListener(connection);
+        EmptyFrames.install(handler.decoder());
         handler.connection().addListener(connection.new StreamEnds());
         context.pipeline().addAfter(context.name(), null, connection.new SocketRoom());
         context.pipeline()
@@ -154,6 +159,10 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
         Http2Stream stream = handler.connection().stream(streamId);
         GrpcExchange exchange = stream == null ? null : stream.getProperty(exchangeKey);
         if (exchange == null) {
+            if (stream != null && isOneTooMany(streamId)) {
+                disown(stream);
+                return true;
+            }
             if (stream == null || !isGrpc(headers)) {
                 return false;
             }
@@ -171,6 +180,19 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
             exchange.onEnd();
         }
         return true;
+    }
+
+    private boolean isOneTooMany(int streamId) {
+        Http2Connection.Endpoint<?> client = handler.connection().remote();
+        return client.numActiveStreams() > loop.settings().limits().concurrentStreamsMax()
+                && streamId == client.lastStreamCreated();
+    }
+
+    /** The codec forgets a stream that it refuses, and then ends the connection for its data. The limit is ours. */
+    @Override
+    public void onSettingsAckRead(ChannelHandlerContext ctx) throws Http2Exception {
+        super.onSettingsAckRead(ctx);
+        handler.connection().remote().maxActiveStreams(Integer.MAX_VALUE);
     }
 
     /** The client was told that this call is not begun here, and repeats it elsewhere: begun, it would happen twice. */
@@ -244,7 +266,7 @@ final class GrpcConnection extends Http2FrameListenerDecorator {
         if (isSending) {
             pings.onSent(); // more of it leaves before the next ping
         }
-        if (!isSentAway && isTooMuch) {
+        if (policesPings && !isSentAway && isTooMuch) {
             isSentAway = true;
             sendAway();
         }

@@ -9,11 +9,13 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.InternetProtocolFamily;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.vertx.core.datagram.DatagramSocketOptions;
 import io.vertx.core.net.ClientOptionsBase;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.transport.Transport;
+import java.net.StandardSocketOptions;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +122,12 @@ final class GuardedTransport implements io.vertx.core.transport.Transport {
         @Override
         public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
             own.configure(options, domainSocket, bootstrap);
+            if (!options.isSsl() && options.getSslEngineOptions() instanceof ListenTlsOptions optional) {
+                bootstrap.childAttr(FirstBytes.OPTIONAL_TLS, optional.tls());
+            }
+            if (options.isReusePort() && !domainSocket && own == NIO.implementation()) {
+                bootstrap.option(NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT), true);
+            }
         }
 
         @Override

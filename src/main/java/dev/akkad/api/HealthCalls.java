@@ -5,6 +5,7 @@ import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.pb.health.HealthCheckRequest;
 import dev.akkad.wire.pb.health.HealthCheckResponse;
 import dev.akkad.wire.pb.health.HealthCheckResponse.ServingStatus;
+import dev.akkad.wire.pb.health.HealthListResponse;
 
 /** {@code grpc.health.v1.Health}: a port that answers is serving. */
 final class HealthCalls {
@@ -16,6 +17,12 @@ final class HealthCalls {
         } else {
             call.fail(GrpcErrors.UNKNOWN_HEALTH_SERVICE);
         }
+    }
+
+    static void list(GrpcCall call) {
+        call.complete(HealthListResponse.newBuilder()
+                .putStatuses("", status(ServingStatus.SERVING))
+                .build());
     }
 
     /** The state does not change while the port is open; the stream stays until the client or the port goes. */

@@ -6,19 +6,31 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Plain HTTP on the client port: pages for people and probes, and the JSON gateway (server.md 3). */
 final class HttpPages implements Handler<HttpServerRequest> {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpPages.class);
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String NAME_IGNORED =
             "CommonName of client sending a request against gateway will be ignored and not used as expected\n";
+    private static final Pattern GZIP = Pattern.compile("\\bgzip\\b(?! ?; ?q=0(\\.0*)?(,|$))");
     private static final int OK = 200;
+    private static final int TEMPORARY_REDIRECT = 307;
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
@@ -68,7 +80,11 @@ final class HttpPages implements Handler<HttpServerRequest> {
     }
 
     private void route(HttpServerRequest request, String path) {
-        if (gateway != null && Gateway.owns(path)) {
+        String clean = clean(path);
+        if (!clean.equals(path)) {
+            request.response().putHeader("Location", clean + (request.query() == null ? "" : "?" + request.query()));
+            text(request, TEMPORARY_REDIRECT, "");
+        } else if (gateway != null && Gateway.owns(path)) {
             if (isNamedByItsCertificateAlone(request)) {
                 text(request, BAD_REQUEST, NAME_IGNORED);
             } else {
@@ -78,6 +94,8 @@ final class HttpPages implements Handler<HttpServerRequest> {
             onGet(request, this::version);
         } else if (path.equals("/debug/vars") && !isMetricsOnly) {
             onGet(request, this::debugVars);
+        } else if (path.startsWith("/debug/pprof") || path.equals("/debug/requests") || path.equals("/debug/events")) {
+            text(request, NOT_FOUND, "404 page not found\nakkad runs on the JVM: try jcmd PID JFR.start\n");
         } else if (path.equals("/health")) {
             onGet(request, this::health);
         } else if (path.equals("/metrics")) {
@@ -86,6 +104,26 @@ final class HttpPages implements Handler<HttpServerRequest> {
                 && !routeChecks(request, path, "/readyz", HealthChecks.READYZ)) {
             notFound(request);
         }
+    }
+
+    /** Without empty parts, {@code .} and {@code ..}: where Go's server redirects to. */
+    private static String clean(String path) {
+        if (!path.contains("//") && !path.contains("/.")) {
+            return path;
+        }
+        Deque<String> parts = new ArrayDeque<>();
+        for (String part : path.split("/", -1)) {
+            if (part.equals("..")) {
+                parts.pollLast();
+            } else if (!part.isEmpty() && !part.equals(".")) {
+                parts.add(part.replace("\\", "%5C")); // browsers would read a host after it
+            }
+        }
+        return "/" + String.join("/", parts) + (path.endsWith("/") && !parts.isEmpty() ? "/" : "");
+    }
+
+    static void grpcOnly(HttpServerRequest request) {
+        text(request, NOT_FOUND, "this port serves gRPC alone; HTTP is at --listen-client-http-urls\n");
     }
 
     /** On the gateway a certificate names nobody: it may be that of a proxy. Who counts on it is told. */
@@ -146,6 +184,9 @@ final class HttpPages implements Handler<HttpServerRequest> {
         checks.health(excluded, serializable, reason -> {
             boolean healthy = reason.isEmpty();
             loop.metrics().onHealthCheck(healthy);
+            if (!healthy) {
+                LOG.warn("serving /health false; {}", reason);
+            }
             StringBuilder page =
                     new StringBuilder("{\"health\":\"").append(healthy).append("\",\"reason\":");
             JsonText.quote(reason, page).append('}');
@@ -162,9 +203,25 @@ final class HttpPages implements Handler<HttpServerRequest> {
     }
 
     private void metrics(HttpServerRequest request) {
+        Buffer page = Buffer.buffer(loop.metrics().scrape());
+        if (GZIP.matcher(String.join(",", request.headers().getAll("Accept-Encoding")))
+                .find()) {
+            request.response().putHeader("Content-Encoding", "gzip");
+            page = gzip(page);
+        }
         request.response()
                 .putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-                .end(Buffer.buffer(loop.metrics().scrape()));
+                .end(page);
+    }
+
+    private static Buffer gzip(Buffer page) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(page.getBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("an array has no I/O", e);
+        }
+        return Buffer.buffer(bytes.toByteArray());
     }
 
     private static void json(HttpServerRequest request, int status, String body) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.async.ByteArrayFeeder;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,9 +20,14 @@ import org.jspecify.annotations.Nullable;
  * error, or once told that it is enough, it ignores the rest.
  */
 final class JsonObjects {
-    private static final JsonFactory JSON = JsonFactory.builder()
+    /** Strings may be as long as their object. */
+    static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .build();
+
     private static final String END_INSIDE = "unexpected EOF";
 
     /** Receives what was found, in order. */

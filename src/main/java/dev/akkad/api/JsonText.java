@@ -26,6 +26,7 @@ final class JsonText {
     private JsonText() {}
 
     static Message parse(Descriptor type, String json) throws InvalidProtocolBufferException {
+        JsonKinds.check(type, json);
         if (type.equals(TxnRequest.getDescriptor()) && JsonTxn.isNested(json)) {
             return JsonTxn.parse(json);
         }

@@ -130,7 +130,9 @@ final class JsonTransport implements Transport, GatewayChannel.Listener, JsonObj
     @Override
     public void onEnd() {
         Receiver target = receiver;
-        if (target == null) {
+        if (target == null && !route.takesMany()) {
+            onObject("{}");
+        } else if (target == null) {
             onMalformed("EOF");
         } else {
             target.onRequestEnd();

@@ -17,7 +17,7 @@ import java.util.List;
  * transaction by itself, with empty ones in the places of those in it.
  */
 final class JsonTxn {
-    private static final ObjectMapper TREES = new ObjectMapper();
+    private static final ObjectMapper TREES = new ObjectMapper(JsonObjects.JSON.copy());
     private static final FieldDescriptor NESTED =
             RequestOp.getDescriptor().findFieldByNumber(RequestOp.REQUEST_TXN_FIELD_NUMBER);
 

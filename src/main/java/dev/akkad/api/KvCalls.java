@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.wire.Requests;
@@ -59,7 +60,11 @@ final class KvCalls {
         } else if (call.loop().member().answers().isFull() && Requests.tellsMuch(txn)) {
             call.refuse(EtcdError.ANSWERS_TOO_LARGE);
         } else {
-            submit(call, Requests.of(txn));
+            Request request = Requests.of(txn);
+            if (Machine.isReadOnly(request)) {
+                call.countAsReadOnlyTxn();
+            }
+            submit(call, request);
         }
     }
 

@@ -5,6 +5,7 @@ import static dev.akkad.base.Checks.require;
 import dev.akkad.tls.TlsContext;
 import java.net.URI;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param host a name or an address, IPv6 without brackets; the path of a unix socket
  * @param port 0 = any free one, see {@link ClientPort#ports}; {@link #UNIX} for a unix socket
  * @param tls null = none
+ * @param options what else holds there
  */
-public record ListenAddress(String host, int port, @Nullable TlsContext tls) {
+public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set<Option> options) {
+    public enum Option {
+        NO_GRPC,
+        NO_HTTP,
+        /** With TLS or without, as each client begins. */
+        ALSO_PLAIN,
+        /** {@code SO_REUSEPORT} */
+        SHARED
+    }
+
     public static final int UNIX = -1;
 
     private static final int PORT_MAX = 65_535;
@@ -22,6 +33,10 @@ public record ListenAddress(String host, int port, @Nullable TlsContext tls) {
     public ListenAddress {
         require(!host.isEmpty(), "host: empty (expected: a name or an address)");
         require(port >= UNIX && port <= PORT_MAX, "port: %d (expected: 0..65535)", port);
+    }
+
+    public ListenAddress(String host, int port, @Nullable TlsContext tls) {
+        this(host, port, tls, Set.of());
     }
 
     public ListenAddress(String host, int port) {
@@ -37,6 +52,10 @@ public record ListenAddress(String host, int port, @Nullable TlsContext tls) {
         String host = uri.getHost();
         boolean isBracketed = host.startsWith("[") && host.endsWith("]");
         return new ListenAddress(isBracketed ? host.substring(1, host.length() - 1) : host, uri.getPort());
+    }
+
+    boolean has(Option option) {
+        return options.contains(option);
     }
 
     boolean isUnix() {

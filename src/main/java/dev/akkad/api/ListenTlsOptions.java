@@ -28,4 +28,8 @@ final class ListenTlsOptions extends SSLEngineOptions {
             }
         };
     }
+
+    ListenTls tls() {
+        return tls;
+    }
 }

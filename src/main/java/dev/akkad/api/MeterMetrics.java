@@ -108,7 +108,9 @@ final class MeterMetrics {
                 "Rounds of linearizable reads that were not confirmed in time.",
                 reads.slowRounds);
         families.counter(
-                "etcd_server_read_indexes_failed_total", "Linearizable reads that timed out.", reads.failedRounds);
+                "etcd_server_read_indexes_failed_total",
+                "Rounds of linearizable reads that lost their leader.",
+                reads.failedRounds);
         families.histogram("etcd_mvcc_hash_duration_seconds", "Seconds a hash took.", SECONDS, reads.hashes);
         families.histogram(
                 "etcd_mvcc_hash_rev_duration_seconds", "Seconds a hash at a revision took.", SECONDS, reads.keyHashes);

@@ -1,10 +1,10 @@
 package dev.akkad.api;
 
+import dev.akkad.machine.EtcdError;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.Distributions;
 import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.util.EnumSet;
@@ -29,6 +29,7 @@ final class MethodMetrics {
     private final CounterDataPoint sent;
     private final CounterDataPoint[] handled = new CounterDataPoint[GrpcCode.values().length];
     private final @Nullable Distribution handling;
+    private final Families families;
     private final boolean isRead;
     private final @Nullable Distribution succeeded;
     private final @Nullable Distribution failed;
@@ -57,6 +58,7 @@ final class MethodMetrics {
 
     /** @param type unary, client_stream, server_stream or bidi_stream */
     MethodMetrics(Families families, String type, String service, String method) {
+        this.families = families;
         started = families.started().labelValues(type, service, method);
         received = families.received().labelValues(type, service, method);
         sent = families.sent().labelValues(type, service, method);
@@ -94,15 +96,19 @@ final class MethodMetrics {
         sent.inc();
     }
 
-    void onHandled(GrpcCode code, long tookNanos) {
+    void onHandled(GrpcCode code, long tookNanos, boolean isReadOnlyTxn) {
         handled[code.ordinal()].inc();
         Distribution all = handling;
         if (all != null) {
             all.add(tookNanos);
         }
-        boolean isSuccess = isRead ? code == GrpcCode.OK : !NOT_PROPOSED.contains(code);
+        boolean isSuccess = isRead || isReadOnlyTxn ? code == GrpcCode.OK : !NOT_PROPOSED.contains(code);
         Distribution requests = isSuccess ? succeeded : failed;
-        if (requests != null) {
+        if (isReadOnlyTxn) {
+            (isSuccess ? families.succeeded() : families.failed())
+                    .of("ReadonlyTxn")
+                    .add(tookNanos);
+        } else if (requests != null) {
             requests.add(tookNanos);
         }
         if (promotions != null && code == GrpcCode.OK) {
@@ -110,8 +116,8 @@ final class MethodMetrics {
         }
     }
 
-    void onFailed(GrpcError error) {
-        if (promotions != null) {
+    void onRefused(EtcdError error) {
+        if (promotions != null && error != EtcdError.NOT_LEADER && error != EtcdError.NO_LEADER) {
             promotions.failures().of(error.text()).increment();
         }
     }

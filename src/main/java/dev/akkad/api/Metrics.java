@@ -228,7 +228,7 @@ public final class Metrics implements MemberMetrics {
                 member,
                 "etcd_server_quota_backend_bytes",
                 "Quota of the store.",
-                s -> s.store().quotaBytes());
+                s -> s.store().quotaBytes() == 0 ? -1 : s.store().quotaBytes());
         status(
                 member,
                 "etcd_debugging_mvcc_current_revision",
@@ -298,7 +298,7 @@ public final class Metrics implements MemberMetrics {
                 member,
                 "etcd_server_proposals_pending",
                 "Proposals not answered yet.",
-                s -> s.raft().pending());
+                s -> member.meters().raft().proposalsPending.getAsLong());
         families.counter(
                 "etcd_server_leader_changes_seen_total",
                 "Leaders seen.",

@@ -1,5 +1,6 @@
 package dev.akkad.api;
 
+import dev.akkad.api.ListenAddress.Option;
 import dev.akkad.member.Member;
 import dev.akkad.tls.TlsContext;
 import io.netty.channel.ChannelHandlerContext;
@@ -27,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
-import org.jspecify.annotations.Nullable;
 
 /** One event loop's share of the client port: a server on every address, and the {@link Loop} of their calls. */
 final class PortVerticle extends VerticleBase {
@@ -54,7 +54,7 @@ final class PortVerticle extends VerticleBase {
     private Drain drain = new Drain();
 
     /** @param address the same for all loops, also where any free port will do */
-    record Bind(SocketAddress address, @Nullable TlsContext tls) {}
+    record Bind(SocketAddress address, ListenAddress listen) {}
 
     PortVerticle(
             ApiSettings settings,
@@ -83,7 +83,7 @@ final class PortVerticle extends VerticleBase {
 
     static List<Bind> binds(List<ListenAddress> addresses) {
         return addresses.stream()
-                .map(address -> new Bind(socketAddress(address), address.tls()))
+                .map(address -> new Bind(socketAddress(address), address))
                 .toList();
     }
 
@@ -111,8 +111,11 @@ final class PortVerticle extends VerticleBase {
         GrpcRouter router = new GrpcRouter(loop, methods);
         List<Future<HttpServer>> servers = new ArrayList<>();
         for (Bind bind : listen) {
-            HttpServer server = server(pages, bind)
-                    .connectionHandler(connection -> onConnection(loop, router, bind.tls(), connection));
+            HttpServer server = server(bind.listen().has(Option.NO_HTTP) ? HttpPages::grpcOnly : pages, bind)
+                    .connectionHandler(
+                            bind.listen().has(Option.NO_GRPC)
+                                    ? PortVerticle::onPageConnection
+                                    : connection -> onConnection(loop, router, bind.listen(), connection));
             clientServers.add(server);
             servers.add(server.listen(bind.address()));
         }
@@ -152,9 +155,11 @@ final class PortVerticle extends VerticleBase {
     }
 
     private HttpServer server(Handler<HttpServerRequest> handler, Bind bind) {
-        HttpServerOptions options = options();
-        TlsContext tls = bind.tls();
-        if (tls != null) {
+        HttpServerOptions options = options().setReusePort(bind.listen().has(Option.SHARED));
+        TlsContext tls = bind.listen().tls();
+        if (tls != null && bind.listen().has(Option.ALSO_PLAIN)) {
+            options.setSslEngineOptions(new ListenTlsOptions(new ListenTls(tls, rejections))); // for FirstBytes
+        } else if (tls != null) {
             options.setSsl(true)
                     .setUseAlpn(true)
                     .setSslEngineOptions(new ListenTlsOptions(new ListenTls(tls, rejections)))
@@ -188,17 +193,11 @@ final class PortVerticle extends VerticleBase {
         return options;
     }
 
-    private static void onConnection(
-            Loop loop, GrpcRouter router, @Nullable TlsContext tls, HttpConnection connection) {
+    private static void onConnection(Loop loop, GrpcRouter router, ListenAddress listen, HttpConnection connection) {
         if (connection instanceof ConnectionBase base) {
             ChannelHandlerContext context = base.channelHandlerContext();
             if (context.handler() instanceof Http2ConnectionHandler handler) {
-                GrpcConnection.install(
-                        loop,
-                        router,
-                        handler,
-                        context,
-                        tls != null && tls.settings().namesUsers());
+                GrpcConnection.install(loop, router, handler, context, listen);
             } else {
                 Doorkeeper.expectRequests(context.pipeline());
             }

@@ -15,6 +15,7 @@ import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
+import org.slf4j.LoggerFactory;
 
 /** The process: {@code process_*}, {@code os_fd_*}, {@code jvm_*}, and how long collections of garbage held it up. */
 final class RuntimeMetrics {
@@ -76,6 +77,17 @@ final class RuntimeMetrics {
             long nanos = TimeUnit.MILLISECONDS.toNanos(collection.getGcInfo().getDuration());
             durations.add(nanos);
             pauses.note("garbage collection (" + collection.getGcCause() + ")", System.nanoTime(), nanos);
+        }
+    }
+
+    static void warnOfDescriptors() {
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                && system.getOpenFileDescriptorCount() >= system.getMaxFileDescriptorCount() / 5 * 4) {
+            LoggerFactory.getLogger(RuntimeMetrics.class)
+                    .atWarn()
+                    .addKeyValue("used", system.getOpenFileDescriptorCount())
+                    .addKeyValue("limit", system.getMaxFileDescriptorCount())
+                    .log("80% of file descriptors are used");
         }
     }
 }

@@ -69,6 +69,7 @@ final class Services {
                         Map.entry("v3electionpb.Election/Observe", new ServerStream(ObserveCall::open)),
                         unary("v3electionpb.Election/Resign", ElectionCalls::resign),
                         unary("grpc.health.v1.Health/Check", HealthCalls::check),
+                        unary("grpc.health.v1.Health/List", (call, message) -> HealthCalls.list(call)),
                         Map.entry("grpc.health.v1.Health/Watch", new ServerStream(HealthCalls::watch))));
     }
 

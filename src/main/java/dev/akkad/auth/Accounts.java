@@ -78,8 +78,8 @@ public final class Accounts {
             return true;
         }
         Rights rights = rightsOfUser.computeIfAbsent(user.name(), name -> rights(user));
-        return (wanted == Permission.Type.WRITE || rights.read().covers(key, end))
-                && (wanted == Permission.Type.READ || rights.write().covers(key, end));
+        return (wanted.equals(Permission.Type.WRITE) || rights.read().covers(key, end))
+                && (wanted.equals(Permission.Type.READ) || rights.write().covers(key, end));
     }
 
     private Rights rights(User user) {

@@ -10,14 +10,18 @@ import dev.akkad.base.ProtoWriter;
  * @param end empty = the single key, one zero byte = all keys from {@code key} on, else half open [key, end)
  */
 public record Permission(Type type, Bytes key, Bytes end) implements Comparable<Permission> {
-    /** In the order of their numbers on the wire. */
-    public enum Type {
-        READ,
-        WRITE,
-        READWRITE;
+    /** By its number on the wire. As in etcd, any other than these three is kept and permits nothing. */
+    public record Type(int number) {
+        public static final Type READ = new Type(0);
+        public static final Type WRITE = new Type(1);
+        public static final Type READWRITE = new Type(2);
+
+        public boolean isKnown() {
+            return covers(READ) || covers(WRITE);
+        }
 
         boolean covers(Type wanted) {
-            return this == READWRITE || this == wanted;
+            return equals(READWRITE) || equals(wanted);
         }
     }
 
@@ -47,7 +51,7 @@ public record Permission(Type type, Bytes key, Bytes end) implements Comparable<
 
     Bytes encode() {
         return new ProtoWriter(16 + key.length() + end.length())
-                .varint(TYPE, type.ordinal())
+                .varint(TYPE, type.number())
                 .bytes(KEY, key)
                 .bytes(END, end)
                 .toBytes();
@@ -60,7 +64,7 @@ public record Permission(Type type, Bytes key, Bytes end) implements Comparable<
         ProtoReader reader = new ProtoReader(encoded);
         while (reader.next()) {
             switch (reader.field()) {
-                case TYPE -> type = Type.values()[(int) reader.varint()];
+                case TYPE -> type = new Type((int) reader.varint());
                 case KEY -> key = reader.bytes();
                 case END -> end = reader.bytes();
                 default -> reader.skip();

@@ -9,6 +9,7 @@ import dev.akkad.base.Dispatch;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -292,16 +293,16 @@ final class AuthApplier {
             return new Outcome.Done(new Response.AuthStatus(revision, at.isEnabled(), at.revision()));
         }
         if (request instanceof AuthRequest.UserList) {
-            return new Outcome.Done(new Response.Names(revision, at.userNames()));
+            return new Outcome.Done(new Response.Names(revision, byBytes(at.userNames())));
         }
         if (request instanceof AuthRequest.RoleList) {
-            return new Outcome.Done(new Response.Names(revision, at.roleNames()));
+            return new Outcome.Done(new Response.Names(revision, byBytes(at.roleNames())));
         }
         if (request instanceof AuthRequest.UserGet get) {
             User user = at.user(get.name());
             return user == null
                     ? refused(EtcdError.USER_NOT_FOUND)
-                    : new Outcome.Done(new Response.Names(revision, user.roles()));
+                    : new Outcome.Done(new Response.Names(revision, byBytes(user.roles())));
         }
         if (request instanceof AuthRequest.RoleGet get) {
             Role role = at.role(get.name());
@@ -314,5 +315,12 @@ final class AuthApplier {
 
     private static List<Permission> shown(Role role) {
         return role.name().equals(Role.ROOT) ? List.of(Permission.EVERYTHING) : role.permissions();
+    }
+
+    /** Go's order; Java's differs beyond U+FFFF. */
+    private static List<String> byBytes(List<String> names) {
+        return names.stream()
+                .sorted(Comparator.comparing(name -> Bytes.utf8(name)))
+                .toList();
     }
 }

@@ -17,9 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 class AuthRules {
     private final Leases leases;
+    private boolean isForLog;
 
     AuthRules(Leases leases) {
         this.leases = leases;
+    }
+
+    /** Entries are judged as by the first release: an empty range needs a permission around both its ends. */
+    final AuthRules forLog() {
+        isForLog = true;
+        return this;
     }
 
     /** Whether {@code asker} has shown a name: that of a certificate or of an old token will do, as in etcd. */
@@ -29,13 +36,15 @@ class AuthRules {
     }
 
     /**
-     * In whose name a request goes into the log. A name is enough to be granted a lease, but members of earlier
-     * releases want a present user when they apply it, and all must decide alike.
+     * In whose name a request goes into the log. Members of all releases must decide alike when they apply it, so what
+     * touches no key, and only earlier releases refuse, goes in the name of the cluster.
      */
     final Asker proposer(Accounts accounts, Asker asker, Request request) {
         boolean isHarmless = request instanceof Request.LeaseGrant
-                && named(accounts, asker) == null
-                && somebody(accounts, asker) != null;
+                ? named(accounts, asker) == null && somebody(accounts, asker) != null
+                : request instanceof Request.DeleteRange delete
+                        && delete.range().isEmpty()
+                        && op(accounts, asker, delete) == null;
         return isHarmless ? Asker.SELF : asker;
     }
 
@@ -91,7 +100,8 @@ class AuthRules {
             return error;
         }
         User user = accounts.user(asker.user());
-        boolean permits = user != null && accounts.permits(user, range.key(), range.end(), wanted);
+        Bytes end = !isForLog && range.isEmpty() ? Bytes.EMPTY : range.end();
+        boolean permits = user != null && accounts.permits(user, range.key(), end, wanted);
         return permits ? null : EtcdError.PERMISSION_DENIED;
     }
 

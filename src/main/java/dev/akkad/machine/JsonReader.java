@@ -4,6 +4,8 @@ import dev.akkad.base.Checks;
 
 /** Reads the little JSON that etcd stores, token by token; damage is an {@link IllegalArgumentException}. */
 final class JsonReader {
+    private static final int DEPTH_MAX = 100;
+
     private final String text;
     private int position;
 
@@ -73,19 +75,24 @@ final class JsonReader {
     }
 
     void skipValue() {
+        skipValue(0);
+    }
+
+    private void skipValue(int depth) {
+        Checks.require(depth < DEPTH_MAX, "nested too deeply at %d", position);
         switch (peek()) {
             case '"' -> string();
             case '{' -> {
                 beginObject();
                 while (hasNextInObject()) {
                     name();
-                    skipValue();
+                    skipValue(depth + 1);
                 }
             }
             case '[' -> {
                 beginArray();
                 while (hasNextInArray()) {
-                    skipValue();
+                    skipValue(depth + 1);
                 }
             }
             case 't', 'f' -> bool();

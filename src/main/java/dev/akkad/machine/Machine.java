@@ -69,7 +69,7 @@ public final class Machine {
         this.auth = new AuthApplier(records, keyspace);
         this.rules = rules.apply(leases);
         Applier lowest = new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth);
-        this.guard = new AuthLayer(auth, this.rules, lowest);
+        this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), lowest);
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
         this.reads = new Reads(keyspace, compactionHashes);
         this.appliedIndex = afterRestart(store.appliedIndex());

@@ -17,7 +17,10 @@ public enum Protocol {
      * Members tell their protocol, the log says which one all speak, transactions may be 128 levels deep, and leases
      * may have checkpoints.
      */
-    SECOND("3.7.0");
+    SECOND("3.7.0"),
+
+    /** Permissions may have any number as their type. */
+    THIRD("3.7.0");
 
     /** What this program speaks. */
     public static final Protocol CURRENT = values()[values().length - 1];
@@ -44,6 +47,11 @@ public enum Protocol {
     /** Empty when only a newer program knows it. */
     public static Optional<Protocol> of(int number) {
         return number > CURRENT.number() ? Optional.empty() : Optional.of(values()[Math.max(number, 1) - 1]);
+    }
+
+    /** What the log says when all speak this. The third is rarely used, and saying it would bar the way back. */
+    public Protocol logged() {
+        return this == THIRD ? SECOND : this;
     }
 
     public boolean includes(Protocol other) {

@@ -32,6 +32,7 @@ final class ApplyMeter {
     private long lastId;
     private long compactingSinceNanos;
     private long compactedRevisions;
+    private long compactingTo;
 
     ApplyMeter(MemberContext member) {
         this.clock = member.clock();
@@ -120,6 +121,10 @@ final class ApplyMeter {
             countTxn(operations(txn, response));
         } else if (request instanceof Request.LeaseRevoke) {
             countDeletes(applied.events());
+        } else if (request instanceof Request.Compact compact) {
+            compactingTo = compact.revision();
+        } else {
+            Milestones.applied(request);
         }
         applied.leaseChanges().forEach(this::count);
     }
@@ -196,6 +201,10 @@ final class ApplyMeter {
             keys.compactions.add(now - compactingSinceNanos);
             keys.lastCompactionSeconds.set(clock.wallMillis() / 1000);
         }
+        if (compactingTo > 0) {
+            Milestones.compacted(compactingTo, now - compactingSinceNanos);
+        }
+        compactingTo = 0;
         compactingSinceNanos = 0;
         compactedRevisions = 0;
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Changes of the membership that this member's clients wait for, by request id. It outlives every actor; an answer is
- * given once. There is no time-out but the client's own, as in etcd.
+ * given once.
  */
 final class ChangeRequests {
     static final int REQUESTS_MAX = 64;
@@ -18,7 +18,8 @@ final class ChangeRequests {
      * @param strict whether enough members must have started
      * @param after index that was committed when the client asked
      */
-    record Waiting(long id, MemberChange change, boolean strict, long after, Reply<Outcome> reply) {}
+    record Waiting(
+            long id, MemberChange change, boolean strict, long after, long startedMillis, Reply<Outcome> reply) {}
 
     private final Map<Long, Waiting> byId = new ConcurrentSkipListMap<>();
 

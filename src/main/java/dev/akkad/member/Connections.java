@@ -21,6 +21,13 @@ final class Connections {
         });
     }
 
+    /** Anything came from a member that has never answered: it counts from now, not from the next probe. */
+    void met(long peer, Clock clock) {
+        if (!heard.containsKey(peer)) {
+            heard(peer, clock.monotonicMillis());
+        }
+    }
+
     /** Forgets who is no member any more. */
     void keepOnly(Collection<Long> peers) {
         heard.keySet().retainAll(peers);

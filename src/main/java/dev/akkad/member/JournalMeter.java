@@ -2,9 +2,15 @@ package dev.akkad.member;
 
 import dev.akkad.member.journal.JournalLogs;
 import dev.akkad.member.meter.RaftMeters;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Measures each write of the journal, on the journal's thread. */
 final class JournalMeter implements JournalLogs.WriteListener {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalMeter.class);
+    private static final Duration SLOW = Duration.ofSeconds(1);
+
     private final MemberContext member;
     private final RaftMeters meters;
     private long encodingNanos;
@@ -21,6 +27,12 @@ final class JournalMeter implements JournalLogs.WriteListener {
 
     @Override
     public void written(long payloadBytes, long nanos) {
+        if (nanos > SLOW.toNanos()) {
+            LOG.atWarn()
+                    .addKeyValue("took", Duration.ofNanos(nanos))
+                    .addKeyValue("expected-duration", SLOW)
+                    .log("slow fdatasync");
+        }
         meters.journalBytes.add(payloadBytes);
         meters.journalWrites.add(encodingNanos + nanos);
         member.metrics().journalFsynced(nanos / 1e9);

@@ -209,7 +209,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
                         settings.limits().quotaBytes(),
                         settings.reconfiguration().learnersMax()));
         if (machine.appliedIndex() > member.appliedIndex) {
-            member.identities.tokens().clear(); // from a snapshot, which does not tell whose were revoked
+            member.identities.tokens().skipTo(machine.appliedIndex());
         }
         boolean isNew = machine.appliedIndex() == 0 && machine.members().isEmpty();
         if (isNew && !settings.founding().isEmpty()) {
@@ -249,6 +249,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         if (above > 0 && !member.comparedFirst && store.sizeBytes() - store.sizeInUseBytes() >= above) {
             upkeep.defragment(0);
             advanceDefragment();
+        } else if (above > 0 && !member.comparedFirst) {
+            getContext().getLog().info("Skipping defragmentation: it would free less than {} bytes", above);
         }
         member.comparedFirst = true;
     }
@@ -403,7 +405,9 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         }
         Applied applied = machine.applyMemberChange(
                 entry.index(), entry.term(), MemberChange.of(kind(change.type()), change.memberId(), change.context()));
-        getContext().getLog().info("membership changed: {} {}", change.type(), Long.toHexString(change.memberId()));
+        if (applied.outcome() instanceof Outcome.Done) {
+            Milestones.membersChanged(change);
+        }
         changes.add(new Answer(MemberChange.requestId(change.context()), applied.outcome()));
     }
 

@@ -43,7 +43,8 @@ final class LeadershipLog {
                 .addKeyValue("expected-duration", Duration.ofMillis(expectedMillis))
                 .addKeyValue("exceeded-duration", Duration.ofMillis(late))
                 .addKeyValue("cause", cause(Duration.ofMillis(expectedMillis + late)))
-                .log("leader failed to send out heartbeat on time; took too long, the process was held up");
+                .log("leader failed to send out heartbeat on time; took too long, the process was held up;"
+                        + " leader is overloaded likely from slow disk");
     }
 
     private String cause(Duration held) {
@@ -119,11 +120,12 @@ final class LeadershipLog {
         if (changed) {
             noteLeader(raft.leader());
             LOG.info(
-                    "member {} at term {}: leader {} (was {})",
+                    "member {} at term {}: leader {} (was {}); {} leader",
                     Long.toHexString(raft.id()),
                     raft.term(),
                     Long.toHexString(raft.leader()),
-                    Long.toHexString(old.leader()));
+                    Long.toHexString(old.leader()),
+                    found ? "elected" : "lost");
         }
         return found;
     }

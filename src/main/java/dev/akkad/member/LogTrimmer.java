@@ -45,6 +45,7 @@ final class LogTrimmer {
             return 0;
         }
         asked = upTo;
+        Milestones.savedSnapshot(upTo);
         return upTo;
     }
 }

@@ -333,6 +333,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
                 ports.stores().adopt(index);
                 member.storeReplaced(); // or who asks once more before the new one is open would be believed
                 member.meters.raft().adopting.decrement();
+                Milestones.appliedSnapshot(index);
             } catch (IOException e) {
                 return onFatal(
                         new Fatal(Ending.DISK, "cannot adopt the snapshot at " + index + ": " + e.getMessage(), e));

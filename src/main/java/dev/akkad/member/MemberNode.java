@@ -6,6 +6,7 @@ import akka.actor.typed.DispatcherSelector;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Defect;
 import dev.akkad.machine.Asker;
+import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
@@ -52,6 +53,7 @@ public final class MemberNode implements Member {
     MemberNode(MemberContext member) {
         this.member = member;
         this.membership = new MembershipCalls(member);
+        member.meters.raft().proposalsPending = member.pending::proposals;
     }
 
     MembershipCalls membership() {
@@ -220,12 +222,20 @@ public final class MemberNode implements Member {
         if (invalid.isPresent()) {
             refuse(reply, invalid.get());
         } else if (Machine.isReadOnly(request)) {
-            read(caller, request, reply);
+            read(caller, request, request instanceof AuthRequest ? endingAsProposal(reply) : reply);
         } else if (caller == Caller.NOBODY) {
             propose(machine, Asker.NOBODY, request, reply);
         } else {
             identified(caller, reply, (same, asker) -> propose(same, same.proposer(asker, request), request, reply));
         }
+    }
+
+    /** etcd sends questions about users through its log, and without a leader they end as writes do. */
+    private Reply<Outcome> endingAsProposal(Reply<Outcome> reply) {
+        return outcome -> reply.complete(
+                outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT)) && member.raftView.leader() == 0
+                        ? new Outcome.Refused(EtcdError.DEADLINE_EXCEEDED)
+                        : outcome);
     }
 
     private void read(Caller caller, Request request, Reply<Outcome> reply) {
@@ -270,7 +280,19 @@ public final class MemberNode implements Member {
             refuse(reply, EtcdError.TOO_MANY_OPS); // nothing but its depth can make it so
             return;
         }
+        if (request instanceof AuthRequest.RoleGrantPermission grant
+                && !grant.permission().type().isKnown()
+                && !allHaveTold(machine, Protocol.THIRD)) {
+            refuse(reply, EtcdError.INVALID_AUTH_MANAGEMENT);
+            return;
+        }
         enqueue(id, payload, reply);
+    }
+
+    private boolean allHaveTold(Machine machine, Protocol protocol) {
+        return machine.members().stream()
+                .allMatch(other ->
+                        other.id() == member.settings().memberId() || member.protocols.speaks(other.id(), protocol));
     }
 
     private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {

@@ -35,9 +35,20 @@ public record MemberSettings(
      * @param tick granularity of Raft's time; a heartbeat and an election time-out are whole numbers of it
      * @param watchProgress interval of automatic progress notifications
      * @param slowApply a request whose applying takes longer is told of in the log
+     * @param preVote whether the member asks before it campaigns
      */
     public record Timing(
-            Duration tick, int heartbeatTicks, int electionTicks, Duration watchProgress, Duration slowApply) {
+            Duration tick,
+            int heartbeatTicks,
+            int electionTicks,
+            Duration watchProgress,
+            Duration slowApply,
+            boolean preVote) {
+        public Timing(
+                Duration tick, int heartbeatTicks, int electionTicks, Duration watchProgress, Duration slowApply) {
+            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true);
+        }
+
         public Duration electionTimeout() {
             return tick.multipliedBy(electionTicks);
         }

@@ -51,7 +51,8 @@ final class MembershipCalls {
             return;
         }
         long after = Math.max(1, member.raftView.committed()); // the first entry is a leader's own
-        member.changes.register(new ChangeRequests.Waiting(member.nextId(), change, strict, after, reply));
+        member.changes.register(new ChangeRequests.Waiting(
+                member.nextId(), change, strict, after, member.clock().monotonicMillis(), reply));
         target.tell(MembershipDesk.Look.NOW);
     }
 

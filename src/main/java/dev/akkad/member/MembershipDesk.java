@@ -7,6 +7,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.member.codec.PeerCodec;
 import java.time.Duration;
@@ -77,11 +79,26 @@ final class MembershipDesk extends AbstractBehavior<MembershipDesk.Command> {
 
     private void bring(ChangeRequests.Waiting waiting) {
         PeerMessage.ChangeRefused refusal = refusals.get(waiting.id());
-        if (refusal == null) {
+        if (refusal == null && isOverdue(waiting)) {
+            member.changes.complete(waiting.id(), new Outcome.Refused(EtcdError.NO_LEADER));
+        } else if (refusal == null) {
             ask(waiting);
         } else if (refusal.appliedIndex() <= member.appliedIndex) {
             member.changes.complete(waiting.id(), new Outcome.Refused(refusal.error()));
         }
+    }
+
+    /** As in etcd, only a promotion gives up waiting for a leader. */
+    private boolean isOverdue(ChangeRequests.Waiting waiting) {
+        long waited = member.clock().monotonicMillis() - waiting.startedMillis();
+        return waiting.change().kind() == MemberChange.Kind.PROMOTE
+                && member.raftView.leader() == 0
+                && waited
+                        >= member.settings()
+                                .timing()
+                                .requestTimeout()
+                                .minus(LOOK)
+                                .toMillis();
     }
 
     private void ask(ChangeRequests.Waiting waiting) {

@@ -2,6 +2,7 @@ package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
+import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.StateHash;
@@ -32,8 +33,16 @@ public sealed interface PeerMessage {
      * @param offset number of this piece, from 0; the receiver asks again from 0 when one is missing
      * @param last whether the state is complete with this piece
      * @param checksum CRC-32C of all pieces so far
+     * @param tokens with the last piece, the simple tokens that the entries up to {@code index} issued
      */
-    record SnapshotChunk(long index, long term, long offset, boolean last, int checksum, Bytes data)
+    record SnapshotChunk(
+            long index,
+            long term,
+            long offset,
+            boolean last,
+            int checksum,
+            Bytes data,
+            @LaterField List<AuthChange.TokenIssued> tokens)
             implements PeerMessage {}
 
     /** A member with an empty log asks whether the receiver has known it with another. */
@@ -121,13 +130,16 @@ public sealed interface PeerMessage {
      *
      * @param protocol number of the {@link dev.akkad.machine.Protocol} that the sender of this message speaks, 0 = the
      *     first
-     * @param source hash of the snapshot that the sender was restored from, 0 = none
+     * @param source hash of the snapshot that the sender was restored from, 1 = none, 0 = not known
+     * @param wallMillis the time of day at the sender of this message, 0 = not told
      */
     record RoundTrip(
             long sentNanos,
             boolean echo,
             @LaterField int protocol,
-            @LaterField long source) implements PeerMessage {}
+            @LaterField long source,
+            @LaterField long wallMillis)
+            implements PeerMessage {}
 
     /** The receiver wrote the pieces before {@code nextOffset}, or gives the transfer up. */
     record SnapshotAck(long index, long nextOffset, boolean rejected) implements PeerMessage {}

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends every other member a small message each second and measures how long it is until it comes back: for metrics
- * and the log, never for a decision. Who does not answer before the next one is away.
+ * and the log, never for a decision. Who answers none between two of them is away.
  */
 final class PeerProbe {
     private static final Logger LOG = LoggerFactory.getLogger(PeerProbe.class);
@@ -25,12 +25,10 @@ final class PeerProbe {
     }
 
     /** What was sent at {@code sentNanos} came back. */
-    record Echoed(long from, long sentNanos) implements Command {}
+    record Echoed(long from, long sentNanos, long wallMillis) implements Command {}
 
     private final MemberContext member;
-    /** Probes that no answer has come to yet, by member. */
-    private final SortedMap<Long, Long> sentNanos = new TreeMap<>();
-
+    private final SortedMap<Long, ProbedLink> links = new TreeMap<>();
     private final SortedMap<Long, Boolean> active = new TreeMap<>();
 
     private PeerProbe(MemberContext member) {
@@ -54,10 +52,10 @@ final class PeerProbe {
             boolean gone = !peers.containsKey(id);
             if (gone) {
                 member.meters.peers().forget(Long.toHexString(id));
-                sentNanos.remove(id);
             }
             return gone;
         });
+        links.keySet().retainAll(peers.keySet());
         member.connections.keepOnly(peers.keySet());
         member.protocols.keepOnly(peers.keySet());
         peers.keySet().forEach(this::probe);
@@ -66,7 +64,12 @@ final class PeerProbe {
 
     /** Says by the way which protocol this member speaks, and what it was restored from. */
     static PeerMessage.RoundTrip roundTrip(MemberContext member, long sentNanos, boolean echo) {
-        return new PeerMessage.RoundTrip(sentNanos, echo, Protocol.CURRENT.number(), member.source);
+        return new PeerMessage.RoundTrip(
+                sentNanos,
+                echo,
+                Protocol.CURRENT.number(),
+                member.source,
+                member.clock().wallMillis());
     }
 
     private SortedMap<Long, String> peers() {
@@ -80,19 +83,22 @@ final class PeerProbe {
     }
 
     private void probe(long peer) {
-        if (sentNanos.containsKey(peer)) {
+        ProbedLink link = links.computeIfAbsent(peer, ProbedLink::new);
+        if (link.isSilent()) {
             member.meters.peers().sendFailures.of(Long.toHexString(peer)).increment();
             show(peer, false);
         }
         long now = member.clock().monotonicNanos();
-        sentNanos.put(peer, now);
+        link.sent(now);
         member.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(member, now, false)));
     }
 
     private Behavior<Command> onEchoed(Echoed echo) {
-        if (sentNanos.remove(echo.from(), echo.sentNanos())) {
-            long took = member.clock().monotonicNanos() - echo.sentNanos();
-            member.meters.peers().roundTrips.of(Long.toHexString(echo.from())).add(took);
+        ProbedLink link = links.get(echo.from());
+        if (link != null
+                && link.answered(
+                        echo, member.clock().monotonicNanos(), member.clock().wallMillis())) {
+            member.meters.peers().roundTrips.of(Long.toHexString(echo.from())).add(link.roundTripNanos());
             member.connections.heard(echo.from(), member.clock().monotonicMillis());
             show(echo.from(), true);
         }

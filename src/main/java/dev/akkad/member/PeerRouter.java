@@ -5,6 +5,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.raft.Message;
+import dev.akkad.store.Identity;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +57,7 @@ final class PeerRouter implements PeerTransport.Receiver {
             LOG.warn("dropped {} damaged bytes from {}: {}", payload.length(), Long.toHexString(from), e.getMessage());
             return;
         }
+        member.connections.met(from, member.clock());
         if (message instanceof PeerMessage.RaftBatch batch) {
             List<Message> genuine = batch.messages().stream()
                     .filter(m -> m.from() == from && m.to() == self)
@@ -82,17 +84,18 @@ final class PeerRouter implements PeerTransport.Receiver {
         Long before = sources.put(from, trip.source());
         if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
             LOG.error(
-                    "member {} was restored from another snapshot than this one, and is not heard",
+                    "member {} was restored from another snapshot than this one, or only one was; it is not heard",
                     Long.toHexString(from));
         }
         if (outvotedBy.remove(from) && differs(trip.source())) {
             guardian.tell(new MemberGuardian.Fatal(
                     Ending.REFUSED,
-                    "this member was restored from another snapshot than the majority; restore it from theirs",
+                    "this member was restored from another snapshot than the majority, or only one side was;"
+                            + " restore all members from one file",
                     null));
         }
         if (trip.echo()) {
-            probe.tell(new PeerProbe.Echoed(from, trip.sentNanos()));
+            probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), trip.wallMillis()));
         } else {
             Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(member, trip.sentNanos(), true));
             member.transport().send(from, PeerTransport.Lane.RAFT, echo);
@@ -106,7 +109,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     /** Members of different snapshots would apply one log to different data. Raft hears nobody who may be one. */
     private boolean sharesSource(long from, List<Message> messages) {
         Long source = sources.get(from);
-        if (source != null && !differs(source)) {
+        if (source == null ? member.source == Identity.NO_SNAPSHOT : !differs(source)) {
             return true;
         }
         if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {

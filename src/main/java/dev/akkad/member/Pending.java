@@ -103,6 +103,7 @@ final class Pending {
     private final ConcurrentHashMap<Long, Waiting> byId = new ConcurrentHashMap<>();
     private final Queue<Waiting> byAge = new ConcurrentLinkedQueue<>();
     private final AtomicInteger leaseRequests = new AtomicInteger();
+    private final AtomicInteger givenUp = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final QueueLimits limits;
 
@@ -145,6 +146,9 @@ final class Pending {
         }
         count(waiting, -1);
         Reply<Outcome> reply = waiting.reply;
+        if (waiting.kind() == Kind.PROPOSAL && !reply.isWanted()) {
+            givenUp.incrementAndGet();
+        }
         // It stays in the queue of ages while an older request waits, and must hold neither its call nor its entry.
         waiting.reply = ANSWERED;
         waiting.handed = null;
@@ -256,7 +260,7 @@ final class Pending {
     /**
      * Refuses what has waited since {@code startedBefore}. All requests wait equally long, so the oldest stand first.
      *
-     * @return the kind of each request that was refused
+     * @return the kind of each request that was refused while its client waited
      */
     synchronized List<Kind> expire(long startedBefore, Function<Waiting, EtcdError> reason) {
         List<Kind> failed = new ArrayList<>();
@@ -265,7 +269,9 @@ final class Pending {
             Outcome refusal = new Outcome.Refused(reason.apply(oldest));
             Reply<Outcome> reply = setAside(oldest) ? null : remove(oldest.id());
             if (reply != null) {
-                failed.add(oldest.kind());
+                if (reply.isWanted()) {
+                    failed.add(oldest.kind());
+                }
                 reply.complete(refusal);
             }
         }
@@ -282,6 +288,18 @@ final class Pending {
 
     int size() {
         return byId.size();
+    }
+
+    /** Writes that wait; looks at every request. */
+    long proposals() {
+        return byId.values().stream()
+                .filter(waiting -> waiting.kind() == Kind.PROPOSAL)
+                .count();
+    }
+
+    /** Writes that have ended since the last call, after their clients had gone. */
+    int takeGivenUp() {
+        return givenUp.getAndSet(0);
     }
 
     int leaseRequests() {

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Defect;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import java.time.Duration;
 import java.util.List;
@@ -136,7 +137,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             LOG.atInfo()
                     .addKeyValue("cluster-version", now.version())
                     .addKeyValue("protocol", now.protocol())
-                    .log("cluster version of all members");
+                    .log("updated cluster version");
         }
     }
 
@@ -150,7 +151,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
                 machine.clusterVersion(),
                 machine.protocol(),
                 machine.downgrade(),
-                member.protocols.lowest(others),
+                member.protocols.lowest(others).map(Protocol::logged),
                 now - startedAtMillis > HEARD_MILLIS);
     }
 

@@ -16,6 +16,6 @@ final class RaftTuning {
                 settings.limits().queues().batchBytes(),
                 INFLIGHT_APPENDS_MAX,
                 settings.limits().queues().inflightBytes(),
-                true);
+                settings.timing().preVote());
     }
 }

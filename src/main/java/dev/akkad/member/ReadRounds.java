@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Linearizable reads on their way through ReadIndex: all reads that wait together share one round.
@@ -18,6 +20,7 @@ import java.util.function.LongSupplier;
  * not given up: another one follows it, and whichever answer comes first counts.
  */
 final class ReadRounds {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadRounds.class);
     static final long RETRY_MILLIS = 500;
 
     /** Reads that may be answered once {@code index} is applied. */
@@ -70,6 +73,10 @@ final class ReadRounds {
 
     /** The core will not answer this round. */
     void dropped(long context) {
+        Round round = rounds.get(context);
+        if (round != null && !round.reads().isEmpty()) {
+            meters.failedRounds.increment();
+        }
         if (context == newest) {
             retryAtMillis = Long.MIN_VALUE;
         }
@@ -80,17 +87,21 @@ final class ReadRounds {
         return !rounds.isEmpty() && nowMillis >= retryAtMillis;
     }
 
-    /** Counts the rounds that have become late, and closes the oldest as long as nobody waits for them. */
+    /** Tells of rounds that have become late, and closes the oldest as long as nobody waits for them. */
     void tick(long nowMillis, LongPredicate isWaiting) {
         for (Round round : rounds.values()) {
             if (round.lateAtMillis() > tickedAtMillis && round.lateAtMillis() <= nowMillis) {
-                meters.slowRounds.increment();
+                LOG.warn("waiting for ReadIndex response took too long, retrying");
+                break;
             }
         }
         tickedAtMillis = nowMillis;
-        Iterator<Round> oldest = rounds.values().iterator();
-        while (oldest.hasNext() && oldest.next().reads().stream().noneMatch(read -> isWaiting.test(read.id()))) {
-            oldest.remove();
+        for (Iterator<Round> oldest = rounds.values().iterator(); oldest.hasNext(); oldest.remove()) {
+            List<MemberContext.Read> reads = oldest.next().reads();
+            if (reads.stream().anyMatch(read -> isWaiting.test(read.id()))) {
+                return;
+            }
+            meters.slowRounds.add(reads.isEmpty() ? 0 : 1);
         }
     }
 

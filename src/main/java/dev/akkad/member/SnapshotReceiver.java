@@ -185,6 +185,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
             spaceRetry = SPACE_RETRY;
             measure(current, received);
             whole.add(chunk.index());
+            member.identities.tokens().cameWithSnapshot(chunk.index(), chunk.tokens());
             raft.tell(new RaftMember.SnapshotReceived(chunk.index()));
             getContext().getLog().info("received snapshot at {} in {} pieces", chunk.index(), nextOffset);
         }

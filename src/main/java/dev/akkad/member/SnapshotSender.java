@@ -13,6 +13,7 @@ import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.store.CheckpointStore;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +158,13 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private void sendPiece(long offset, boolean isLast, Bytes piece) {
         checksum.update(piece.unsafeArray());
         PeerMessage chunk = new PeerMessage.SnapshotChunk(
-                snapshot.index(), snapshot.term(), offset, isLast, (int) checksum.getValue(), piece);
+                snapshot.index(),
+                snapshot.term(),
+                offset,
+                isLast,
+                (int) checksum.getValue(),
+                piece,
+                isLast ? member.identities.tokens().issuedUpTo(snapshot.index()) : List.of());
         member.transport().send(to, PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
     }
 
@@ -180,6 +187,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
             long took = member.clock().monotonicNanos() - startedNanos;
             meters.durations.of(peer()).add(took);
             member.meters.store().snapshots.add(took);
+            Milestones.sentSnapshot(index, peer());
         }
         return Behaviors.stopped();
     }

@@ -5,6 +5,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Refuses requests that have waited too long, and frees what they hold. It is an actor of its own, because clients need
@@ -32,14 +34,13 @@ final class Timeouts {
     static void refuseOverdue(MemberContext member) {
         Pending pending = member.pending;
         long timeout = member.settings().timing().requestTimeout().toMillis();
-        for (Pending.Kind kind :
-                pending.expire(member.clock().monotonicMillis() - timeout, waiting -> reason(member, waiting))) {
-            if (kind == Pending.Kind.PROPOSAL) {
-                member.proposalsFailed.incrementAndGet();
-                member.metrics().proposalFailed();
-            } else if (kind == Pending.Kind.READ) {
-                member.meters.reads().failedRounds.increment();
-            }
+        List<Pending.Kind> expired =
+                pending.expire(member.clock().monotonicMillis() - timeout, waiting -> reason(member, waiting));
+        for (int failed = Collections.frequency(expired, Pending.Kind.PROPOSAL) + pending.takeGivenUp();
+                failed > 0;
+                failed--) {
+            member.proposalsFailed.incrementAndGet();
+            member.metrics().proposalFailed();
         }
         // Without a leader nobody takes from these queues.
         if (!Defect.EXPIRED_STAY_QUEUED.isOn()) {

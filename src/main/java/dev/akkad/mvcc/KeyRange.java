@@ -22,6 +22,10 @@ public record KeyRange(Bytes key, Bytes end) {
         return end.equals(OPEN_END);
     }
 
+    public boolean isEmpty() {
+        return !isSingle() && !isOpenEnded() && key.compareTo(end) >= 0;
+    }
+
     public boolean contains(Bytes candidate) {
         if (isSingle()) {
             return key.equals(candidate);

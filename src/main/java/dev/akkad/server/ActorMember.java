@@ -2,7 +2,6 @@ package dev.akkad.server;
 
 import dev.akkad.api.ApiSettings;
 import dev.akkad.api.ClientPort;
-import dev.akkad.api.ListenAddress;
 import dev.akkad.api.Metrics;
 import dev.akkad.member.Ending;
 import dev.akkad.member.MemberSettings;
@@ -15,7 +14,6 @@ import dev.akkad.tls.TlsContext;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -147,6 +145,7 @@ public final class ActorMember implements RunningMember {
         }
         Identity identity = new Identity(ids.clusterId(), memberId, settings.name());
         directory.found(identity);
+        directory.restoredFrom(Identity.NO_SNAPSHOT);
         return identity;
     }
 
@@ -184,8 +183,8 @@ public final class ActorMember implements RunningMember {
                         client.keepalive().minTime())
                 .withPings(client.keepalive().interval(), client.keepalive().timeout());
         return new ApiSettings(
-                addresses(client.listenUrls(), tls),
-                addresses(client.metricsUrls(), tls),
+                Listeners.forClients(client, tls),
+                Listeners.forMetrics(client, tls),
                 Runtime.getRuntime().availableProcessors(),
                 Duration.ofMillis(settings.timing().electionMillis()),
                 ApiSettings.Version.DEFAULT,
@@ -193,13 +192,6 @@ public final class ActorMember implements RunningMember {
                 new ApiSettings.Http(
                         client.jsonGateway(), Set.copyOf(client.corsOrigins()), Set.copyOf(client.hostWhitelist())),
                 notices);
-    }
-
-    private static List<ListenAddress> addresses(List<EtcdUrl> urls, @Nullable TlsContext tls) {
-        List<ListenAddress> addresses = new ArrayList<>();
-        urls.forEach(url -> addresses.add(new ListenAddress(
-                url.host(), url.isUnix() ? ListenAddress.UNIX : url.port(), url.isTls() ? tls : null)));
-        return addresses;
     }
 
     private static int exitCode(Ending ending) {

@@ -16,6 +16,7 @@ import java.util.List;
  * @param corsOrigins origins allowed to browsers; {@code *} = all
  * @param hostWhitelist host names accepted without TLS; {@code *} = all
  * @param extensiveMetrics whether request durations are kept per method
+ * @param reusePort whether other processes may listen on the same addresses
  */
 public record ClientSettings(
         List<EtcdUrl> listenUrls,
@@ -27,7 +28,8 @@ public record ClientSettings(
         boolean jsonGateway,
         List<String> corsOrigins,
         List<String> hostWhitelist,
-        boolean extensiveMetrics) {
+        boolean extensiveMetrics,
+        boolean reusePort) {
 
     /**
      * @param minTime a client that pings more often is sent away with {@code too_many_pings}

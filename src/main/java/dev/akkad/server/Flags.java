@@ -75,7 +75,7 @@ final class Flags {
                         "Members always wait a whole election time-out."),
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
                 honoured("listen-client-urls", URLS, "http://localhost:2379", "Where to listen for clients."),
-                refused("listen-client-http-urls", URLS, "", "Not supported."),
+                honoured("listen-client-http-urls", URLS, "", "Serve HTTP and JSON here, and only gRPC there."),
                 ignored("max-snapshots", UINT, "5", "There are no snapshot files."),
                 ignored("max-wals", UINT, "5", "There are no log files to keep."),
                 ignored("memory-mlock", BOOL, "false", "Memory is not locked.").orExperimental(),
@@ -91,7 +91,7 @@ final class Flags {
                 honoured(
                         "grpc-keepalive-interval", DURATION, "2h", "A client silent for so long is pinged; 0 = never."),
                 honoured("grpc-keepalive-timeout", DURATION, "20s", "Wait for the answer before it is given up."),
-                refused("socket-reuse-port", BOOL, "false", "Not supported: ports are not shared."),
+                honoured("socket-reuse-port", BOOL, "false", "Let other processes listen on the client ports too."),
                 honoured("socket-reuse-address", BOOL, "false", "Addresses in TIME_WAIT are reused in any case."),
                 honoured("enable-grpc-gateway", BOOL, "true", "Serve the API as JSON under /v3/ too."),
                 ignored("raft-read-timeout", DURATION, "5s", "Members find dead connections by heartbeats."),
@@ -129,7 +129,7 @@ final class Flags {
                         BOOL,
                         "true",
                         "Refuse changes of the membership that risk the quorum."),
-                refused("pre-vote", BOOL, "true", "Members always ask before they campaign."),
+                honoured("pre-vote", BOOL, "true", "Ask the others before beginning an election."),
                 honoured("auto-compaction-mode", TEXT, "periodic", "periodic or revision."),
                 honoured("auto-compaction-retention", TEXT, "0", "30m, 1 (hour), or revisions to keep; 0 = off."),
                 ignored("v2-deprecation", TEXT, "not-yet", "There is no v2 store."));

@@ -61,7 +61,12 @@ final class MemberWiring {
         Duration tick = Duration.ofNanos(timing.heartbeatMillis() * 1_000_000L / ticksPerHeartbeat);
         int electionTicks = (int) (Duration.ofMillis(timing.electionMillis()).toNanos() / tick.toNanos());
         return new MemberSettings.Timing(
-                tick, ticksPerHeartbeat, electionTicks, timing.watchProgressNotify(), timing.slowApply());
+                tick,
+                ticksPerHeartbeat,
+                electionTicks,
+                timing.watchProgressNotify(),
+                timing.slowApply(),
+                timing.preVote());
     }
 
     private static MemberSettings.Limits limits(Limits limits) {

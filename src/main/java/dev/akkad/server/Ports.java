@@ -5,6 +5,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -23,21 +24,20 @@ final class Ports {
 
     /** @throws StartupException such as {@code listen tcp 127.0.0.1:2379: bind: address already in use} */
     static void requireFree(List<ServerSettings> members) {
-        List<EtcdUrl> urls = new ArrayList<>();
-        for (ServerSettings settings : members) {
-            urls.add(settings.peer().listenUrl());
-            urls.addAll(settings.client().listenUrls());
-            urls.addAll(settings.client().httpUrls());
-            urls.addAll(settings.client().metricsUrls());
-        }
         List<ServerSocket> open = new ArrayList<>();
         try {
             // All stay open until the last is bound, so that one address given twice is found too.
-            for (EtcdUrl url : urls) {
-                if (url.isUnix()) {
-                    clear(Path.of(url.host()));
-                } else {
-                    open.add(bind(url));
+            for (ServerSettings settings : members) {
+                open.add(bind(settings.peer().listenUrl(), false));
+                ClientSettings client = settings.client();
+                for (List<EtcdUrl> urls : List.of(client.listenUrls(), client.httpUrls(), client.metricsUrls())) {
+                    for (List<EtcdUrl> same : Listeners.bySocket(urls)) {
+                        if (same.get(0).isUnix()) {
+                            clear(Path.of(same.get(0).host()));
+                        } else {
+                            open.add(bind(same.get(0), client.reusePort()));
+                        }
+                    }
                 }
             }
         } finally {
@@ -59,7 +59,7 @@ final class Ports {
         throw StartupException.refused("no two free ports in a row on the loopback interface");
     }
 
-    private static ServerSocket bind(EtcdUrl url) {
+    private static ServerSocket bind(EtcdUrl url, boolean isShared) {
         String address = url.address();
         try {
             InetAddress host = InetAddress.getByName(url.host());
@@ -67,6 +67,9 @@ final class Ports {
             ServerSocket socket = new ServerSocket();
             try {
                 socket.setReuseAddress(true);
+                if (isShared) {
+                    socket.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+                }
                 socket.bind(new InetSocketAddress(host, url.port()));
                 return socket;
             } catch (IOException e) {

@@ -32,7 +32,8 @@ final class SecurityReader {
     }
 
     private TransportSecurity.@Nullable Side client(Protocols protocols) {
-        List<EtcdUrl> listen = values.urls("listen-client-urls");
+        List<EtcdUrl> listen = new ArrayList<>(values.urls("listen-client-urls"));
+        listen.addAll(values.urls("listen-client-http-urls"));
         List<EtcdUrl> metrics = values.urls("listen-metrics-urls");
         boolean hasFiles = values.isSet("cert-file") || values.isSet("key-file");
         for (EtcdUrl url : listen) {

@@ -285,7 +285,8 @@ final class SettingsReader {
                 values.bool("enable-grpc-gateway"),
                 commaList("cors"),
                 commaList("host-whitelist"),
-                metrics.equals("extensive"));
+                metrics.equals("extensive"),
+                values.bool("socket-reuse-port"));
     }
 
     private Limits limits() {

@@ -232,7 +232,7 @@ public final class DataDir implements Closeable {
     }
 
     /** Notes the hash of the snapshot that it was made of. */
-    synchronized void restoredFrom(long source) throws IOException {
+    public synchronized void restoredFrom(long source) throws IOException {
         Directories.replace(layout.identity(), identity().orElseThrow().encode(source));
     }
 

@@ -12,9 +12,12 @@ import java.util.zip.CRC32C;
  * Whose data directory it is: the cluster, the member in it, and the format of everything beside it.
  *
  * <p>On disk: lines {@code format=1}, {@code cluster-id=…}, {@code member-id=…} (lower-case hex, as etcd prints
- * ids), {@code name=…}, after a restore {@code restored-from=…}, and {@code crc32c=…} over the lines before it.
+ * ids), {@code name=…}, of a founder {@code restored-from=…}, and {@code crc32c=…} over the lines before it.
  */
 public record Identity(long clusterId, long memberId, String name) {
+    /** The source of a member that founded its cluster empty. */
+    public static final long NO_SNAPSHOT = 1;
+
     private static final String FORMAT = "1";
     private static final String SOURCE = "restored-from=";
 
@@ -22,7 +25,7 @@ public record Identity(long clusterId, long memberId, String name) {
         require(name.chars().noneMatch(Character::isISOControl), "name: %s (expected: no control characters)", name);
     }
 
-    /** @param source hash of the snapshot that the directory was restored from, 0 = none */
+    /** @param source hash of the snapshot that the directory was restored from, 0 = not known */
     byte[] encode(long source) {
         String lines = "format=" + FORMAT + "\ncluster-id=" + Long.toHexString(clusterId) + "\nmember-id="
                 + Long.toHexString(memberId) + "\nname=" + name + "\n"

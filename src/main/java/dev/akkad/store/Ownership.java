@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -32,6 +33,8 @@ public final class Ownership {
                     Files.setAttribute(path, USER, user, LinkOption.NOFOLLOW_LINKS);
                 }
             }
+        } catch (FileSystemException e) {
+            // A root that may not give files away, as in a container without capabilities: they are whole anyway.
         }
     }
 

@@ -112,7 +112,7 @@ final class AuthEntries {
 
     static dev.akkad.wire.pb.authpb.Permission permission(Permission permission) {
         return dev.akkad.wire.pb.authpb.Permission.newBuilder()
-                .setPermTypeValue(permission.type().ordinal())
+                .setPermTypeValue(permission.type().number())
                 .setKey(ByteStrings.of(permission.key()))
                 .setRangeEnd(ByteStrings.of(permission.end()))
                 .build();

@@ -3,7 +3,6 @@ package dev.akkad.wire;
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.AuthRequest;
-import dev.akkad.machine.EtcdError;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleDeleteRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
@@ -52,23 +51,9 @@ public final class AuthMessages {
         return new AuthRequest.RoleDelete(request.getRole());
     }
 
-    /** Why a grant cannot be carried out whatever the state is, or null. */
-    public static @Nullable EtcdError refusal(AuthRoleGrantPermissionRequest request) {
-        if (!request.hasPerm()) {
-            return EtcdError.PERMISSION_NOT_GIVEN;
-        }
-        return request.getPerm().getPermType() == dev.akkad.wire.pb.authpb.Permission.Type.UNRECOGNIZED
-                ? EtcdError.INVALID_AUTH_MANAGEMENT
-                : null;
-    }
-
     public static AuthRequest.RoleGrantPermission of(AuthRoleGrantPermissionRequest request) {
         dev.akkad.wire.pb.authpb.Permission given = request.getPerm();
-        Permission.Type type = switch (given.getPermType()) {
-            case WRITE -> Permission.Type.WRITE;
-            case READWRITE -> Permission.Type.READWRITE;
-            case READ, UNRECOGNIZED -> Permission.Type.READ;
-        };
+        Permission.Type type = new Permission.Type(given.getPermTypeValue());
         return new AuthRequest.RoleGrantPermission(
                 request.getName(),
                 new Permission(type, ByteStrings.bytes(given.getKey()), ByteStrings.bytes(given.getRangeEnd())));

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import dev.akkad.machine.NewerProtocolException;
+import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
@@ -62,7 +63,7 @@ final class KnownParts {
             for (Object each : values) {
                 if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                     requireAll((Message) each);
-                } else if (each instanceof EnumValueDescriptor number) {
+                } else if (each instanceof EnumValueDescriptor number && !(message instanceof Permission)) {
                     requireNumber(number.getIndex() < 0, number.getNumber(), message);
                 }
             }

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,7 @@ final class FakeMember implements Member, AutoCloseable {
     /** Asked first, on the loop of the call: true = it has taken the request. */
     volatile BiPredicate<Request, Reply<Outcome>> first = (request, reply) -> false;
 
+    final AtomicInteger keepAlives = new AtomicInteger();
     final Queue<Caller> callers = new ConcurrentLinkedQueue<>();
     volatile boolean authEnabled;
 
@@ -117,6 +119,7 @@ final class FakeMember implements Member, AutoCloseable {
 
     @Override
     public void keepAlive(long leaseId, Reply<Outcome> reply) {
+        keepAlives.incrementAndGet();
         thread.execute(() -> reply.complete(lessor.apply(leaseId)));
     }
 

@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Damage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,5 +149,16 @@ final class JsonObjectsTest implements JsonObjects.Sink {
         objects.resume();
 
         assertThat(found).containsExactly("{\"n\":1}", "{\"n\":2}", "{\"n\":3}", "end");
+    }
+
+    @Test
+    void damagedInput() {
+        Damage.check(Damage.utf8(List.of("{\"ü\":[1,{\"b\":\"\\u00e9\"},null]} {\"c\":-1.5e3}")), input -> {
+            found.clear();
+            JsonObjects damaged = new JsonObjects(this, 100_000);
+            damaged.feed(input);
+            damaged.end();
+            assertThat(found).last().asString().matches("(?s)end|malformed: .*|too long: .*");
+        });
     }
 }

@@ -1,11 +1,13 @@
 package dev.akkad.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.akkad.Damage;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
@@ -19,6 +21,7 @@ import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,5 +113,15 @@ final class JsonTextTest {
         assertThatThrownBy(() -> JsonText.parse(
                         RequestOp.getDescriptor(), "{\"request_put\":{},\"request_range\":{\"key\":\"aw==\"}}"))
                 .isInstanceOf(InvalidProtocolBufferException.class);
+    }
+
+    @Test
+    void damagedInput() {
+        String json =
+                "{\"compare\":[{\"key\":\"YQ==\",\"version\":1}],\"success\":[{\"request_txn\":{\"failure\":[{}]}}]}";
+        Damage.check(
+                Damage.utf8(List.of(json)),
+                input -> JsonText.parse(TxnRequest.getDescriptor(), new String(input, UTF_8)),
+                InvalidProtocolBufferException.class);
     }
 }

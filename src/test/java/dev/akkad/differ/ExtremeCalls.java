@@ -8,10 +8,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import dev.akkad.api.ExtremeMessages;
-import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
@@ -110,9 +108,6 @@ final class ExtremeCalls {
     private boolean isForAkkadAlone(Message request) {
         if (request instanceof AlarmRequest alarm) {
             return alarm.getAction() == AlarmRequest.AlarmAction.UNRECOGNIZED;
-        }
-        if (request instanceof AuthRoleGrantPermissionRequest grant) {
-            return grant.getPerm().getPermType() == Permission.Type.UNRECOGNIZED;
         }
         if (request instanceof AuthUserChangePasswordRequest change) {
             return change.getPassword().isEmpty() && !change.getHashedPassword().isEmpty(); // never a bcrypt hash

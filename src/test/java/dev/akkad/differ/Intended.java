@@ -18,9 +18,7 @@ enum Intended {
             "semantics 14",
             "HashKV at 0 is that of the current revision, also after a compaction at 0"),
     COMPACTED_WATCH_FORGOTTEN(
-            Judge.ETCD_3_7,
-            "semantics 7.3",
-            "a watch that compaction cancelled is gone: its id is free, and progress does not wait for it"),
+            Judge.ETCD_3_7, "semantics 7.3", "progress does not wait for a watch that compaction cancelled"),
     INVALID_SORT_OPTION(
             Judge.ETCD_3_5, "semantics 2.2", "a sort order or target outside the enum is refused, and ends etcd 3.5"),
     KEYS_ONLY_WITHOUT_LEASE(

@@ -131,7 +131,7 @@ final class LockCommandIT {
     @Test
     void aCommandIsStoppedWithItsLockWhereThatIsAskedFor() {
         try (Etcdctl.Running holder = hold("d", "--stop-on-loss")) {
-            etcdctl.run("lease", "revoke", seats("d").get(0)).ok();
+            etcdctl.run("del", "--prefix", "d/").ok();
             assertThat(exit(holder)).isEqualTo(143);
             assertThat(holder.output()).contains("the lock may be lost; the command is stopped");
         }

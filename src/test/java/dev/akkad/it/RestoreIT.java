@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What somebody does who must bring a cluster back. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
@@ -81,13 +83,16 @@ final class RestoreIT {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
 
-    @Test
-    void aMemberOfAnotherSnapshotIsRefused() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMemberOfAnotherSnapshotOrOfNoneIsRefused(boolean isRestored) {
         Path older = snapshotWith("older");
         Path newer = snapshotWith("newer");
         try (ProcessCluster cluster = ProcessCluster.create(3)) {
             for (int i = 0; i < 3; i++) {
-                restore(i == 0 ? older : newer, cluster, i);
+                if (i > 0 || isRestored) {
+                    restore(i == 0 ? older : newer, cluster, i);
+                }
                 cluster.launch(i);
             }
             assertThat(cluster.member(0).awaitEnd(LIMIT)).isEqualTo(ExitCode.STARTUP);
@@ -176,6 +181,8 @@ final class RestoreIT {
         assertThat(directory).isEmptyDirectory();
         try (Etcdctl.Running save = nobody.start("snapshot", "save", file, "--command-timeout=60s")) {
             Eventually.holds("it has begun", LIMIT, () -> Files.exists(Path.of(file + ".part")));
+            assertThat(akkadctl.run("snapshot", "save", file.toString()).stderr())
+                    .contains("another process is writing");
             Shell.signal("TERM", save.process().pid());
             assertThat(Shell.ends(save.process(), LIMIT)).isTrue();
         }

@@ -40,7 +40,7 @@ final class MembershipDeskTest {
     }
 
     private void ask() {
-        member.changes.register(new ChangeRequests.Waiting(ID, REMOVAL, true, 3, new Reply<>() {
+        member.changes.register(new ChangeRequests.Waiting(ID, REMOVAL, true, 3, 0, new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
                 client.ref().tell(outcome);
@@ -107,7 +107,7 @@ final class MembershipDeskTest {
         client.awaitAssert(() -> assertThat(sent).contains(ASKED));
 
         isWanted = false;
-        member.changes.register(new ChangeRequests.Waiting(ID + 1, REMOVAL, true, 3, outcome -> {}));
+        member.changes.register(new ChangeRequests.Waiting(ID + 1, REMOVAL, true, 3, 0, outcome -> {}));
 
         client.awaitAssert(() -> assertThat(sent).anyMatch(MembershipDeskTest::isTheSecond));
         sent.clear();

@@ -59,7 +59,7 @@ final class SnapshotReceiverTest {
         BehaviorTestKit<SnapshotReceiver.Command> first = BehaviorTestKit.create(behavior);
         for (long index : List.of(10, 20, 30)) {
             first.run(new SnapshotReceiver.Chunk(
-                    LEADER, new PeerMessage.SnapshotChunk(index, 1, 0, true, 0, Bytes.EMPTY)));
+                    LEADER, new PeerMessage.SnapshotChunk(index, 1, 0, true, 0, Bytes.EMPTY, List.of())));
         }
         BehaviorTestKit<SnapshotReceiver.Command> restarted = BehaviorTestKit.create(behavior);
 
@@ -96,6 +96,6 @@ final class SnapshotReceiverTest {
 
     private static SnapshotReceiver.Chunk piece(long index, long offset) {
         return new SnapshotReceiver.Chunk(
-                LEADER, new PeerMessage.SnapshotChunk(index, 1, offset, false, 0, Bytes.EMPTY));
+                LEADER, new PeerMessage.SnapshotChunk(index, 1, offset, false, 0, Bytes.EMPTY, List.of()));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.akkad.Damage;
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Checkpoint;
@@ -275,5 +276,16 @@ final class EntryCodecTest {
         assertThat(InternalRaftRequest.parseFrom(payload.unsafeArray()).hasLeaseRevoke())
                 .isTrue();
         assertThat(EntryCodec.revokedLease(payload)).isZero();
+    }
+
+    @Test
+    void damagedInput() {
+        Damage.check(
+                requests()
+                        .map(request -> EntryCodec.encode(REQUEST_ID, request).unsafeArray())
+                        .toList(),
+                input -> EntryCodec.decode(Bytes.wrap(input)),
+                IllegalArgumentException.class,
+                NewerProtocolException.class);
     }
 }

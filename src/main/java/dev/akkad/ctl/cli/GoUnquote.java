@@ -1,6 +1,7 @@
 package dev.akkad.ctl.cli;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.Checks;
 import java.nio.charset.StandardCharsets;
 
 /** Reads strings as Go writes them: {@code "a\\tb\\x00"} or with back quotes. */
@@ -71,7 +72,15 @@ public final class GoUnquote {
         if (at + digits > end) {
             throw new IllegalArgumentException("invalid syntax");
         }
-        return Integer.parseInt(text.substring(at, at + digits), radix);
+        long number = 0;
+        for (int i = at; i < at + digits; i++) {
+            int digit = text.charAt(i) < 0x80 ? Character.digit(text.charAt(i), radix) : -1;
+            Checks.require(digit >= 0, "invalid syntax");
+            number = number * radix + digit;
+        }
+        boolean isSurrogate = number >= Character.MIN_SURROGATE && number <= Character.MAX_SURROGATE;
+        Checks.require(!isSurrogate && number <= (radix == 8 ? 0xff : Character.MAX_CODE_POINT), "invalid syntax");
+        return (int) number;
     }
 
     private static void write(ByteString.Output out, String text) {

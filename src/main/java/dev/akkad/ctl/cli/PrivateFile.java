@@ -6,9 +6,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
@@ -21,15 +23,42 @@ public final class PrivateFile implements Closeable {
     private final Path part;
     private final FileChannel channel;
     private final Thread hook;
+    private final String inode;
 
     public PrivateFile(Path file) throws IOException {
         this.file = file;
         this.part = file.resolveSibling(file.getFileName() + ".part");
+        requireAbandoned(part);
         Files.deleteIfExists(part); // it may have another mode, or be a link
-
         this.hook = new Thread(() -> part.toFile().delete());
         Runtime.getRuntime().addShutdownHook(hook);
         this.channel = create(part);
+        this.inode = inode(part);
+        boolean unused = isLockedByAnother(channel);
+    }
+
+    private static void requireAbandoned(Path part) throws IOException {
+        if (Files.isRegularFile(part, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(part)) {
+            try (FileChannel left = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                if (isLockedByAnother(left)) {
+                    throw new IOException("another process is writing " + part);
+                }
+            }
+        }
+    }
+
+    /** If not, the lock is ours until the channel closes. */
+    private static boolean isLockedByAnother(FileChannel channel) {
+        try {
+            return channel.tryLock() == null;
+        } catch (IOException e) {
+            return false; // a file system without locks; publish() still notices
+        }
+    }
+
+    private static String inode(Path file) throws IOException {
+        return String.valueOf(
+                Files.readAttributes(file, BasicFileAttributes.class).fileKey());
     }
 
     /** Makes a new file that only its owner can read. */
@@ -53,6 +82,9 @@ public final class PrivateFile implements Closeable {
     /** Gives it its name, for good. */
     public void publish() throws IOException {
         channel.force(true);
+        if (!inode(part).equals(inode)) {
+            throw new IOException("another process has replaced " + part);
+        }
         Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel directory = FileChannel.open(file.resolveSibling("."))) {
             directory.force(true);

@@ -72,7 +72,9 @@ public final class RpcException extends Exception {
 
     /** Whether logging in again helps. */
     public boolean isOfStaleToken() {
-        return text.equals(ETCD + "invalid auth token") || text.equals(ETCD + "revision of auth store is old");
+        return text.equals(ETCD + "invalid auth token")
+                || text.equals(ETCD + "user name is empty")
+                || text.equals(ETCD + "revision of auth store is old");
     }
 
     /** gRPC's status. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchStream implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final long PATIENCE_SECONDS_MAX = 32;
     /** The server shall refuse and end what it cannot keep up to date, having no leader. */
     private static final List<String> METADATA = List.of("hasleader", "true");
 
@@ -39,6 +39,7 @@ public final class WatchStream implements AutoCloseable {
     private final List<WatchCreateRequest> watches = new ArrayList<>();
     private Client.@Nullable Stream stream;
     private volatile boolean closed;
+    private long patienceSeconds = 2;
 
     private WatchStream(
             Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed, Consumer<String> warnings) {
@@ -102,12 +103,13 @@ public final class WatchStream implements AutoCloseable {
                         this::later,
                         this::heard,
                         this::lost,
-                        Deadline.after(PATIENCE));
+                        Deadline.after(Duration.ofSeconds(patienceSeconds)));
                 for (WatchCreateRequest watch : watches.subList(1, watches.size())) {
                     stream.send(message(watch));
                 }
             } catch (RpcException e) {
                 if (e.tried().isEmpty()) {
+                    patienceSeconds = Math.min(2 * patienceSeconds, PATIENCE_SECONDS_MAX); // a login may take long
                     later(() -> lost(e));
                     return;
                 }

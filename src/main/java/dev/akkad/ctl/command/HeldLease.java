@@ -25,7 +25,8 @@ final class HeldLease implements AutoCloseable {
 
     private void keep(Client client, long id, long ttlSeconds) {
         try (KeepAlive keepAlive = new KeepAlive(client, id)) {
-            while (keepAlive.renew(Deadline.NEVER).getTTL() > 0) {
+            keepAlive.expect(ttlSeconds);
+            while (renew(keepAlive, client)) {
                 synchronized (this) {
                     renewedNanos = keepAlive.askedNanos();
                     notifyAll();
@@ -38,6 +39,20 @@ final class HeldLease implements AutoCloseable {
             synchronized (this) {
                 gone.complete(true);
                 notifyAll();
+            }
+        }
+    }
+
+    /** While the lease lasts no error is final: a proxy's may look like any other. */
+    private boolean renew(KeepAlive keepAlive, Client client) throws RpcException, InterruptedException {
+        while (true) {
+            try {
+                return keepAlive.renew(Deadline.NEVER).getTTL() > 0;
+            } catch (RpcException e) {
+                if (leftNanos() <= 0) {
+                    throw e;
+                }
+                client.moveOn(Deadline.NEVER);
             }
         }
     }
@@ -60,9 +75,10 @@ final class HeldLease implements AutoCloseable {
         return !gone.isDone();
     }
 
-    /** Waits until it may have ended. */
-    synchronized void awaitDoubt() throws InterruptedException {
-        for (long left = leftNanos(); left > 0; left = leftNanos()) {
+    /** Waits until it may have ended, or if {@code early} until only a fifth of its time is certain. */
+    synchronized void awaitDoubt(boolean early) throws InterruptedException {
+        long margin = early ? ttlNanos / 5 : 0;
+        for (long left = leftNanos() - margin; left > 0; left = leftNanos() - margin) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
     }

@@ -32,13 +32,17 @@ final class KeepAlive implements AutoCloseable {
         this.request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
     }
 
+    /** Makes attempts short enough to leave another member time within the lease's life. */
+    void expect(long ttlSeconds) {
+        attemptMillis = Math.max(ATTEMPT_MILLIS_MIN, Math.min(ATTEMPT_MILLIS_MAX, ttlSeconds * 1000 / 5));
+    }
+
     /** The server's answer: a time to live of 0 if the lease is gone. */
     LeaseKeepAliveResponse renew(Deadline deadline) throws RpcException, InterruptedException {
         while (true) {
             try {
                 LeaseKeepAliveResponse answer = attempt(deadline.within(Duration.ofMillis(attemptMillis)));
-                // Short enough to leave another member time within the lease's life.
-                attemptMillis = Math.max(ATTEMPT_MILLIS_MIN, Math.min(ATTEMPT_MILLIS_MAX, answer.getTTL() * 1000 / 5));
+                expect(answer.getTTL());
                 return answer;
             } catch (RpcException e) {
                 close();

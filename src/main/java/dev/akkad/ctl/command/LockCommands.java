@@ -14,7 +14,9 @@ import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** lock, elect. */
@@ -96,17 +98,25 @@ final class LockCommands {
     }
 
     private static void guard(Session session, Seat seat, Process command) {
+        boolean stops = session.flags().isSet("stop-on-loss");
         try {
-            seat.awaitLoss();
+            if (stops) {
+                seat.awaitThreat();
+            } else {
+                seat.awaitLoss();
+            }
         } catch (InterruptedException e) {
             return; // the command has ended
         }
-        boolean stops = session.flags().isSet("stop-on-loss");
         session.io().err().println("akkadctl: the lock may be lost; the command " + (stops ? "is stopped" : "goes on"));
         if (stops) {
-            Stream.concat(Stream.of(command.toHandle()), command.descendants())
-                    .toList()
-                    .forEach(ProcessHandle::destroy);
+            List<ProcessHandle> all = Stream.concat(Stream.of(command.toHandle()), command.descendants())
+                    .toList();
+            all.forEach(ProcessHandle::destroy);
+            // The lock may turn out to be ours still, and is not given up before them.
+            CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                    .completeOnTimeout(null, session.flags().number("ttl"), TimeUnit.SECONDS)
+                    .join();
         }
     }
 

@@ -25,6 +25,7 @@ import dev.akkad.wire.pb.mvccpb.Event;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 
 /**
  * A place in a queue, as locks and elections of etcd's clients have it: a key {@code name/lease}, held by a lease; the
@@ -141,7 +142,25 @@ final class Seat implements AutoCloseable {
 
     /** Waits until the lease is gone, or may be. */
     void awaitLoss() throws InterruptedException {
-        held.awaitDoubt();
+        held.awaitDoubt(false);
+    }
+
+    /** The same in time to stop what needs the seat, and also when somebody deletes its key. */
+    void awaitThreat() throws InterruptedException {
+        Consumer<WatchResponse> onDeletion = response -> {
+            if (response.getEventsCount() > 0) {
+                held.close();
+            }
+        };
+        try (WatchStream watch = WatchStream.open(client, onDeletion, failure -> {}, warning -> {})) {
+            watch.create(WatchCreateRequest.newBuilder()
+                    .setKey(key)
+                    .setStartRevision(revision + 1)
+                    .setProgressNotify(true)
+                    .addFilters(WatchCreateRequest.FilterType.NOPUT)
+                    .build());
+            held.awaitDoubt(true);
+        }
     }
 
     /** Stands up, so that the next one need not wait for the lease to end. */

@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 
 /** The lines of a transaction: {@code mod("key") > "7"}, and {@code get}, {@code put} or {@code del} with flags. */
 final class TxnGrammar {
-    private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
-    private static final String QUOTED = "(\"(?:[^\"\\\\]|\\\\.)*\"|`[^`]*`)";
+    // Possessive: a group that may backtrack takes a frame of the stack for each character.
+    private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
+    private static final String QUOTED = "(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`)";
     private static final Pattern KEY = Pattern.compile(QUOTED + "\\s*\\)\\s*(.*)");
     private static final Pattern SIGN = Pattern.compile("(\\S+)\\s*(.*)");
     private static final Pattern VALUE = Pattern.compile(QUOTED + ".*");

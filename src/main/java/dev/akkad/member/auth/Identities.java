@@ -78,7 +78,7 @@ public final class Identities {
         return token != null && settings.jwt().isEmpty() && index(token) > appliedIndex;
     }
 
-    private static long index(String token) {
+    static long index(String token) {
         int dot = token.indexOf('.');
         if (dot < 0 || token.length() - dot - 1 > 19) {
             return NO_INDEX;

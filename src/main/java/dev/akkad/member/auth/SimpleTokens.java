@@ -1,20 +1,29 @@
 package dev.akkad.member.auth;
 
 import dev.akkad.machine.AuthChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simple tokens this member knows: those whose entry it applied in this life. Each lives for a while after its last
+ * The simple tokens this member knows: from the log, or with a leader's snapshot. Each lives for a while after its last
  * use here. Used by any thread; changed in the order of the log by the one that applies.
  */
 public final class SimpleTokens {
+    /** Characters of tokens and names that travel with a snapshot; the owners of older ones log in again. */
+    private static final int SENT_CHARS_MAX = 256 * 1024;
+
     private final long ttlMillis;
     private final LongSupplier clockMillis;
     private final Map<String, Holder> holders = new ConcurrentHashMap<>();
     private long sweptAtMillis;
+    private volatile Map<Long, List<AuthChange.TokenIssued>> ofSnapshot = Map.of();
 
     private static final class Holder {
         private final String user;
@@ -52,13 +61,40 @@ public final class SimpleTokens {
         } else if (change instanceof AuthChange.TokensRevoked revoked) {
             holders.values().removeIf(holder -> holder.user.equals(revoked.user()));
         } else if (change instanceof AuthChange.AllTokensRevoked) {
-            clear();
+            holders.clear();
         }
     }
 
-    /** The machine went on from a snapshot: what was revoked meanwhile is not known. */
-    public void clear() {
+    /** Those still valid that entries up to {@code index} issued, newest first. */
+    public List<AuthChange.TokenIssued> issuedUpTo(long index) {
+        long now = clockMillis.getAsLong();
+        SortedMap<Long, AuthChange.TokenIssued> byIndex = new TreeMap<>(Comparator.reverseOrder());
+        holders.forEach((token, holder) -> {
+            if (!isExpired(holder, now)) {
+                byIndex.put(Identities.index(token), new AuthChange.TokenIssued(token, holder.user));
+            }
+        });
+        List<AuthChange.TokenIssued> issued = new ArrayList<>();
+        long chars = 0;
+        for (AuthChange.TokenIssued next : byIndex.tailMap(index).values()) {
+            chars += next.token().length() + next.user().length();
+            if (chars <= SENT_CHARS_MAX) {
+                issued.add(next);
+            }
+        }
+        return issued;
+    }
+
+    /** They count only if the machine goes on from that very snapshot. */
+    public void cameWithSnapshot(long index, List<AuthChange.TokenIssued> tokens) {
+        ofSnapshot = Map.of(index, tokens);
+    }
+
+    /** The machine has left out the entries up to {@code index}, which may have revoked any token. */
+    public void skipTo(long index) {
         holders.clear();
+        ofSnapshot.getOrDefault(index, List.of()).forEach(this::apply);
+        ofSnapshot = Map.of();
     }
 
     int size() {

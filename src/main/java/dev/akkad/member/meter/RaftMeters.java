@@ -1,6 +1,7 @@
 package dev.akkad.member.meter;
 
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /** Consensus and its journal. Durations in nanoseconds. */
 public final class RaftMeters {
@@ -20,4 +21,7 @@ public final class RaftMeters {
 
     /** Lives of each actor that is rebuilt when it dies: one is the first. */
     public final Counts lives = new Counts();
+
+    /** Writes of this member's clients that are not answered yet. */
+    public volatile LongSupplier proposalsPending = () -> 0;
 }

@@ -14,7 +14,7 @@ public final class ReadMeters {
 
     public final LongAdder ended = new LongAdder();
 
-    /** Rounds that had to be asked again, or timed out. */
+    /** Rounds that timed out, and those that lost their leader. */
     public final LongAdder slowRounds = new LongAdder();
 
     public final LongAdder failedRounds = new LongAdder();

@@ -95,7 +95,7 @@ final class SessionState {
 
     private long cancelRevision;
     private int progressAsked;
-    private long nextWatchId;
+    private final WatchIds ids = new WatchIds(watchers.keySet());
     /** Tickets, reads and correlations share one sequence. */
     private long numbers;
 
@@ -179,13 +179,13 @@ final class SessionState {
         if (create.startRevision() < 0) {
             return refuse(EtcdError.COMPACTED.text());
         }
-        if (!range.isSingle() && !range.isOpenEnded() && range.key().compareTo(range.end()) >= 0) {
+        if (range.isEmpty()) {
             return refuse(RANGE_EMPTY);
         }
-        if (create.watchId() != 0 && watchers.containsKey(create.watchId())) {
+        if (create.watchId() != 0 && ids.isTaken(create.watchId())) {
             return refuse(ID_DUPLICATE);
         }
-        long id = create.watchId() == 0 ? pickId() : create.watchId();
+        long id = create.watchId() == 0 ? ids.pick() : create.watchId();
         EventSelection selection = new EventSelection(range, create.noPut(), create.noDelete(), create.prevKv());
         Watcher watcher = new Watcher(id, ++numbers, selection, create, command.permit());
         watchers.put(id, watcher);
@@ -194,13 +194,6 @@ final class SessionState {
 
     private Next refuse(String reason) {
         return ask(revision -> outbox.answer(Responses.refused(reason, revision)));
-    }
-
-    private long pickId() {
-        while (watchers.containsKey(nextWatchId)) {
-            nextWatchId++;
-        }
-        return nextWatchId++;
     }
 
     private void created(Watcher watcher, long revision) {
@@ -222,14 +215,18 @@ final class SessionState {
     private Next onCancel(SessionCommand.Cancel command) {
         Watcher watcher = watchers.get(command.watchId());
         if (watcher == null) {
-            return Next.GO_ON;
+            return ids.freeCompacted(command.watchId()) ? confirmCancel(command.watchId()) : Next.GO_ON;
         }
         boolean wasSynced = isSynced(watcher, hubRevision);
         forget(watcher);
         long told = outbox.drop(watcher) || !wasSynced ? 0 : hubRevision;
         cancelRevision = progressAsked == 0 ? told : Math.min(cancelRevision, told);
         cancelNumber = ++numbers;
-        return ask(revision -> outbox.answer(Responses.canceled(watcher.id, revision)));
+        return confirmCancel(watcher.id);
+    }
+
+    private Next confirmCancel(long id) {
+        return ask(revision -> outbox.answer(Responses.canceled(id, revision)));
     }
 
     private Next onRecheck(SessionCommand.Recheck command) {
@@ -358,7 +355,7 @@ final class SessionState {
         if (isCurrent(joined) && watcher != null) {
             watcher.mode = Watcher.Mode.SYNCED;
             watcher.resumed = true;
-            joined.missed().forEach(this::accept);
+            Batches.of(joined.missed()).forEach(this::accept);
         }
         return onRevision(joined);
     }
@@ -421,17 +418,18 @@ final class SessionState {
         return hub != null && hub.token() == reply.hub();
     }
 
-    /** Takes one revision in, or leaves the hub there when the client does not keep up. */
+    /** Takes whole revisions in, or leaves the hub there when the client does not keep up. */
     private void accept(WatcherEvents told) {
         Watcher watcher = byTicket.get(told.ticket());
         if (watcher == null || isRevoked(watcher)) {
             return;
         }
+        long first = told.events().get(0).event().revision().main();
         if (outbox.room(watchers.size()) > 0) {
-            outbox.events(watcher, told.revision(), told.revision(), told.events());
+            outbox.events(watcher, told.revision(), first, told.events());
             watcher.nextRevision = told.revision() + 1;
         } else {
-            watcher.nextRevision = told.revision();
+            watcher.nextRevision = first;
             leaveHub(watcher);
             lag(watcher);
         }
@@ -483,6 +481,7 @@ final class SessionState {
 
     private void compacted(Watcher watcher, long compactRevision) {
         forget(watcher);
+        ids.keepCompacted(watcher.id);
         outbox.answer(Responses.compacted(watcher.id, compactRevision));
     }
 

@@ -1,8 +1,10 @@
 package dev.akkad.ctl.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.akkad.Damage;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import java.io.ByteArrayInputStream;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,5 +74,17 @@ final class TxnGrammarTest {
                 .containsExactly(0);
         assertThat(TxnGrammar.request("put k v --lease=1f", IO).getRequestPut().getLease())
                 .isEqualTo(0x1f);
+    }
+
+    @Test
+    void damagedInput() {
+        Damage.check(
+                Damage.utf8(List.of("value(\"a b\\x00\") = \"x\\ty\"")),
+                input -> TxnGrammar.compare(new String(input, UTF_8)),
+                Failure.class);
+        Damage.check(
+                Damage.utf8(List.of("put \"a\\x00 b\" 'v w' --lease=1f")),
+                input -> TxnGrammar.request(new String(input, UTF_8), IO),
+                Failure.class);
     }
 }

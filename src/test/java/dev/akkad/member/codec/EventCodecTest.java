@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.HardState;
@@ -14,6 +15,7 @@ import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,5 +129,13 @@ class EventCodecTest {
         assertThatThrownBy(() -> EventCodec.decode(bytes(unknown)))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("team");
+    }
+
+    @Test
+    void damagedInput() {
+        Damage.check(
+                GOLDEN.values().stream().map(HexFormat.of()::parseHex).toList(),
+                input -> EventCodec.decode(Bytes.wrap(input)),
+                CodecException.class);
     }
 }

@@ -6,7 +6,9 @@ import static dev.akkad.member.codec.GoldenBytes.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.member.PeerMessage;
@@ -15,6 +17,7 @@ import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +60,9 @@ class PeerCodecTest {
                 new PeerMessage.TimeToLiveResponse(2, true, 59, 60, List.of(Bytes.utf8("k"))),
                 "9f6874696d654c6566749f02f5183b183c81416bffff");
         GOLDEN.put(
-                new PeerMessage.SnapshotChunk(80, 1, 0, true, -1, Bytes.of(0, 0xff)),
-                "9f656368756e6b9f18500100f5204200ffffff");
+                new PeerMessage.SnapshotChunk(
+                        80, 1, 0, true, -1, Bytes.of(0, 0xff), List.of(new AuthChange.TokenIssued("a", "b"))),
+                "9f656368756e6b9f18500100f5204200ff819f61616162ffffff");
         GOLDEN.put(new PeerMessage.SnapshotAck(80, 1, false), "9f686368756e6b41636b9f185001f4ffff");
         GOLDEN.put(new PeerMessage.HashQuestion(7, 101, 90, 12), "9f64686173689f071865185a0cffff");
         GOLDEN.put(
@@ -72,7 +76,7 @@ class PeerCodecTest {
                 new PeerMessage.ChangeRefused(7, EtcdError.UNHEALTHY, 12),
                 "9f6d6368616e6765526566757365649f0769554e4845414c5448590cffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
-        GOLDEN.put(new PeerMessage.RoundTrip(7, false, 2, 5), "9f69726f756e64547269709f07f40205ffff");
+        GOLDEN.put(new PeerMessage.RoundTrip(7, false, 2, 5, 6), "9f69726f756e64547269709f07f4020506ffff");
         GOLDEN.put(new PeerMessage.YouAreKnown(true), "9f6b796f754172654b6e6f776e9ff5ffff");
     }
 
@@ -145,7 +149,7 @@ class PeerCodecTest {
     @Test
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
                 .isEqualTo(new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0));
     }
@@ -155,5 +159,13 @@ class PeerCodecTest {
         // ["keptAlive", [1, 2, 3]]
         assertThat(PeerCodec.decode(bytes("82696b657074416c697665" + "83010203")))
                 .isEqualTo(new PeerMessage.KeepAliveResponse(1, 2));
+    }
+
+    @Test
+    void damagedInput() {
+        Damage.check(
+                GOLDEN.values().stream().map(HexFormat.of()::parseHex).toList(),
+                input -> PeerCodec.decode(Bytes.wrap(input)),
+                CodecException.class);
     }
 }

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import com.typesafe.config.ConfigFactory;
+import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemberRecord;
 import java.io.NotSerializableException;
@@ -66,6 +67,7 @@ class RemoteSerializerTest {
             assertThat(AKKA.findSerializerFor(probe)).isSameAs(serializer);
             assertThat(serializer.fromBinary(serializer.toBinary(probe), serializer.manifest(probe)))
                     .isEqualTo(probe);
+            damage(probe);
         }
     }
 
@@ -80,6 +82,7 @@ class RemoteSerializerTest {
             assertThat(AKKA.findSerializerFor(said)).isSameAs(serializer);
             assertThat(serializer.fromBinary(serializer.toBinary(said), serializer.manifest(said)))
                     .isEqualTo(said);
+            damage(said);
         }
     }
 
@@ -96,5 +99,17 @@ class RemoteSerializerTest {
         assertThatThrownBy(() -> serializer.fromBinary(newer, "f"))
                 .isInstanceOf(NotSerializableException.class)
                 .hasMessageContaining("format 2 (expected: 1)");
+    }
+
+    @Test
+    void damagedFrames() {
+        damage(FRAME);
+    }
+
+    private void damage(Object message) {
+        Damage.check(
+                List.of(serializer.toBinary(message)),
+                input -> serializer.fromBinary(input, serializer.manifest(message)),
+                NotSerializableException.class);
     }
 }

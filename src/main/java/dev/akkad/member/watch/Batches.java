@@ -1,0 +1,48 @@
+package dev.akkad.member.watch;
+
+import dev.akkad.member.watch.HubReply.WatcherEvents;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A watcher that catches up gets several revisions in one response, and none in parts (semantics 7.2). */
+final class Batches {
+    private Batches() {}
+
+    /** @param missed of one watcher, in order; a batch bears the last revision in it */
+    static List<WatcherEvents> of(List<WatcherEvents> missed) {
+        List<WatcherEvents> batches = new ArrayList<>();
+        int from = 0;
+        int events = 0;
+        long bytes = 0;
+        for (int i = 0; i < missed.size(); i++) {
+            int moreEvents = missed.get(i).events().size();
+            long moreBytes = ResponseSize.ofEvents(missed.get(i).events());
+            if (i > from
+                    && (events + moreEvents > SessionState.HISTORY_REVISIONS_MAX
+                            || bytes + moreBytes > SessionState.HISTORY_BYTES_MAX)) {
+                batches.add(joined(missed.subList(from, i)));
+                from = i;
+                events = 0;
+                bytes = 0;
+            }
+            events += moreEvents;
+            bytes += moreBytes;
+        }
+        if (from < missed.size()) {
+            batches.add(joined(missed.subList(from, missed.size())));
+        }
+        return batches;
+    }
+
+    private static WatcherEvents joined(List<WatcherEvents> revisions) {
+        WatcherEvents last = revisions.get(revisions.size() - 1);
+        return revisions.size() == 1
+                ? last
+                : new WatcherEvents(
+                        last.ticket(),
+                        last.revision(),
+                        revisions.stream()
+                                .flatMap(each -> each.events().stream())
+                                .toList());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.akkad.server;
+
+import dev.akkad.api.ListenAddress;
+import dev.akkad.api.ListenAddress.Option;
+import dev.akkad.tls.TlsContext;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** From URLs to sockets: {@code http} and {@code https} on one address share one. */
+final class Listeners {
+    private Listeners() {}
+
+    static List<ListenAddress> forClients(ClientSettings client, @Nullable TlsContext tls) {
+        return client.httpUrls().isEmpty()
+                ? of(client, client.listenUrls(), tls)
+                : Stream.concat(
+                                of(client, client.listenUrls(), tls, Option.NO_HTTP).stream(),
+                                of(client, client.httpUrls(), tls, Option.NO_GRPC).stream())
+                        .toList();
+    }
+
+    static List<ListenAddress> forMetrics(ClientSettings client, @Nullable TlsContext tls) {
+        return of(client, client.metricsUrls(), tls);
+    }
+
+    static Collection<List<EtcdUrl>> bySocket(List<EtcdUrl> urls) {
+        Function<EtcdUrl, String> socket = url -> url.isUnix() || url.port() != 0 ? url.address() : url.text();
+        return urls.stream()
+                .collect(Collectors.groupingBy(socket, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private static List<ListenAddress> of(
+            ClientSettings client, List<EtcdUrl> urls, @Nullable TlsContext tls, Option... traffic) {
+        List<ListenAddress> addresses = new ArrayList<>();
+        for (List<EtcdUrl> same : bySocket(urls)) {
+            Set<Option> options = new HashSet<>(List.of(traffic));
+            boolean isTls = same.stream().anyMatch(EtcdUrl::isTls);
+            if (isTls && !same.stream().allMatch(EtcdUrl::isTls)) {
+                options.add(Option.ALSO_PLAIN);
+            }
+            if (client.reusePort()) {
+                options.add(Option.SHARED);
+            }
+            EtcdUrl url = same.get(0);
+            addresses.add(new ListenAddress(
+                    url.host(), url.isUnix() ? ListenAddress.UNIX : url.port(), isTls ? tls : null, options));
+        }
+        return addresses;
+    }
+}

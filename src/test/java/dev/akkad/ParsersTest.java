@@ -1,0 +1,65 @@
+package dev.akkad;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.akkad.auth.Permission;
+import dev.akkad.auth.Role;
+import dev.akkad.auth.User;
+import dev.akkad.base.Bytes;
+import dev.akkad.ctl.cli.GoUnquote;
+import dev.akkad.ctl.client.Address;
+import dev.akkad.ctl.h2.Endpoint;
+import dev.akkad.lease.Lease;
+import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.remote.PeerAddress;
+import dev.akkad.server.EtcdUrl;
+import dev.akkad.server.InitialCluster;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The parsers that no test of their own package feeds with damaged input. */
+final class ParsersTest {
+    @Test
+    void storedRecords() {
+        Bytes key = Bytes.utf8("key");
+        check(
+                new Role("r", List.of(new Permission(Permission.Type.WRITE, key, key), Permission.EVERYTHING)).encode(),
+                Role::decode);
+        check(Bytes.wrap(HexFormat.of().parseHex("0a0175120268681a017222020801")), User::decode);
+        check(Bytes.wrap(HexFormat.of().parseHex("08ffffffff07103c1805")), Lease::decode);
+        check(new MemberRecord(-1, "m\n\u0001", List.of("http://h:1"), List.of(), true).encode(), MemberRecord::decode);
+        check(Bytes.utf8("{\"id\":1,\"x\":[[[[[[[[[{\"a\":null},1.5,false]]]]]]]]]}"), MemberRecord::decode);
+    }
+
+    private static void check(Bytes sample, Consumer<Bytes> parser) {
+        Damage.check(
+                List.of(sample.unsafeArray()),
+                input -> parser.accept(Bytes.wrap(input)),
+                IllegalArgumentException.class);
+    }
+
+    @Test
+    void addresses() {
+        List<String> urls = List.of("http://127.0.0.1:2379", "http://[::1]:1", "http://etcd-0.cluster:65535");
+        Damage.checkText(urls, text -> EtcdUrl.parse(text).isBindable(), IllegalArgumentException.class);
+        Damage.checkText(urls, PeerAddress::ofUrl, IllegalArgumentException.class);
+        Damage.checkText(urls, Address::parse, IllegalArgumentException.class);
+        Damage.checkText(urls, Endpoint::parse, IllegalArgumentException.class);
+        Damage.checkText(
+                List.of("a=http://h:1,b=https://[::1]:2"), InitialCluster::parse, IllegalArgumentException.class);
+    }
+
+    @Test
+    void quotedText() {
+        Damage.checkText(
+                List.of("\"a\\x00\\101\\u00e9\\U0001f600\\n\"", "`raw`"),
+                GoUnquote::bytes,
+                IllegalArgumentException.class);
+        for (String escape : List.of("x-1", "x+1", "x\u0661\u0661", "400", "ud800", "U00110000", "Uffffffff")) {
+            assertThatThrownBy(() -> GoUnquote.bytes("\"\\" + escape + "\""), escape)
+                    .hasMessage("invalid syntax");
+        }
+    }
+}
