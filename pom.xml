@@ -40,7 +40,7 @@
     <leveldb.version>0.12</leveldb.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <picocli.version>4.7.7</picocli.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <prometheus.version>1.10.0</prometheus.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -268,12 +268,7 @@
       <version>${nimbus-jose-jwt.version}</version>
     </dependency>
 
-    <!-- command line, configuration, metrics, logging -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
-    </dependency>
+    <!-- configuration, metrics, logging -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -285,6 +280,12 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
@@ -524,11 +525,6 @@
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
                   <version>${nullaway.version}</version>
-                </path>
-                <path>
-                  <groupId>info.picocli</groupId>
-                  <artifactId>picocli-codegen</artifactId>
-                  <version>${picocli.version}</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>

@@ -3,15 +3,17 @@ package dev.akkad;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.ctl.BenchProgram;
+import dev.akkad.ctl.DiscoveryClient;
 import dev.akkad.ctl.GuideProgram;
 import dev.akkad.ctl.LabProgram;
 import dev.akkad.ctl.SimProgram;
 import dev.akkad.ctl.SnapshotProgram;
+import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Launcher;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
-import java.util.Arrays;
+import java.security.Security;
 import java.util.List;
 
 /** The entry of the jar: the first argument picks the program, a member of a cluster if it names none. */
@@ -19,7 +21,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        List<String> all = Arrays.asList(arguments);
+        List<String> all = Typed.arguments(arguments);
         String program = all.isEmpty() ? "" : all.get(0);
         if (program.equals("bench")) {
             System.exit(bench(all.subList(1, all.size())));
@@ -37,7 +39,11 @@ public final class Main {
             System.exit(GuideProgram.run(all));
         }
         TlsContext.configureProcess();
-        Launcher launcher = new Launcher(ActorMember::start, System.getenv(), System.out, System.err);
+        // A pod that restarts has another address behind its name, and the JDK would keep the old one for 30 s.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        Launcher launcher =
+                new Launcher(ActorMember::start, DiscoveryClient::join, Typed.environment(), System.out, System.err);
         if (program.equals("help")) {
             Launcher.end(launcher.member(List.of("--help")));
         }

@@ -28,7 +28,7 @@ final class ArchitectureTest {
             List.of("base"),
             List.of("raft", "mvcc", "lease", "auth", "check"),
             List.of("machine"),
-            List.of("wire", "store", "tls"),
+            List.of("wire", "store", "tls", "input"),
             List.of("member"),
             List.of("api", "page", "sim", "lab"),
             List.of("server", "embed"),
@@ -116,8 +116,7 @@ final class ArchitectureTest {
                     tree("server"),
                     tree("embed"),
                     tree("sim"),
-                    tree("lab"),
-                    "picocli.."))
+                    tree("lab")))
             .because("it works on etcd as well, and loads nothing that it does not need")
             .allowEmptyShould(true);
 

@@ -1,5 +1,6 @@
 package dev.akkad;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.auth.Permission;
@@ -9,6 +10,9 @@ import dev.akkad.base.Bytes;
 import dev.akkad.ctl.cli.GoUnquote;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.h2.Endpoint;
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoParse;
+import dev.akkad.input.Typed;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.remote.PeerAddress;
@@ -61,5 +65,20 @@ final class ParsersTest {
             assertThatThrownBy(() -> GoUnquote.bytes("\"\\" + escape + "\""), escape)
                     .hasMessage("invalid syntax");
         }
+    }
+
+    @Test
+    void numbersAndDurations() {
+        Damage.checkText(List.of("-1h30m1.5s", ".5µs"), GoDuration::parse, IllegalArgumentException.class);
+        List<String> numbers = List.of("0", "-0x_1F", "1_000", "0o17", "017", "0b11", "09");
+        assertThat(numbers).map(GoParse::flagNumber).containsExactly(0L, -31L, 1000L, 15L, 15L, 3L, 9L);
+        Damage.checkText(numbers, GoParse::flagNumber, IllegalArgumentException.class);
+    }
+
+    @Test
+    void typedTextKeepsAnyBytes() {
+        Damage.check(
+                Damage.utf8(List.of("größe 💀 \uFFFD")),
+                input -> assertThat(Typed.bytes(Typed.text(input))).isEqualTo(input));
     }
 }

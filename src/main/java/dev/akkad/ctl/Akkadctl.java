@@ -1,12 +1,14 @@
 package dev.akkad.ctl;
 
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.command.GlobalFlags;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Tree;
+import dev.akkad.input.Typed;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +20,7 @@ public final class Akkadctl {
         // Before any class of Netty looks for a logging framework, which would take longer than all the rest.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         Io io = Runner.standardIo();
-        int exitCode = run("akkadctl", Arrays.asList(arguments), System.getenv(), io);
+        int exitCode = run("akkadctl", Typed.arguments(arguments), Typed.environment(), io);
         // What is still open is closed by the kernel, and faster.
         Runtime.getRuntime().halt(exitCode);
     }
@@ -27,9 +29,24 @@ public final class Akkadctl {
     public static int run(String program, List<String> arguments, Map<String, String> environment, Io io)
             throws InterruptedException {
         return Runner.run(Tree.of(program), GlobalFlags.ALL, arguments, io, (action, line) -> {
+            requireNames(line);
             try (Session session = new Session(io, environment, line)) {
                 action.run(session);
             }
         });
+    }
+
+    /** Users, roles, members and passwords are text on the wire, where other bytes would all become the same. */
+    private static void requireNames(Parsed<Session> line) throws Failure {
+        int names = switch (line.path().get(1).name()) {
+            case "user", "member" -> line.words().size();
+            case "role" -> Math.min(1, line.words().size());
+            default -> 0;
+        };
+        String password =
+                line.values().isGiven("new-user-password") ? line.values().text("new-user-password") : "";
+        if (!Typed.isText(String.join(" ", line.words().subList(0, names)) + password)) {
+            throw Failure.arguments("names and passwords must be valid UTF-8");
+        }
     }
 }

@@ -3,7 +3,7 @@ package dev.akkad.ctl;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.ctl.utl.Job;
 import dev.akkad.ctl.utl.UtlTree;
-import java.util.Arrays;
+import dev.akkad.input.Typed;
 import java.util.List;
 
 /** {@code akkadutl}: what {@code etcdutl} does, on akkad's data directories and on etcd's snapshot files. */
@@ -11,7 +11,7 @@ public final class Akkadutl {
     private Akkadutl() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        int exitCode = run("akkadutl", Arrays.asList(arguments), Runner.standardIo());
+        int exitCode = run("akkadutl", Typed.arguments(arguments), Runner.standardIo());
         System.exit(exitCode);
     }
 

@@ -3,14 +3,12 @@ package dev.akkad.ctl;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Completion;
 import dev.akkad.ctl.cli.Flag;
-import dev.akkad.ctl.cli.Suggestions;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.input.Suggestions;
 import dev.akkad.server.FlagText;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 
 /** {@code akkad help} and {@code akkad completion}: about everything that {@code bin/akkad} can do. */
 public final class GuideProgram {
@@ -18,7 +16,6 @@ public final class GuideProgram {
     static final List<String> NAMES = List.of("local", "bench", "snapshot", "sim", "lab", "completion");
 
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish", "powershell");
-    private static final PrintWriter NOWHERE = new PrintWriter(PrintWriter.nullWriter());
     private static final List<Flag> LOCAL = List.of(
             Flag.integer("members", 3, "members of the cluster, 1 to 7"),
             Flag.integer("base-port", 0, "clients of the first member use this port, of the next 10 more each"),
@@ -59,10 +56,10 @@ public final class GuideProgram {
                         List.of(),
                         null)
                 .examples("local --members 1 --ephemeral", "for a test, with nothing left behind"));
-        children.add(of(BenchProgram.line()));
-        children.add(of(SnapshotProgram.line()));
-        children.add(of(SimProgram.line(NOWHERE, NOWHERE)));
-        children.add(of(LabProgram.line()));
+        for (Command<?> program :
+                List.of(BenchProgram.COMMAND, SnapshotProgram.COMMAND, SimProgram.COMMAND, LabProgram.COMMAND)) {
+            children.add(program.with(Subprogram.GLOBALS).described());
+        }
         children.add(Command.group(
                 "completion",
                 "Prints a script that completes command lines in a shell",
@@ -72,21 +69,6 @@ public final class GuideProgram {
                 "A member of a cluster that speaks etcd v3, and what belongs to it.",
                 children,
                 member.toArray(Flag[]::new));
-    }
-
-    /** A program with the flags that all its commands have. */
-    private static Command<Io> of(CommandLine line) {
-        Command<Io> command = PicocliTree.of(line.getCommandSpec());
-        List<Flag> flags = new ArrayList<>(command.flags());
-        flags.addAll(PicocliTree.globals(line.getCommandSpec()));
-        return new Command<>(
-                command.name(),
-                command.synopsis(),
-                command.about(),
-                flags,
-                command.examples(),
-                command.children(),
-                command.action());
     }
 
     private static Command<Io> completion(String shell) {

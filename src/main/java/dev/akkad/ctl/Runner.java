@@ -2,12 +2,14 @@ package dev.akkad.ctl;
 
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.FileText;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Help;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.cli.Parser;
+import dev.akkad.ctl.cli.Ticker;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.input.FileText;
+import dev.akkad.input.Typed;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -15,10 +17,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** From a command line to an exit code, for both programs. */
 final class Runner {
     private static final int OUTPUT_BYTES = 1 << 16;
+    private static final Set<String> SILENTLY_LONG = Set.of(
+            "get", "del", "compaction", "defrag", "hashkv", "status", "health", "history", "diff", "tree", "top");
 
     private Runner() {}
 
@@ -30,10 +36,14 @@ final class Runner {
 
     /** The process's own. What is printed goes out when the program ends, or when a command wants it to. */
     static Io standardIo() {
-        PrintStream out = new PrintStream(
-                new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), OUTPUT_BYTES),
-                false,
-                StandardCharsets.UTF_8);
+        PrintStream out =
+                new PrintStream(
+                        new BufferedOutputStream(new StandardOutput(), OUTPUT_BYTES), false, StandardCharsets.UTF_8) {
+                    @Override
+                    public void print(@Nullable String text) {
+                        writeBytes(Typed.bytes(String.valueOf(text)));
+                    }
+                };
         // Programs that a command runs write to the same place.
         System.setOut(out);
         return new Io(System.in, out, System.err, Boolean.getBoolean("akkad.terminal"));
@@ -47,7 +57,14 @@ final class Runner {
             if (action == null || line.values().isSet("help")) {
                 io.out().print(Help.of(line.path(), globals));
             } else {
-                work.run(action, line);
+                if (SILENTLY_LONG.contains(line.command().name())) {
+                    Ticker.start(line.command().name());
+                }
+                try {
+                    work.run(action, line);
+                } finally {
+                    Ticker.stop();
+                }
             }
             return 0;
         } catch (Failure e) {
@@ -72,6 +89,18 @@ final class Runner {
         }
         if (!hint.isEmpty()) {
             io.err().println(hint);
+        }
+    }
+
+    private static final class StandardOutput extends FileOutputStream {
+        StandardOutput() {
+            super(FileDescriptor.out);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            Ticker.stop();
+            super.write(bytes, offset, length);
         }
     }
 }

@@ -2,7 +2,14 @@ package dev.akkad.ctl;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import dev.akkad.base.Checks;
 import dev.akkad.base.Defect;
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Invocation;
+import dev.akkad.ctl.cli.Ticker;
+import dev.akkad.ctl.cli.Values;
+import dev.akkad.input.GoParse;
 import dev.akkad.sim.Coverage;
 import dev.akkad.sim.Fault;
 import dev.akkad.sim.Findings;
@@ -22,114 +29,99 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 
 /** {@code akkad sim}: a cluster on one thread, with virtual time and faults, replayed from a seed. */
-@Command(
-        name = "akkad sim",
-        description = "Runs the members' own actors in a simulated world; see docs/SIMULATION.md",
-        mixinStandardHelpOptions = true,
-        exitCodeList = {
-            "0:nothing is wrong",
-            "1:safety: a promise was broken",
-            "2:liveness: no progress after everything was healed",
-            "3:not covered: too little happened",
-            "4:internal: the simulation itself is broken",
-            "64:the command line makes no sense"
-        },
-        footer = {
-            "sim --seed 7  # one run, the same each time",
-            "sim --seeds 1..500 --threads 2  # a sweep",
-            "sim --seed 7 --trace run.jsonl  # what happens, line by line",
-            "sim --seed 7 --only crash,partition  # with these faults alone",
-            "sim --scenario stale-read --mutant read-local  # a bug that must be found",
-            "sim --list  # names of settings, faults, scenarios and mutants"
-        })
-public final class SimProgram implements Callable<Integer> {
+public final class SimProgram {
     /** The command line makes no sense. */
     public static final int USAGE = 64;
 
     private static final int FINDINGS_SHOWN = 5;
     private static final int SHRINK_MAX = 3;
+    private static final String EXIT_CODES = """
+            0   nothing is wrong
+            1   safety: a promise was broken
+            2   liveness: no progress after everything was healed
+            3   not covered: too little happened
+            4   internal: the simulation itself is broken
+            64  the command line makes no sense
+            """;
+
+    static final Command<Invocation> COMMAND = Command.<Invocation>of(
+                    "sim",
+                    "",
+                    "Runs the members' own actors in a simulated world; see docs/SIMULATION.md",
+                    call -> call.end(new SimProgram(call).simulate()),
+                    Flag.integer("seed", 0, "one run"),
+                    Flag.text("seeds", "", "a run for each of these seeds"),
+                    Flag.integer("threads", 1, "runs at a time"),
+                    Flag.list("only", "", "these faults and no others"),
+                    Flag.list("without", "", "without these faults"),
+                    Flag.list(
+                            "set",
+                            "",
+                            "a setting, or how often a minute a fault comes, instead of what the seed draws"),
+                    Flag.text("trace", "", "what happens, as lines of JSON; for one run"),
+                    Flag.text("scenario", "", "a climate in which one kind of bug shows"),
+                    Flag.text("mutant", "", "members have this bug"),
+                    Flag.bool("mutants", "tries every mutant in its scenario; each must be found"),
+                    Flag.bool("no-shrink", "do not look for the smallest options that fail"),
+                    Flag.bool("list", "shows the names of all settings and faults"))
+            .examples(
+                    "sim --seed 7",
+                    "one run, the same each time",
+                    "sim --seeds 1..500 --threads 2",
+                    "a sweep",
+                    "sim --seed 7 --trace run.jsonl",
+                    "what happens, line by line",
+                    "sim --seed 7 --only crash,partition",
+                    "with these faults alone",
+                    "sim --scenario stale-read --mutant read-local",
+                    "a bug that must be found",
+                    "sim --list",
+                    "names of settings, faults, scenarios and mutants");
 
     private final PrintWriter out;
     private final PrintWriter err;
 
-    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "show where something went wrong")
-    boolean debug;
+    private final @Nullable Long seed;
+    private final @Nullable String seeds;
+    private final int threads;
+    private final List<String> only;
+    private final List<String> without;
+    private final List<String> given;
+    private final @Nullable Path trace;
+    private final @Nullable String scenario;
+    private final @Nullable String mutant;
+    private final boolean mutants;
+    private final boolean asIs;
+    private final boolean list;
 
-    @Option(names = "--seed", paramLabel = "N", description = "one run")
-    @Nullable
-    Long seed;
-
-    @Option(names = "--seeds", paramLabel = "A..B", description = "a run for each of these seeds")
-    @Nullable
-    String seeds;
-
-    @Option(names = "--threads", paramLabel = "N", description = "runs at a time")
-    int threads = 1;
-
-    @Option(names = "--only", split = ",", paramLabel = "FAULT", description = "these faults and no others")
-    List<String> only = new ArrayList<>();
-
-    @Option(names = "--without", split = ",", paramLabel = "FAULT", description = "without these faults")
-    List<String> without = new ArrayList<>();
-
-    @Option(
-            names = "--set",
-            paramLabel = "NAME=VALUE",
-            description = "a setting, or how often a minute a fault comes, instead of what the seed draws")
-    Map<String, Long> given = new TreeMap<>();
-
-    @Option(names = "--trace", paramLabel = "FILE", description = "what happens, as lines of JSON; for one run")
-    @Nullable
-    Path trace;
-
-    @Option(names = "--scenario", paramLabel = "NAME", description = "a climate in which one kind of bug shows")
-    @Nullable
-    String scenario;
-
-    @Option(names = "--mutant", paramLabel = "NAME", description = "members have this bug")
-    @Nullable
-    String mutant;
-
-    @Option(names = "--mutants", description = "tries every mutant in its scenario; each must be found")
-    boolean mutants;
-
-    @Option(names = "--no-shrink", description = "do not look for the smallest options that fail")
-    boolean asIs;
-
-    @Option(names = "--list", description = "shows the names of all settings and faults")
-    boolean list;
-
-    private SimProgram(PrintWriter out, PrintWriter err) {
-        this.out = out;
-        this.err = err;
+    private SimProgram(Invocation call) {
+        Values flags = call.flags();
+        this.out = call.out();
+        this.err = call.err();
+        this.seed = flags.isGiven("seed") ? flags.number("seed") : null;
+        this.seeds = flags.isGiven("seeds") ? flags.text("seeds") : null;
+        this.threads = flags.count("threads");
+        this.only = flags.list("only");
+        this.without = flags.list("without");
+        this.given = flags.list("set");
+        this.trace = flags.isGiven("trace") ? flags.path("trace") : null;
+        this.scenario = flags.isGiven("scenario") ? flags.text("scenario") : null;
+        this.mutant = flags.isGiven("mutant") ? flags.text("mutant") : null;
+        this.mutants = flags.isSet("mutants");
+        this.asIs = flags.isSet("no-shrink");
+        this.list = flags.isSet("list");
     }
 
     /** Runs to the end; returns the exit code. */
     public static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
-        return new PicocliProgram(
-                        line(out, err),
-                        e -> false,
-                        USAGE,
-                        e -> e instanceof IllegalArgumentException ? USAGE : Findings.Kind.INTERNAL.exitCode())
-                .run(arguments, out, err);
-    }
-
-    static CommandLine line(PrintWriter out, PrintWriter err) {
-        return new CommandLine(new SimProgram(out, err));
+        return new Subprogram(COMMAND, USAGE, Findings.Kind.INTERNAL.exitCode(), EXIT_CODES).run(arguments, out, err);
     }
 
     /** What members log is of no interest: what happens is in the trace. */
@@ -141,8 +133,7 @@ public final class SimProgram implements Callable<Integer> {
         }
     }
 
-    @Override
-    public Integer call() throws IOException, InterruptedException {
+    private int simulate() throws IOException, InterruptedException {
         quiet();
         if (list) {
             return list();
@@ -185,8 +176,12 @@ public final class SimProgram implements Callable<Integer> {
     private Options options(long ofSeed) {
         Options options =
                 scenario == null ? Options.of(ofSeed) : Scenario.named(scenario).options(ofSeed);
-        for (Map.Entry<String, Long> each : given.entrySet()) {
-            options = options.with(each.getKey(), each.getValue());
+        for (String each : given) {
+            String[] parts = each.split("=", 2);
+            Checks.require(parts.length == 2, "--set %s (expected: NAME=VALUE)", each);
+            long value = GoParse.flagNumber(parts[1]);
+            Checks.require(value > 0 || !parts[0].equals("members"), "--set %s (expected: at least 1)", each);
+            options = options.with(parts[0], value);
         }
         if (!only.isEmpty()) {
             options = options.only(faults(only));
@@ -210,7 +205,9 @@ public final class SimProgram implements Callable<Integer> {
     private int single(Options options) throws IOException {
         out.println(options.describe());
         out.flush();
+        Ticker.start("simulating");
         Report report = trace == null ? Simulation.run(options, Trace.NONE, defect()) : traced(options, trace);
+        Ticker.stop();
         show(report);
         shrink(report);
         return report.exitCode();
@@ -246,8 +243,10 @@ public final class SimProgram implements Callable<Integer> {
         if (report.findings().isEmpty() || asIs) {
             return;
         }
+        Ticker.start("shrinking");
         Options smallest =
                 Shrinker.shrink(report.options(), report.findings().get(0).kind(), defect());
+        Ticker.stop();
         out.println("  smallest: akkad sim " + commandLine(smallest));
         out.flush();
     }
@@ -285,17 +284,19 @@ public final class SimProgram implements Callable<Integer> {
 
     private int sweep(String range) throws InterruptedException {
         String[] ends = range.split("\\.\\.", -1);
-        if (ends.length != 2) {
+        if (ends.length != 2 || GoParse.flagNumber(ends[0]) > GoParse.flagNumber(ends[1])) {
             throw new IllegalArgumentException("--seeds " + range + " (expected: A..B)");
         }
+        Checks.require(threads > 0, "--threads %d (expected: at least 1)", threads);
+        Options unused = options(0); // what is wrong with them is said once, and before any run
         if (!isCanaryFound()) {
             out.println("the judge is broken: it finds nothing wrong with " + Defect.READ_LOCAL.key());
             return Findings.Kind.INTERNAL.exitCode();
         }
         long started = System.nanoTime();
         Progress progress = new Progress(started);
-        Sweep sweep =
-                new Sweep(Long.parseLong(ends[0]), Long.parseLong(ends[1]), this::options, defect(), progress::ended);
+        Sweep sweep = new Sweep(
+                GoParse.flagNumber(ends[0]), GoParse.flagNumber(ends[1]), this::options, defect(), progress::ended);
         progress.size = sweep.size();
         sweep.run(threads);
         sweep.tally().all().forEach((what, times) -> out.printf("%10d  %s%n", times, what));

@@ -1,9 +1,9 @@
 package dev.akkad.lab;
 
+import dev.akkad.input.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -24,15 +24,6 @@ final class Terms {
             + "(off|return|sleep|panic|print)"
             + "(?:\\((?:\"([^\"\\\\]*)\"|(-?[0-9]+)|(true|false))?\\))?");
     private static final Pattern CONDITION = Pattern.compile("([0-9.]+)([*%])");
-    private static final Pattern DURATION_PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
-    private static final Map<String, Long> UNIT_NANOS = Map.of(
-            "ns", 1L,
-            "us", 1_000L,
-            "µs", 1_000L,
-            "ms", 1_000_000L,
-            "s", 1_000_000_000L,
-            "m", 60_000_000_000L,
-            "h", 3_600_000_000_000L);
 
     private final String text;
     private final List<Term> chain;
@@ -146,15 +137,11 @@ final class Terms {
 
     /** Negative when it is none. */
     private static Duration duration(String text) {
-        Matcher part = DURATION_PART.matcher(text);
-        double nanos = 0;
-        int end = 0;
-        while (end < text.length() && part.find(end) && part.start() == end) {
-            nanos += Double.parseDouble(part.group(1)) * UNIT_NANOS.getOrDefault(part.group(2), 0L);
-            end = part.end();
+        try {
+            return GoDuration.parse(text);
+        } catch (IllegalArgumentException e) {
+            return Duration.ofNanos(-1);
         }
-        boolean isWhole = end > 0 && end == text.length() && nanos < Long.MAX_VALUE;
-        return Duration.ofNanos(isWhole ? (long) nanos : -1);
     }
 
     /** What is done to who comes by now. */

@@ -137,7 +137,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             LOG.atInfo()
                     .addKeyValue("cluster-version", now.version())
                     .addKeyValue("protocol", now.protocol())
-                    .log("updated cluster version");
+                    .log("updated cluster version of all members");
         }
     }
 

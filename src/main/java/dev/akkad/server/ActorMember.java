@@ -66,7 +66,7 @@ public final class ActorMember implements RunningMember {
         Metrics metrics = metrics(settings);
         CompletableFuture<Integer> termination = new CompletableFuture<>();
         try {
-            DataDir directory = DataDir.open(settings.dataDir(), directory(settings));
+            DataDir directory = DataDir.open(settings.dataDir(), settings.walDir(), directory(settings));
             try {
                 Certificates certificates = Certificates.open(settings.security());
                 ApiSettings api = api(settings, certificates.client(), lab.notices());

@@ -1,10 +1,11 @@
 package dev.akkad.server;
 
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.auth.Jwt;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,20 +76,20 @@ final class AuthFlags {
                             file(options.get("priv-key")),
                             file(options.get("pub-key"))),
                     ttl.toSeconds());
-        } catch (IllegalArgumentException | IOException e) {
+        } catch (IllegalArgumentException | IOException e) { // the key's file may be missing or half written
             throw StartupException.refused("--auth-token=jwt: " + e.getMessage());
         }
     }
 
     private static byte @Nullable [] file(@Nullable String path) throws IOException {
         try {
-            return path == null || path.isEmpty() ? null : Files.readAllBytes(Path.of(path));
+            return path == null || path.isEmpty() ? null : Files.readAllBytes(TypedPaths.of(path));
         } catch (IOException e) {
             throw new IOException("cannot read " + path + ": " + e, e);
         }
     }
 
     private static StartupException refused(String spec, String reason) {
-        return StartupException.refused("--auth-token=" + spec + ": " + reason);
+        return StartupException.settings("--auth-token=" + spec + ": " + reason);
     }
 }

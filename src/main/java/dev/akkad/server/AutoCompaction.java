@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.input.GoDuration;
 import java.time.Duration;
 
 /** How a member forgets old revisions by itself; only its leader does it. */

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 record CommandLine(FlagValues values, SortedSet<String> variables, boolean help) {
 
-    /** @throws StartupException as etcd: exit code 2 for what Go's flag package refuses, 1 for a stray word */
+    /** @throws StartupException for what Go's flag package refuses, and for a stray word */
     static CommandLine parse(List<String> arguments) {
         FlagValues values = new FlagValues();
         SortedSet<String> variables = new TreeSet<>();
@@ -54,7 +54,7 @@ record CommandLine(FlagValues values, SortedSet<String> variables, boolean help)
             variables.add(Flag.variable(spelling));
         }
         if (next < arguments.size()) {
-            throw StartupException.refused("'" + arguments.get(next) + "' is not a valid flag. See 'akkad --help'.");
+            throw StartupException.settings("'" + arguments.get(next) + "' is not a valid flag. See 'akkad --help'.");
         }
         return new CommandLine(values, variables, false);
     }

@@ -1,76 +1,118 @@
 package dev.akkad.server;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.akkad.base.TextFiles;
+import dev.akkad.input.FileText;
+import dev.akkad.input.GoParse;
+import dev.akkad.input.Suggestions;
 import java.io.IOException;
+import java.io.StringReader;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * etcd's configuration file, YAML or JSON: keys are names of flags, TLS is nested, durations are nanoseconds.
- *
- * <p>It replaces every other flag and variable. Unknown keys are ignored, as etcd does.
+ * etcd's configuration file, YAML or JSON: keys are names of flags in any case, TLS is nested, durations are
+ * nanoseconds. It replaces every other flag and variable. An unknown key is worth a warning.
  */
 final class ConfigFile {
     /** Keys that hold settings of their own, and what their keys begin with as flags. */
     private static final Map<String, String> PREFIX_BY_SECTION = Map.of(
-            "client-transport-security", "",
-            "peer-transport-security", "peer-",
-            "socket-options", "socket-",
-            "discovery-config", "discovery-");
+            "client-transport-security",
+            "",
+            "peer-transport-security",
+            "peer-",
+            "socket-options",
+            "socket-",
+            "discovery-config",
+            "discovery-",
+            "discovery-config.client",
+            "discovery-",
+            "discovery-config.client.secure",
+            "discovery-",
+            "discovery-config.client.auth",
+            "discovery-");
 
     /** Keys of the sections that are spelled otherwise as flags. */
     private static final Map<String, String> FLAG_BY_KEY = Map.of(
             "allowed-cn", "client-cert-allowed-cn",
             "allowed-hostname", "client-cert-allowed-hostname",
             "peer-allowed-cn", "peer-cert-allowed-cn",
-            "peer-allowed-hostname", "peer-cert-allowed-hostname");
+            "peer-allowed-hostname", "peer-cert-allowed-hostname",
+            "discovery-username", "discovery-user");
 
     private final Path file;
+    private final List<String> warnings;
     private final FlagValues values = new FlagValues();
 
-    private ConfigFile(Path file) {
+    private ConfigFile(Path file, List<String> warnings) {
         this.file = file;
+        this.warnings = warnings;
     }
 
     /** @throws StartupException when the file cannot be read or holds a value of the wrong kind */
-    static FlagValues read(Path file) {
-        ConfigFile config = new ConfigFile(file);
-        config.addAll(config.parse());
+    static FlagValues read(Path file, List<String> warnings) {
+        ConfigFile config = new ConfigFile(file, warnings);
+        config.addAll("", config.parse());
         return config.values;
     }
 
-    private JsonNode parse() {
+    private @Nullable Node parse() {
         try {
-            return new YAMLMapper().readTree(Files.readString(file));
-        } catch (JsonProcessingException e) {
-            throw refused(e.getOriginalMessage().lines().findFirst().orElse("not YAML"));
+            byte[] bytes = Files.readAllBytes(file);
+            String text = TextFiles.decode(bytes);
+            if (text.contains("\uFFFD")) {
+                throw refused("neither UTF-8 nor UTF-16 with a byte order mark");
+            }
+            LoaderOptions options = new LoaderOptions();
+            options.setMergeOnCompose(true);
+            // JSON may be indented with tabs.
+            StringReader reader = new StringReader(text.strip().startsWith("{") ? text.replace('\t', ' ') : text);
+            Iterator<Node> documents = new Yaml(options).composeAll(reader).iterator();
+            return documents.hasNext() ? documents.next() : null;
+        } catch (MarkedYAMLException e) {
+            throw refused("line " + (e.getProblemMark().getLine() + 1) + ": " + e.getProblem());
+        } catch (YAMLException | IllegalArgumentException e) {
+            throw refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw refused(e.toString());
+            throw StartupException.refused("cannot use --config-file " + file + ": " + FileText.of(e));
         }
     }
 
-    private void addAll(JsonNode root) {
-        if (root.isMissingNode() || root.isNull()) {
+    private void addAll(String section, @Nullable Node node) {
+        if (node == null || node.getTag().equals(Tag.NULL)) {
             return;
         }
-        if (!root.isObject()) {
-            throw refused("not a map of settings");
+        if (!(node instanceof MappingNode map)) {
+            throw refused(line(node) + "not a map of settings");
         }
-        root.properties().forEach(field -> {
-            if (!PREFIX_BY_SECTION.containsKey(field.getKey())) {
-                add(field.getKey(), field.getValue());
+        for (NodeTuple entry : map.getValue()) {
+            String key = scalar("a key", entry.getKeyNode()).toLowerCase(Locale.ROOT);
+            String inner = section.isEmpty() ? key : section + "." + key;
+            if (PREFIX_BY_SECTION.containsKey(inner)) {
+                addAll(inner, entry.getValueNode());
             } else {
-                field.getValue()
-                        .properties()
-                        .forEach(inner -> add(flagName(field.getKey(), inner.getKey()), inner.getValue()));
+                Flags.find(flagName(section, key))
+                        .ifPresentOrElse(
+                                flag -> add(flag, entry.getValueNode()), () -> warn(section, key, entry.getKeyNode()));
             }
-        });
+        }
     }
 
     /** What a key of a section is called on the command line. */
@@ -79,38 +121,62 @@ final class ConfigFile {
         return FLAG_BY_KEY.getOrDefault(name, name);
     }
 
-    private void add(String key, JsonNode node) {
-        Flag flag = Flags.find(key).orElse(null);
-        if (flag == null || flag.support() == Flag.Support.FORGOTTEN || node.isNull()) {
+    private void warn(String section, String key, Node node) {
+        String prefix = PREFIX_BY_SECTION.getOrDefault(section, "");
+        List<String> known = Stream.of(Flags.bySpellings(), FLAG_BY_KEY, PREFIX_BY_SECTION)
+                .flatMap(names -> names.keySet().stream())
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .toList();
+        String nearest = Suggestions.of(key.replace('_', '-'), known);
+        warnings.add(file + ", " + line(node) + "unknown key " + key + " is ignored"
+                + (nearest.isEmpty() ? "" : "; did you mean " + nearest + "?"));
+    }
+
+    private void add(Flag flag, Node node) {
+        if (flag.support() == Flag.Support.FORGOTTEN || node.getTag().equals(Tag.NULL)) {
             return;
         }
-        String value = text(flag, node);
-        if (value.isEmpty()) {
-            return;
-        }
+        String value = node instanceof SequenceNode list
+                ? list.getValue().stream()
+                        .map(part -> scalar(flag.name(), part))
+                        .collect(Collectors.joining(","))
+                : scalar(flag.name(), node);
         try {
-            values.set(flag, value);
-        } catch (IllegalArgumentException e) {
-            throw refused("invalid value \"" + value + "\" for " + key + ": " + e.getMessage());
+            if (!value.isEmpty()) {
+                values.set(flag, asOnCommandLine(flag, node.getTag(), value));
+            }
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw refused(line(node) + "invalid value \"" + value + "\" for " + flag.name() + ": " + e.getMessage());
         }
     }
 
-    private String text(Flag flag, JsonNode node) {
-        if (node.isArray()) {
-            List<String> parts = new ArrayList<>();
-            node.forEach(part -> parts.add(part.asText()));
-            return String.join(",", parts);
+    private static String asOnCommandLine(Flag flag, Tag tag, String value) {
+        if (flag.isBool() && tag.equals(Tag.BOOL)) {
+            return String.valueOf(value.matches("(?i)true|yes|on"));
         }
-        if (node.isContainerNode()) {
-            throw refused("invalid value for " + flag.name() + ": a map");
+        if (flag.kind() == FlagKind.TEXT || !(tag.equals(Tag.INT) || tag.equals(Tag.FLOAT))) {
+            return value;
         }
-        if (flag.kind() == FlagKind.DURATION && node.isIntegralNumber()) {
-            return GoDuration.format(Duration.ofNanos(node.asLong()));
+        long number = tag.equals(Tag.INT)
+                ? GoParse.flagNumber(value)
+                : BigDecimal.valueOf(GoParse.fraction(value)).longValueExact();
+        return number + (flag.kind() == FlagKind.DURATION ? "ns" : "");
+    }
+
+    private String scalar(String what, Node node) {
+        if (node instanceof ScalarNode scalar) {
+            return scalar.getValue();
         }
-        return node.asText();
+        throw refused(
+                line(node) + "invalid value for " + what + (node instanceof MappingNode ? ": a map" : ": a list"));
+    }
+
+    private static String line(Node node) {
+        return "line " + (node.getStartMark().getLine() + 1) + ": ";
     }
 
     private StartupException refused(String reason) {
-        return StartupException.refused("cannot use --config-file " + file + ": " + reason);
+        return StartupException.settings("cannot use --config-file " + file + ": " + reason);
     }
 }

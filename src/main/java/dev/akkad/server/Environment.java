@@ -21,7 +21,7 @@ final class Environment {
                 return;
             }
             if (commandLine.variables().contains(variable)) {
-                throw StartupException.refused("conflicting environment variable " + variable
+                throw StartupException.settings("conflicting environment variable " + variable
                         + " is shadowed by corresponding command-line flag"
                         + " (either unset environment variable or disable flag)");
             }
@@ -38,7 +38,7 @@ final class Environment {
         try {
             values.set(Flags.named(spelling), value);
         } catch (IllegalArgumentException e) {
-            throw StartupException.refused("invalid value \"" + value + "\" for " + variable + ": " + e.getMessage());
+            throw StartupException.settings("invalid value \"" + value + "\" for " + variable + ": " + e.getMessage());
         }
     }
 }

@@ -4,9 +4,9 @@ package dev.akkad.server;
 public final class ExitCode {
     /** Asked to stop, or removed from the cluster for good. */
     public static final int STOPPED = 0;
-    /** The configuration, a port or the data directory does not allow a start. */
+    /** A port, a file or the data directory does not allow a start now. */
     public static final int STARTUP = 1;
-    /** The command line cannot be parsed. */
+    /** The command line cannot be parsed, or the settings can never work. */
     public static final int FLAGS = 2;
     /** A broken invariant or any failure nobody caught: state that may be wrong is never served. */
     public static final int INTERNAL = 70;

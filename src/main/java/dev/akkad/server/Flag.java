@@ -20,8 +20,6 @@ record Flag(
         HONOURED,
         /** Accepted, so that a command line made for etcd works; a warning says that it has no effect. */
         IGNORED,
-        /** Accepted only with its default: without the effect the operator would be deceived. */
-        REFUSED,
         /** A flag of etcd 2, accepted without a word. */
         FORGOTTEN
     }
@@ -34,10 +32,6 @@ record Flag(
 
     static Flag ignored(String name, FlagKind kind, String fallback, String usage) {
         return new Flag(name, kind, fallback, Support.IGNORED, false, "", usage);
-    }
-
-    static Flag refused(String name, FlagKind kind, String fallback, String usage) {
-        return new Flag(name, kind, fallback, Support.REFUSED, false, "", usage);
     }
 
     static Flag forgotten(String name) {

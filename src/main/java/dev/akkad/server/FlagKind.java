@@ -1,76 +1,55 @@
 package dev.akkad.server;
 
-import java.math.BigInteger;
-import java.util.Set;
+import dev.akkad.base.Checks;
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoParse;
+import java.util.function.Function;
 
-/** What values a flag takes; {@link #check} refuses the others with Go's words. */
+/** What values a flag takes; {@link #checked} refuses the others with Go's words. */
 enum FlagKind {
     TEXT,
     BOOL,
     INT,
     UINT,
-    DECIMAL,
     DURATION,
     URLS,
     CLUSTER_STATE;
 
-    private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
-    private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
-    private static final BigInteger UINT_MAX = BigInteger.TWO.pow(32).subtract(BigInteger.ONE);
+    private static final long UINT_MAX = 0xffff_ffffL;
+    private static final String OUT_OF_RANGE = "value out of range";
 
-    /** @throws IllegalArgumentException saying what is wrong with {@code value} */
-    void check(String value) {
+    /**
+     * The value as it is kept: a number in decimal.
+     *
+     * @throws IllegalArgumentException saying what is wrong with it
+     */
+    String checked(String value) {
         switch (this) {
             case TEXT -> {}
             case BOOL -> parseBool(value);
-            case INT -> parseInteger(value, BigInteger.valueOf(Long.MIN_VALUE), BigInteger.valueOf(Long.MAX_VALUE));
-            case UINT -> parseInteger(value, BigInteger.ZERO, UINT_MAX);
-            case DECIMAL -> parseDecimal(value);
-            case DURATION -> parseDuration(value);
-            case URLS -> EtcdUrl.parseList(value);
-            case CLUSTER_STATE -> {
-                if (!value.equals("new") && !value.equals("existing")) {
-                    throw new IllegalArgumentException("invalid value \"" + value + "\"");
-                }
+            case INT, UINT -> {
+                long number = parse(value, GoParse::flagNumber);
+                Checks.require(this == INT || number >= 0 && number <= UINT_MAX, OUT_OF_RANGE);
+                return Long.toString(number);
             }
+            case DURATION -> parse(value, GoDuration::parse);
+            case URLS -> EtcdUrl.parseList(value);
+            case CLUSTER_STATE ->
+                Checks.require(value.equals("new") || value.equals("existing"), "invalid value \"%s\"", value);
         }
+        return value;
     }
 
     static boolean parseBool(String value) {
-        if (TRUE.contains(value)) {
-            return true;
-        }
-        if (FALSE.contains(value)) {
-            return false;
-        }
-        throw new IllegalArgumentException("parse error");
+        return parse(value, GoParse::bool);
     }
 
-    private static void parseInteger(String value, BigInteger min, BigInteger max) {
-        BigInteger number;
+    private static <T> T parse(String value, Function<String, T> parser) {
         try {
-            number = new BigInteger(value);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("parse error", e);
-        }
-        if (number.compareTo(min) < 0 || number.compareTo(max) > 0) {
-            throw new IllegalArgumentException("value out of range");
-        }
-    }
-
-    private static void parseDecimal(String value) {
-        try {
-            Double.parseDouble(value);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("parse error", e);
-        }
-    }
-
-    private static void parseDuration(String value) {
-        try {
-            GoDuration.parse(value);
+            return parser.apply(value);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("parse error", e);
+            throw new IllegalArgumentException(
+                    String.valueOf(e.getMessage()).endsWith(OUT_OF_RANGE) ? OUT_OF_RANGE : "parse error", e);
         }
     }
 }

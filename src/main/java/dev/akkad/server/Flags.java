@@ -4,7 +4,6 @@ import static dev.akkad.server.Flag.forgotten;
 import static dev.akkad.server.Flag.gate;
 import static dev.akkad.server.Flag.honoured;
 import static dev.akkad.server.Flag.ignored;
-import static dev.akkad.server.Flag.refused;
 import static dev.akkad.server.FlagKind.BOOL;
 import static dev.akkad.server.FlagKind.CLUSTER_STATE;
 import static dev.akkad.server.FlagKind.DURATION;
@@ -61,7 +60,7 @@ final class Flags {
         return List.of(
                 honoured("name", TEXT, "default", "Name of this member."),
                 honoured("data-dir", TEXT, "", "Where the member keeps its data; ${name}.etcd if empty."),
-                refused("wal-dir", TEXT, "", "Not supported: the log is kept in the data directory."),
+                honoured("wal-dir", TEXT, "", "Where the journal lies, if not in the data directory."),
                 honoured("snapshot-count", INT, "10000", "Log entries after which the log is cut."),
                 honoured("snapshot-catchup-entries", INT, "5000", "Log entries kept for slow followers after a cut.")
                         .orExperimental(),
@@ -106,24 +105,24 @@ final class Flags {
                 honoured("initial-cluster-state", CLUSTER_STATE, "new", "new: form a cluster; existing: join one."),
                 honoured("initial-cluster-token", TEXT, "etcd-cluster", "Tells clusters apart; goes into their ids."),
                 honoured("advertise-client-urls", URLS, "http://localhost:2379", "Where clients reach this member."),
-                refused("discovery-srv", TEXT, "", "Not supported."),
-                refused("discovery-srv-name", TEXT, "", "Not supported."),
-                ignored("discovery-token", TEXT, "", "There is no discovery."),
-                ignored("discovery-endpoints", TEXT, "", "There is no discovery."),
-                ignored("discovery-dial-timeout", DURATION, "2s", "There is no discovery."),
-                ignored("discovery-request-timeout", DURATION, "5s", "There is no discovery."),
-                ignored("discovery-keepalive-time", DURATION, "2s", "There is no discovery."),
-                ignored("discovery-keepalive-timeout", DURATION, "6s", "There is no discovery."),
-                ignored("discovery-insecure-transport", BOOL, "true", "There is no discovery."),
-                ignored("discovery-insecure-skip-tls-verify", BOOL, "false", "There is no discovery."),
-                ignored("discovery-cert", TEXT, "", "There is no discovery."),
-                ignored("discovery-key", TEXT, "", "There is no discovery."),
-                ignored("discovery-cacert", TEXT, "", "There is no discovery."),
-                ignored("discovery-user", TEXT, "", "There is no discovery."),
-                ignored("discovery-password", TEXT, "", "There is no discovery."),
-                ignored("discovery", TEXT, "", "There is no discovery."),
-                ignored("discovery-proxy", TEXT, "", "There is no discovery."),
-                ignored("discovery-fallback", TEXT, "proxy", "There is no discovery."),
+                honoured("discovery-srv", TEXT, "", "Domain whose SRV records name the first members."),
+                honoured("discovery-srv-name", TEXT, "", "Suffix of the names of those records."),
+                honoured("discovery-token", TEXT, "", "Name of the new cluster at a discovery service."),
+                honoured("discovery-endpoints", TEXT, "", "Where that service is, comma separated."),
+                honoured("discovery-dial-timeout", DURATION, "2s", "Wait for a connection to it."),
+                honoured("discovery-request-timeout", DURATION, "5s", "Wait for an answer from it."),
+                honoured("discovery-keepalive-time", DURATION, "2s", "Silence after which it is pinged."),
+                honoured("discovery-keepalive-timeout", DURATION, "6s", "Wait for the answer to a ping."),
+                honoured("discovery-insecure-transport", BOOL, "true", "Speak to it without TLS."),
+                honoured("discovery-insecure-skip-tls-verify", BOOL, "false", "Take any certificate from it."),
+                honoured("discovery-cert", TEXT, "", "Certificate shown to it, PEM."),
+                honoured("discovery-key", TEXT, "", "Key of that certificate."),
+                honoured("discovery-cacert", TEXT, "", "Authority that signs its certificate, PEM."),
+                honoured("discovery-user", TEXT, "", "User to log in there as."),
+                honoured("discovery-password", TEXT, "", "Password of that user."),
+                ignored("discovery", TEXT, "", "There is no v2 discovery."),
+                ignored("discovery-proxy", TEXT, "", "There is no v2 discovery."),
+                ignored("discovery-fallback", TEXT, "proxy", "There is no v2 discovery."),
                 honoured(
                         "strict-reconfig-check",
                         BOOL,

@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.input.GoDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

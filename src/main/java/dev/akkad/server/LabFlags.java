@@ -23,10 +23,10 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
             boolean isAsked, FlagValues values, Map<String, String> environment, List<String> warnings) {
         if (!isAsked) {
             if (values.bool(LAB)) {
-                throw StartupException.refused("--lab: only on the command line, not in a variable or file");
+                throw StartupException.settings("--lab: only on the command line, not in a variable or file");
             }
             if (values.isSet(LISTEN)) {
-                throw StartupException.refused("--listen-lab-url: only together with --lab");
+                throw StartupException.settings("--listen-lab-url: only together with --lab");
             }
             return null;
         }
@@ -35,7 +35,7 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
         if (urls.size() != 1
                 || !urls.get(0).scheme().equals("http")
                 || !urls.get(0).isBindable()) {
-            throw StartupException.refused("--listen-lab-url=" + values.text(LISTEN) + " (expected: http://IP:PORT)");
+            throw StartupException.settings("--listen-lab-url=" + values.text(LISTEN) + " (expected: http://IP:PORT)");
         }
         LabFlags flags = new LabFlags(
                 urls.get(0),
@@ -70,7 +70,7 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
         try {
             url = EtcdUrl.parse("http://" + gofailHttp);
         } catch (IllegalArgumentException e) {
-            throw StartupException.refused("GOFAIL_HTTP=" + gofailHttp + " (expected: host:port)");
+            throw StartupException.settings("GOFAIL_HTTP=" + gofailHttp + " (expected: host:port)");
         }
         return resolved("GOFAIL_HTTP", url.host(), url.port());
     }
@@ -81,7 +81,7 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
             InetAddress address = host.isEmpty() ? InetAddress.getLoopbackAddress() : InetAddress.getByName(host);
             return new InetSocketAddress(address, port);
         } catch (UnknownHostException e) {
-            throw StartupException.refused(where + ": unknown host " + host);
+            throw StartupException.settings(where + ": unknown host " + host);
         }
     }
 }

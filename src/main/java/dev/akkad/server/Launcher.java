@@ -1,6 +1,8 @@
 package dev.akkad.server;
 
+import dev.akkad.input.FileText;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -10,11 +12,18 @@ import org.slf4j.LoggerFactory;
 /** The programs that run members: a single one with etcd's flags, or {@code local}. */
 public final class Launcher {
     private final MemberFactory factory;
+    private final DiscoveryService discovery;
     private final Map<String, String> environment;
     private final PrintStream out;
     private final PrintStream err;
 
-    public Launcher(MemberFactory factory, Map<String, String> environment, PrintStream out, PrintStream err) {
+    public Launcher(
+            MemberFactory factory,
+            DiscoveryService discovery,
+            Map<String, String> environment,
+            PrintStream out,
+            PrintStream err) {
+        this.discovery = discovery;
         this.factory = factory;
         this.environment = environment;
         this.out = out;
@@ -33,7 +42,7 @@ public final class Launcher {
                 out.print(Version.text());
                 return ExitCode.STOPPED;
             }
-            ServerSettings settings = SettingsReader.read(commandLine, environment);
+            ServerSettings settings = SettingsReader.read(commandLine, environment, discovery);
             Logging.apply(settings.log());
             ServiceManager manager = ServiceManager.of(environment);
             Stopper stopper = Stopper.install();
@@ -44,6 +53,8 @@ public final class Launcher {
             return stopper.awaitEnd();
         } catch (StartupException e) {
             return refuse(e);
+        } catch (UncheckedIOException e) {
+            return refuse(StartupException.refused(FileText.of(e)));
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception | Error e) {
@@ -62,6 +73,8 @@ public final class Launcher {
             return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(Stopper.install());
         } catch (StartupException e) {
             return refuse(e);
+        } catch (UncheckedIOException e) {
+            return refuse(StartupException.refused(FileText.of(e)));
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception | Error e) {
@@ -77,7 +90,7 @@ public final class Launcher {
 
     /** One line, plain for a command line that cannot be parsed as Go prints it, else as a log line. */
     private int refuse(StartupException refusal) {
-        if (refusal.exitCode() == ExitCode.FLAGS) {
+        if (refusal.isPlain()) {
             err.println(refusal.text());
         } else {
             String caller = JsonLine.caller(Launcher.class.getName());

@@ -1,5 +1,7 @@
 package dev.akkad.server;
 
+import dev.akkad.input.GoParse;
+import dev.akkad.input.TypedPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +54,7 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
                 switch (own.get()) {
                     case "members" -> members = number("members", value, 1, MEMBERS_MAX);
                     case "base-port" -> basePort = number("base-port", value, 1, BASE_PORT_MAX);
-                    default -> dataDir = Path.of(value);
+                    default -> dataDir = TypedPaths.directory(value);
                 }
             } else if (body.equals("ephemeral")) {
                 ephemeral = true;
@@ -122,11 +124,11 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
 
     private static int number(String name, String value, int min, int max) {
         try {
-            int number = Integer.parseInt(value);
+            long number = GoParse.flagNumber(value);
             if (number >= min && number <= max) {
-                return number;
+                return (int) number;
             }
-        } catch (NumberFormatException e) {
+        } catch (IllegalArgumentException e) {
             // Refused below, with the bounds.
         }
         throw StartupException.flags(

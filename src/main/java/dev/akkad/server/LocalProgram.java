@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 /** {@code akkad local}: a whole cluster on loopback in this process. */
 final class LocalProgram {
     private static final String CLUSTER_FILE = "cluster";
+    private static final String LOG_FILE = "akkad.log";
     private static final long TRAINING_SECONDS_MAX = 60;
 
     private final MemberFactory factory;
@@ -36,7 +37,10 @@ final class LocalProgram {
             stopper.afterwards(() -> delete(directory));
         }
         List<ServerSettings> all = options.settings(directory);
-        Logging.apply(all.get(0).log());
+        LogSettings log = all.get(0).log();
+        boolean isWatched = Boolean.getBoolean("akkad.terminal")
+                && "default".equals(all.get(0).flags().get("log-outputs"));
+        Logging.apply(isWatched ? toFile(log, directory) : log);
         verifySameCluster(directory);
         List<RunningMember> members = new Server(factory).start(all);
         members.forEach(stopper::add);
@@ -51,7 +55,32 @@ final class LocalProgram {
         if (options.training()) {
             return train(CompletableFuture.allOf(ready), all, stopper);
         }
-        return stopper.awaitEnd();
+        if (isWatched) {
+            var unused = CompletableFuture.allOf(ready).thenRun(() -> welcome(all.get(0), directory));
+        }
+        int exitCode = stopper.awaitEnd();
+        if (isWatched && exitCode != ExitCode.STOPPED) {
+            out.println("a member failed; see " + directory.resolve(LOG_FILE));
+        }
+        return exitCode;
+    }
+
+    private static LogSettings toFile(LogSettings log, Path directory) {
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            throw StartupException.directory(e);
+        }
+        return new LogSettings(log.level(), List.of(directory.resolve(LOG_FILE).toString()), log.console(), null);
+    }
+
+    private void welcome(ServerSettings first, Path directory) {
+        out.println();
+        out.println("Try:  " + System.getProperty("akkad.command", "akkad") + "ctl --endpoints "
+                + first.client().listenUrls().get(0) + " put greeting hello");
+        out.println("Data: " + directory + (options.ephemeral() ? " (deleted at the end)" : ""));
+        out.println("Log:  " + directory.resolve(LOG_FILE));
+        out.println("Ctrl-C stops the cluster.");
     }
 
     private void printReady(ServerSettings settings) {

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import dev.akkad.input.TypedPaths;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -81,7 +82,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
             case "stderr" -> new Unclosed(FileDescriptor.err);
             case "stdout" -> new Unclosed(FileDescriptor.out);
             case LogSettings.JOURNAL -> JournalStream.connect(JOURNAL_SOCKET);
-            default -> LogFile.open(Path.of(output), rotation, Clock.systemUTC());
+            default -> LogFile.open(TypedPaths.of(output), rotation, Clock.systemUTC());
         };
     }
 

@@ -42,17 +42,17 @@ public record PeerSettings(
     public void verifyBootstrap(String name) {
         List<EtcdUrl> own = initialCluster.peerUrlsByName().get(name);
         if (initialCluster.peerUrlsByName().isEmpty()) {
-            throw StartupException.refused("initial cluster unset and no discovery URL found");
+            throw StartupException.settings("initial cluster unset and no discovery URL found");
         }
         if (own == null) {
-            throw StartupException.refused(
+            throw StartupException.settings(
                     "couldn't find local name \"" + name + "\" in the initial cluster configuration");
         }
         long distinct = initialCluster.peerUrls().stream().distinct().count();
         if (distinct < initialCluster.peerUrls().size()) {
-            throw StartupException.refused("initial cluster " + initialCluster.text() + " has duplicate url");
+            throw StartupException.settings("initial cluster " + initialCluster.text() + " has duplicate url");
         }
-        if (!own.equals(List.of(advertiseUrl))) {
+        if (!own.equals(List.of(advertiseUrl))) { // they may be the same once a name resolves
             throw StartupException.refused("--initial-cluster has "
                     + name + "=" + own.get(0).text() + " but missing from --initial-advertise-peer-urls="
                     + advertiseUrl.text());

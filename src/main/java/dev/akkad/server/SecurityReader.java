@@ -1,11 +1,11 @@
 package dev.akkad.server;
 
+import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsFiles;
 import dev.akkad.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,8 @@ final class SecurityReader {
 
     /** @throws IllegalArgumentException with etcd's text */
     TransportSecurity read() {
-        Protocols protocols =
-                Protocols.of(values.text("tls-min-version"), values.text("tls-max-version"), list("cipher-suites"));
+        Protocols protocols = Protocols.of(
+                values.text("tls-min-version"), values.text("tls-max-version"), values.list("cipher-suites"));
         return new TransportSecurity(client(protocols), peer(protocols), values.number("self-signed-cert-validity"));
     }
 
@@ -52,7 +52,10 @@ final class SecurityReader {
                         + " for this URL: " + url);
             }
         }
-        requireFiles(metrics, hasFiles || values.bool("auto-tls"));
+        if (metrics.stream().anyMatch(EtcdUrl::isTls) && !hasFiles && !values.bool("auto-tls")) {
+            throw new IllegalArgumentException(
+                    "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
+        }
         if (Stream.concat(listen.stream(), metrics.stream()).noneMatch(EtcdUrl::isTls)) {
             return null;
         }
@@ -71,8 +74,8 @@ final class SecurityReader {
                                 file("key-file"),
                                 hasClientFiles ? file("client-cert-file") : null,
                                 hasClientFiles ? file("client-key-file") : null,
-                                optional("trusted-ca-file"),
-                                optional("client-crl-file")),
+                                values.path("trusted-ca-file"),
+                                values.path("client-crl-file")),
                         isAuthorityKnown || certificatesNameUsers,
                         certificatesNameUsers,
                         allowed("client-cert-allowed-"),
@@ -114,8 +117,8 @@ final class SecurityReader {
                                 file("peer-key-file"),
                                 hasClientFiles ? file("peer-client-cert-file") : null,
                                 hasClientFiles ? file("peer-client-key-file") : null,
-                                optional("peer-trusted-ca-file"),
-                                optional("peer-crl-file")),
+                                values.path("peer-trusted-ca-file"),
+                                values.path("peer-crl-file")),
                         asks,
                         false,
                         allowed("peer-cert-allowed-"),
@@ -124,8 +127,8 @@ final class SecurityReader {
     }
 
     private TlsSettings.Allowed allowed(String prefix) {
-        List<String> names = list(prefix + "cn");
-        List<String> hosts = list(prefix + "hostname");
+        List<String> names = values.list(prefix + "cn");
+        List<String> hosts = values.list(prefix + "hostname");
         if (!names.isEmpty() && !hosts.isEmpty()) {
             throw new IllegalArgumentException("AllowedCNs and AllowedHostnames are mutually exclusive (cns="
                     + quoted(names) + ", hostnames=" + quoted(hosts) + ")");
@@ -185,19 +188,7 @@ final class SecurityReader {
     }
 
     private Path file(String flag) {
-        return Path.of(values.text(flag));
-    }
-
-    private @Nullable Path optional(String flag) {
-        return values.text(flag).isEmpty() ? null : file(flag);
-    }
-
-    private List<String> list(String flag) {
-        return Arrays.stream(values.text(flag).split(",", -1))
-                .map(String::strip)
-                .filter(part -> !part.isEmpty())
-                .distinct()
-                .toList();
+        return TypedPaths.of(values.text(flag));
     }
 
     private static String quoted(List<String> texts) {

@@ -1,12 +1,18 @@
 package dev.akkad.server;
 
 import dev.akkad.store.DataDir;
+import dev.akkad.store.EtcdDirectory;
+import dev.akkad.store.ReadProgress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /** Starts members in this process and tells when they serve. */
 public final class Server {
@@ -28,7 +34,7 @@ public final class Server {
      */
     public List<RunningMember> start(List<ServerSettings> all) {
         for (ServerSettings settings : all) {
-            if (isFresh(settings.dataDir())) {
+            if (isFresh(settings)) {
                 settings.peer().verifyBootstrap(settings.name());
             }
         }
@@ -43,9 +49,13 @@ public final class Server {
         return members;
     }
 
-    /** Whether the directory holds no member yet; writes nothing. */
-    private static boolean isFresh(Path directory) {
+    /** Whether the directory holds no member yet. What etcd's tool has restored there becomes one. */
+    private static boolean isFresh(ServerSettings settings) {
+        Path directory = settings.dataDir();
         try {
+            new EtcdDirectory(directory, settings.walDir())
+                    .takeOver((database, into, identity, members) -> new Restore(database, true, 0)
+                            .into(into, new RestoredMember(identity, members), ReadProgress.NONE));
             DataDir.inspect(directory);
             return !DataDir.isFounded(directory);
         } catch (IOException e) {
@@ -57,18 +67,27 @@ public final class Server {
     private RunningMember start(ServerSettings settings) {
         RunningMember member = factory.start(settings);
         settings.warnings().forEach(LOG::warn);
-        LOG.atInfo()
-                .addKeyValue("etcd-version", Version.ETCD)
-                .addKeyValue("akkad-version", Version.AKKAD)
-                .addKeyValue("name", settings.name())
-                .addKeyValue("data-dir", settings.dataDir().toString())
-                .addKeyValue("listen-peer-urls", List.of(settings.peer().listenUrl()))
-                .addKeyValue("listen-client-urls", settings.client().listenUrls())
-                .addKeyValue("advertise-client-urls", settings.client().advertiseUrls())
-                .addKeyValue(
-                        "initial-advertise-peer-urls", List.of(settings.peer().advertiseUrl()))
-                .addKeyValue("initial-cluster", settings.peer().initialCluster().text())
-                .log("starting an etcd server");
+        Map<String, Object> shown = new LinkedHashMap<>();
+        shown.put("etcd-version", Version.ETCD);
+        shown.put("akkad-version", Version.AKKAD);
+        shown.put("name", settings.name());
+        shown.put("data-dir", settings.dataDir().toString());
+        shown.put("listen-peer-urls", List.of(settings.peer().listenUrl()));
+        shown.put("listen-client-urls", settings.client().listenUrls());
+        shown.put("advertise-client-urls", settings.client().advertiseUrls());
+        shown.put("initial-advertise-peer-urls", List.of(settings.peer().advertiseUrl()));
+        shown.put("initial-cluster", settings.peer().initialCluster().text());
+        shown.put("heartbeat-interval", Duration.ofMillis(settings.timing().heartbeatMillis()));
+        shown.put("election-timeout", Duration.ofMillis(settings.timing().electionMillis()));
+        shown.put(
+                "quota-backend-bytes",
+                settings.limits().quotaBytes() == 0 ? -1 : settings.limits().quotaBytes());
+        settings.flags().forEach(shown::putIfAbsent);
+        LoggingEventBuilder line = LOG.atInfo();
+        for (Map.Entry<String, Object> setting : shown.entrySet()) {
+            line = line.addKeyValue(setting.getKey(), setting.getValue());
+        }
+        line.log("starting an etcd server");
         var unusedReady = member.ready().thenRun(() -> announce(settings, member));
         return member;
     }

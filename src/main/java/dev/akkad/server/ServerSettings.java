@@ -5,6 +5,7 @@ import dev.akkad.member.auth.AuthSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +13,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name published in MemberList
  * @param dataDir made by the member, mode 0700
+ * @param walDir where the journal is to lie, null = where it does
  * @param unsafeNoFsync whether nothing waits for the disk
  * @param keepLog whether log entries that are cut off stay on disk
  * @param auth how users prove who they are
  * @param gates every feature gate with its setting
  * @param lab how faults are injected, null = they are not
+ * @param flags all of them by name, for the log
  * @param warnings for the log once it is set up
  */
 public record ServerSettings(
         String name,
         Path dataDir,
+        @Nullable Path walDir,
         boolean unsafeNoFsync,
         boolean keepLog,
         PeerSettings peer,
@@ -35,6 +39,7 @@ public record ServerSettings(
         LogSettings log,
         TransportSecurity security,
         @Nullable LabFlags lab,
+        SortedMap<String, Object> flags,
         List<String> warnings) {
 
     /**
@@ -43,7 +48,7 @@ public record ServerSettings(
      * @throws StartupException saying in one line why not
      */
     public static ServerSettings of(List<String> arguments, Map<String, String> environment) {
-        return SettingsReader.read(CommandLine.parse(arguments), environment);
+        return SettingsReader.read(CommandLine.parse(arguments), environment, DiscoveryService.NONE);
     }
 
     /** Whether a feature is switched on. */

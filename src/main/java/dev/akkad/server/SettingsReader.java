@@ -1,13 +1,17 @@
 package dev.akkad.server;
 
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.Typed;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.store.DataDir;
+import dev.akkad.store.EtcdDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,30 +19,40 @@ import org.jspecify.annotations.Nullable;
 /** Turns flag values into {@link ServerSettings} with etcd's checks, in etcd's order and words. */
 final class SettingsReader {
     private static final String DEFAULT_NAME = "default";
-    private static final List<String> DISCOVERY = List.of("discovery", "discovery-endpoints");
+    private static final Duration WATCH_PROGRESS_MIN = Duration.ofMillis(100);
+    private static final Map<String, String> DEPRECATED = Map.of(
+            "max-snapshots",
+            "is deprecated in 3.6 and will be decommissioned in 3.8.",
+            "v2-deprecation",
+            "is deprecated and scheduled for removal in v3.8."
+                    + " The default value is enforced, ignoring user input.");
     private static final int ELECTION_MILLIS_MAX = 50_000;
     private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
     private static final long QUOTA_BYTES_RECOMMENDED = 8L << 30;
     private static final long REQUEST_BYTES_MAX = 1L << 30;
 
     private final FlagValues values;
+    private final boolean isFile;
+    private final DiscoveryService service;
     private final List<String> warnings;
 
-    private SettingsReader(FlagValues values, List<String> warnings) {
+    private SettingsReader(FlagValues values, boolean isFile, DiscoveryService service, List<String> warnings) {
+        this.isFile = isFile;
+        this.service = service;
         this.values = values;
         this.warnings = warnings;
     }
 
     /** @throws StartupException saying in one line why not */
-    static ServerSettings read(CommandLine commandLine, Map<String, String> environment) {
+    static ServerSettings read(CommandLine commandLine, Map<String, String> environment, DiscoveryService service) {
         List<String> warnings = new ArrayList<>();
         boolean isLab = commandLine.values().bool(LabFlags.LAB); // before variables join in
         FlagValues values = sources(commandLine, environment, warnings);
-        SettingsReader reader = new SettingsReader(values, warnings);
+        SettingsReader reader = new SettingsReader(values, values != commandLine.values(), service, warnings);
         try {
             return reader.read(LabFlags.read(isLab, values, environment, warnings));
         } catch (IllegalArgumentException e) {
-            throw StartupException.refused(String.valueOf(e.getMessage()));
+            throw StartupException.settings(String.valueOf(e.getMessage()));
         }
     }
 
@@ -53,19 +67,20 @@ final class SettingsReader {
         }
         warnings.add("loading server configuration from " + file
                 + "; other command line flags and environment variables are ignored");
-        return ConfigFile.read(Path.of(file));
+        return ConfigFile.read(TypedPaths.of(file), warnings);
     }
 
     private ServerSettings read(@Nullable LabFlags lab) {
-        refuseUnsupported();
-        String name = values.text("name");
+        warnOfIgnored();
+        mendAsEtcdDoes();
+        String name = Typed.name(values.text("name"));
         Timing timing = timing();
         List<EtcdUrl> listenPeer = bindable("listen-peer-urls");
         List<EtcdUrl> listenClient = bindable("listen-client-urls");
         List<EtcdUrl> advertisePeer = withHosts("initial-advertise-peer-urls");
         List<EtcdUrl> advertiseClient = withHosts("advertise-client-urls");
-        if (values.isSet("listen-client-urls") && !values.isSet("advertise-client-urls")) {
-            throw StartupException.refused(
+        if (!isFile && values.isSet("listen-client-urls") && !values.isSet("advertise-client-urls")) {
+            throw StartupException.settings(
                     "--advertise-client-urls is required when --listen-client-urls is set explicitly");
         }
         PeerSettings peer = peer(name, listenPeer, advertisePeer);
@@ -75,6 +90,7 @@ final class SettingsReader {
         return new ServerSettings(
                 name,
                 dataDir(name),
+                values.path("wal-dir"),
                 unsafeNoFsync(),
                 values.bool("keep-log"),
                 peer,
@@ -88,18 +104,29 @@ final class SettingsReader {
                 log(),
                 security,
                 lab,
+                values.shown(),
                 List.copyOf(warnings));
     }
 
-    private void refuseUnsupported() {
+    private void warnOfIgnored() {
         for (String name : values.names()) {
-            Flag flag = Flags.named(name);
-            if (flag.support() == Flag.Support.REFUSED && !values.text(name).equals(flag.fallback())) {
-                throw StartupException.refused("--" + name + "=" + values.text(name) + ": not supported");
+            if (Flags.named(name).support() == Flag.Support.IGNORED) {
+                warnings.add("--" + name + " " + DEPRECATED.getOrDefault(name, "is accepted and has no effect"));
             }
-            if (flag.support() == Flag.Support.IGNORED) {
-                warnings.add("--" + name + " is accepted and has no effect");
-            }
+        }
+    }
+
+    private void mendAsEtcdDoes() {
+        Flag count = Flags.named("snapshot-count");
+        if (values.number(count.name()) == 0) {
+            values.set(count, count.fallback());
+        }
+        Flag progress = Flags.named("watch-progress-notify-interval");
+        if (values.duration(progress.name()).toNanos() <= 0) {
+            values.set(progress, progress.fallback());
+        } else if (values.duration(progress.name()).compareTo(WATCH_PROGRESS_MIN) < 0) {
+            values.set(progress, GoDuration.format(WATCH_PROGRESS_MIN));
+            warnings.add("adjusting watch progress notify interval to minimum period");
         }
     }
 
@@ -122,31 +149,31 @@ final class SettingsReader {
 
     private Path dataDir(String name) {
         String given = values.text("data-dir");
-        return Path.of(given.isEmpty() ? name + ".etcd" : given);
+        return TypedPaths.directory(given.isEmpty() ? name + ".etcd" : given);
     }
 
     private Timing timing() {
         long heartbeat = values.number("heartbeat-interval");
         long election = values.number("election-timeout");
         if (heartbeat == 0) {
-            throw StartupException.refused("--heartbeat-interval must be >0 (set to 0ms)");
+            throw StartupException.settings("--heartbeat-interval must be >0 (set to 0ms)");
         }
         if (election == 0) {
-            throw StartupException.refused("--election-timeout must be >0 (set to 0ms)");
+            throw StartupException.settings("--election-timeout must be >0 (set to 0ms)");
         }
         if (5 * heartbeat > election) {
-            throw StartupException.refused("--election-timeout[" + election
+            throw StartupException.settings("--election-timeout[" + election
                     + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");
         }
         if (election > ELECTION_MILLIS_MAX) {
-            throw StartupException.refused("--election-timeout[" + election
+            throw StartupException.settings("--election-timeout[" + election
                     + "ms] is too long, and should be set less than " + ELECTION_MILLIS_MAX + "ms");
         }
         return new Timing(
                 (int) heartbeat,
                 (int) election,
                 values.bool("pre-vote"),
-                positive("watch-progress-notify-interval"),
+                values.duration("watch-progress-notify-interval"),
                 values.duration("warning-apply-duration"),
                 values.duration("warning-unary-request-duration"));
     }
@@ -154,7 +181,7 @@ final class SettingsReader {
     private Duration positive(String name) {
         Duration value = values.duration(name);
         if (value.isZero() || value.isNegative()) {
-            throw StartupException.refused("--" + name + " must be >0 (set to " + GoDuration.format(value) + ")");
+            throw StartupException.settings("--" + name + " must be >0 (set to " + GoDuration.format(value) + ")");
         }
         return value;
     }
@@ -164,7 +191,7 @@ final class SettingsReader {
         List<EtcdUrl> urls = values.urls(name);
         for (EtcdUrl url : urls) {
             if (!url.isUnix() && !url.isBindable()) {
-                throw StartupException.refused("expected IP in URL for binding (" + url + ")");
+                throw StartupException.settings("expected IP in URL for binding (" + url + ")");
             }
         }
         return urls;
@@ -174,7 +201,7 @@ final class SettingsReader {
         List<EtcdUrl> urls = values.urls(name);
         for (EtcdUrl url : urls) {
             if (url.host().isEmpty()) {
-                throw StartupException.refused("--" + name + " \"" + String.join(",", EtcdUrl.texts(urls))
+                throw StartupException.settings("--" + name + " \"" + String.join(",", EtcdUrl.texts(urls))
                         + "\" must be \"host:port\" (unexpected empty host (" + url + "))");
             }
         }
@@ -187,7 +214,7 @@ final class SettingsReader {
         try {
             return founding(name, listenUrl, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));
         } catch (StartupException | IllegalArgumentException e) {
-            if (!DataDir.isFounded(dataDir(name))) {
+            if (!hasData(name)) {
                 throw e;
             }
             warnings.add("without effect, for there is data: " + e.getMessage());
@@ -220,9 +247,13 @@ final class SettingsReader {
                 advertiseUrl,
                 cluster,
                 isExisting(),
-                values.text("initial-cluster-token"),
+                values.text(values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"),
                 values.bool("strict-reconfig-check"),
                 values.bool("force-new-cluster"));
+    }
+
+    private boolean hasData(String name) {
+        return DataDir.isFounded(dataDir(name)) || EtcdDirectory.isThere(dataDir(name));
     }
 
     private boolean isExisting() {
@@ -234,20 +265,16 @@ final class SettingsReader {
         for (EtcdUrl url : Stream.concat(Stream.of(advertiseUrl), cluster.peerUrls().stream())
                 .toList()) {
             if (url.isTls() != listenUrl.isTls()) {
-                throw StartupException.refused("peer URLs " + listenUrl + " and " + url
+                throw StartupException.settings("peer URLs " + listenUrl + " and " + url
                         + ": http and https between members of one cluster are not supported");
             }
         }
     }
 
     private InitialCluster initialCluster(String name, EtcdUrl advertiseUrl) {
-        if (DISCOVERY.stream().anyMatch(flag -> !values.text(flag).isEmpty())) {
-            if (values.isSet("initial-cluster")) {
-                throw StartupException.refused("multiple discovery or bootstrap flags are set. Choose one of "
-                        + "\"initial-cluster\", \"discovery\", \"discovery-endpoints\" or \"discovery-srv\"");
-            }
-            // As in etcd: whoever counts on being told of the others does not found a cluster of its own.
-            return InitialCluster.parse("");
+        ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertiseUrl);
+        if (discovery.isAskedFor()) {
+            return InitialCluster.parse(hasData(name) && DataDir.hasLog(dataDir(name)) ? "" : discovery.members());
         }
         boolean onlyNamed = !values.isSet("initial-cluster") && !name.equals(DEFAULT_NAME);
         return InitialCluster.parse(onlyNamed ? name + "=" + advertiseUrl : values.text("initial-cluster"));
@@ -257,20 +284,27 @@ final class SettingsReader {
     private static EtcdUrl onlyPeer(String where, List<EtcdUrl> urls) {
         String text = where + "=" + String.join(",", EtcdUrl.texts(urls));
         if (urls.size() != 1) {
-            throw StartupException.refused(text + ": exactly one peer URL is supported per member");
+            throw StartupException.settings(text + ": exactly one peer URL is supported per member");
         }
         EtcdUrl url = urls.get(0);
         if (url.isUnix()) {
-            throw StartupException.refused(text + ": unix sockets are not supported between members");
+            throw StartupException.settings(text + ": unix sockets are not supported between members");
         }
         PeerAddress.ofUrl(url.text());
         return url;
     }
 
     private ClientSettings client(List<EtcdUrl> listenUrls, List<EtcdUrl> advertiseUrls) {
+        for (EtcdUrl url : values.urls("listen-client-http-urls")) {
+            if (url.port() != 0
+                    && listenUrls.stream().anyMatch(other -> other.address().equals(url.address()))) {
+                throw StartupException.settings(
+                        "cannot bind both --listen-client-urls and --listen-client-http-urls on the same url " + url);
+            }
+        }
         String metrics = values.text("metrics");
         if (!metrics.equals("basic") && !metrics.equals("extensive")) {
-            throw StartupException.refused("--metrics=" + metrics + " (expected: basic or extensive)");
+            throw StartupException.settings("--metrics=" + metrics + " (expected: basic or extensive)");
         }
         return new ClientSettings(
                 listenUrls,
@@ -283,8 +317,8 @@ final class SettingsReader {
                         values.duration("grpc-keepalive-interval"),
                         values.duration("grpc-keepalive-timeout")),
                 values.bool("enable-grpc-gateway"),
-                commaList("cors"),
-                commaList("host-whitelist"),
+                values.list("cors"),
+                values.list("host-whitelist"),
                 metrics.equals("extensive"),
                 values.bool("socket-reuse-port"));
     }
@@ -328,26 +362,26 @@ final class SettingsReader {
     private long inRange(String name, long min, long max) {
         long value = values.number(name);
         if (value < min || value > max) {
-            throw StartupException.refused("--" + name + "=" + value + " (expected: " + min + ".." + max + ")");
+            throw StartupException.settings("--" + name + "=" + value + " (expected: " + min + ".." + max + ")");
         }
         return value;
     }
 
     private LogSettings log() {
-        String level = values.text("log-level");
+        String level = values.text("log-level").toLowerCase(Locale.ROOT).replace("warning", "warn");
         if (!LogSettings.LEVELS.contains(level)) {
-            throw StartupException.refused("unrecognized level: \"" + level + "\"");
+            throw StartupException.settings("unrecognized level: \"" + level + "\"");
         }
         String format = values.text("log-format");
         if (!format.equals("json") && !format.equals("console")) {
-            throw StartupException.refused("unknown log format: \"" + format + "\"");
+            throw StartupException.settings("unknown log format: \"" + format + "\"");
         }
-        List<String> outputs = commaList("log-outputs");
+        List<String> outputs = values.list("log-outputs");
         if (outputs.size() > 1 && outputs.contains("default")) {
-            throw StartupException.refused("multi logoutput for \"default\" is not supported yet");
+            throw StartupException.settings("multi logoutput for \"default\" is not supported yet");
         }
         if (outputs.size() > 1 && outputs.contains(LogSettings.JOURNAL)) {
-            throw StartupException.refused(
+            throw StartupException.settings(
                     "running with systemd/journal but other '--log-outputs' values (" + outputs + ") are configured");
         }
         List<String> targets = outputs.isEmpty()
@@ -361,13 +395,5 @@ final class SettingsReader {
             rotation = LogRotation.parse(values.text("log-rotation-config-json"));
         }
         return new LogSettings(level, targets, format.equals("console"), rotation);
-    }
-
-    private List<String> commaList(String name) {
-        return Arrays.stream(values.text(name).split(",", -1))
-                .map(String::strip)
-                .filter(part -> !part.isEmpty())
-                .distinct()
-                .toList();
     }
 }

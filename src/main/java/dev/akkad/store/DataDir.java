@@ -65,6 +65,7 @@ public final class DataDir implements Closeable {
     private final DataDirLayout layout;
     private final Settings settings;
     private final DirectoryLock lock;
+    private final @Nullable DirectoryLock journalLock;
     private final SpaceGuard space;
     private final Set<Path> retired = new HashSet<>();
     /** Directories read in full at the start and not opened since. */
@@ -76,19 +77,26 @@ public final class DataDir implements Closeable {
     private int openDatabases;
     private boolean closed;
 
-    private DataDir(DataDirLayout layout, Settings settings, DirectoryLock lock) throws IOException {
+    private DataDir(DataDirLayout layout, Settings settings, DirectoryLock lock, @Nullable DirectoryLock journalLock)
+            throws IOException {
+        this.journalLock = journalLock;
         this.layout = layout;
         this.settings = settings;
         this.lock = lock;
         LongSupplier usable = settings.usableBytes();
         this.space = new SpaceGuard(
-                usable != null ? usable : () -> layout.member().toFile().getUsableSpace(),
+                usable != null ? usable : () -> usableBytes(layout, journalLock != null),
                 settings.marks(),
                 layout.reserve());
         if (Files.exists(layout.identity())) {
             this.identity = Identity.decode(
                     Files.readAllBytes(layout.identity()), layout.identity().toString());
         }
+    }
+
+    private static long usableBytes(DataDirLayout layout, boolean hasTwoVolumes) {
+        long bytes = layout.member().toFile().getUsableSpace();
+        return hasTwoVolumes ? Math.min(bytes, layout.journalHome().toFile().getUsableSpace()) : bytes;
     }
 
     /** Refuses a directory that is not akkad's, or whose journal is gone, with one clear line; writes nothing. */
@@ -107,24 +115,45 @@ public final class DataDir implements Closeable {
         return Files.exists(new DataDirLayout(directory).identity());
     }
 
+    /** Of one that has data: false if its first start was cut short before its journal said who the members are. */
+    public static boolean hasLog(Path directory) {
+        try {
+            JournalMark.Content mark = JournalMark.read(new DataDirLayout(directory).journalMark());
+            return mark == null || mark.last() > 0;
+        } catch (IOException e) {
+            return true; // opening it says what is wrong
+        }
+    }
+
     public static DataDir open(Path directory) throws IOException {
         return open(directory, Settings.standard());
     }
 
     /** Opens and locks a directory, making it if there is none. */
     public static DataDir open(Path directory, Settings settings) throws IOException {
+        return open(directory, null, settings);
+    }
+
+    /** @param walDir where the journal is to lie from now on, null = where it does */
+    public static DataDir open(Path directory, @Nullable Path walDir, Settings settings) throws IOException {
         inspect(directory);
         DataDirLayout layout = new DataDirLayout(directory);
         Directories.createPrivate(directory);
         Directories.createPrivate(layout.member());
         DirectoryLock lock = DirectoryLock.take(layout.member());
+        DirectoryLock journalLock = null;
         try {
-            DataDir dir = new DataDir(layout, settings, lock);
+            journalLock = JournalHome.settle(layout, walDir);
+            DataDir dir = new DataDir(layout, settings, lock, journalLock);
             dir.verify();
             dir.sweep();
             dir.requireSpace();
+            layout.keepEtcdOut();
             return dir;
         } catch (IOException | RuntimeException e) {
+            if (journalLock != null) {
+                journalLock.close();
+            }
             lock.close();
             throw e;
         }
@@ -139,7 +168,9 @@ public final class DataDir implements Closeable {
         }
         JournalMark.Content mark = JournalMark.read(layout.journalMark());
         boolean neverWritten = mark != null && mark.last() == 0;
-        if (!neverWritten && !Files.exists(layout.journal().resolve("CURRENT"))) {
+        if (!neverWritten
+                && !layout.isJournalAway()
+                && !Files.exists(layout.journal().resolve("CURRENT"))) {
             throw new JournalDamagedException(gone + "its journal is missing" + advice);
         }
     }
@@ -372,7 +403,11 @@ public final class DataDir implements Closeable {
         if (!closed || openDatabases > 0) {
             return;
         }
-        try (lock) {
+        try (lock;
+                journalLock) {
+            if (journalLock != null && Files.getOwner(layout.journalHome()).equals(Files.getOwner(layout.member()))) {
+                Ownership.follow(layout.member(), layout.journalHome().toRealPath());
+            }
             Ownership.follow(layout.member(), layout.member());
         } catch (IOException e) {
             LOG.warn("cannot let go of {}", layout.root(), e);

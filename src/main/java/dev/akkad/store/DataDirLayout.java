@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,22 +16,24 @@ import java.util.regex.Pattern;
  * DIR/member/lock            held while in use
  *            identity        whose directory it is; written last when it is founded
  *            journal/        LevelDB
+ *            wal-dir         a link to where journal/ is, if it is not here
  *            journal.mark    high-water mark of the journal
  *            history/        what compactions dropped from the journal, if it is to be kept
  *            store-N/        LevelDB; the highest N counts, N = index of the snapshot it began as, 0 = from nothing
  *            incoming-N/     a received snapshot, whole and synced, not adopted yet
  *            incoming-N.part a snapshot being received
  *            reserve         space to give up when the disk is full
+ * DIR/proxy/                 empty: etcd refuses a directory that has it beside member
  * DIR/restoring/             a restore that is under way, or was cut short
  * }</pre>
  */
 final class DataDirLayout {
     private static final Pattern STORE = Pattern.compile("store-(\\d{1,18})");
     private static final Pattern INCOMING = Pattern.compile("incoming-(\\d{1,18})");
-    private static final Pattern OURS = Pattern.compile(
-            "lock|identity|identity\\.tmp|journal|journal\\.mark|history|reserve|(store|incoming)-\\d+(\\.part)?");
-    /** Found in an empty volume as well. */
-    private static final Pattern HARMLESS = Pattern.compile("lost\\+found|\\..*");
+    private static final Pattern OURS = Pattern.compile("wal-dir(\\.tmp)?|"
+            + "lock|identity|identity\\.tmp|journal|journal\\.mark|history|reserve|(store|incoming)-\\d+(\\.part)?");
+    /** Found in an empty volume as well, or left when {@code member} is removed. */
+    private static final Pattern HARMLESS = Pattern.compile("lost\\+found|member\\.etcd|\\..*");
 
     private static final String RESTORING = "restoring";
 
@@ -55,7 +58,21 @@ final class DataDirLayout {
     }
 
     Path journal() {
-        return member.resolve("journal");
+        return (Files.exists(journalHome(), LinkOption.NOFOLLOW_LINKS) ? journalHome() : member).resolve("journal");
+    }
+
+    Path journalHome() {
+        return member.resolve("wal-dir");
+    }
+
+    /** Its volume is not mounted, perhaps. */
+    boolean isJournalAway() {
+        return Files.isSymbolicLink(journalHome()) && !Files.exists(journalHome());
+    }
+
+    /** Where it can be made: without it etcd would start here, empty, as if all were lost. */
+    void keepEtcdOut() {
+        boolean unused = root.resolve("proxy").toFile().mkdir();
     }
 
     Path journalMark() {
@@ -94,11 +111,17 @@ final class DataDirLayout {
         }
         for (Path path : Directories.list(root)) {
             String name = path.getFileName().toString();
-            if (!name.equals(RESTORING) && !HARMLESS.matcher(name).matches()) {
+            if (!name.equals(RESTORING) && !isHarmless(path)) {
                 return false;
             }
         }
         return true;
+    }
+
+    private static boolean isHarmless(Path path) throws IOException {
+        return path.endsWith("proxy")
+                ? Files.isDirectory(path) && Directories.list(path).isEmpty()
+                : HARMLESS.matcher(path.getFileName().toString()).matches();
     }
 
     /** Indexes of store directories, ascending. */
@@ -146,14 +169,16 @@ final class DataDirLayout {
                         + " or remove " + restoring());
             }
             for (Path path : Directories.list(root)) {
-                if (!HARMLESS.matcher(path.getFileName().toString()).matches()) {
+                if (!isHarmless(path)) {
                     throw foreign("it holds " + path.getFileName());
                 }
             }
             return;
         }
         if (Files.exists(member.resolve("wal")) || Files.exists(member.resolve("snap"))) {
-            throw foreign("it was written by etcd");
+            throw foreign("it was written by etcd. While etcd runs: etcdctl snapshot save backup.db;"
+                    + " then for each member, with its --name and --initial-* flags:"
+                    + " akkadutl snapshot restore backup.db --data-dir " + root + ".akkad");
         }
         for (Path path : Directories.list(member)) {
             if (!OURS.matcher(path.getFileName().toString()).matches()) {

@@ -1,5 +1,6 @@
 package dev.akkad.store;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -26,9 +27,17 @@ public enum LevelDriver {
         throw new IllegalArgumentException(PROPERTY + ": " + chosen + " (expected: auto, native or java)");
     }
 
-    /** Whether this choice ends at the native driver, which garbles characters beyond U+FFFF in a path. */
+    /** Whether this choice ends at the native driver. */
     boolean usesNative(Path directory) {
-        boolean isSpelled = directory.toAbsolutePath().toString().codePoints().allMatch(Character::isBmpCodePoint);
-        return this == NATIVE || (this == AUTO && isSpelled && NativeLibrary.isLoaded());
+        return this == NATIVE || (this == AUTO && isSpelled(directory) && NativeLibrary.isLoaded());
+    }
+
+    /** The native driver follows links, and garbles characters beyond U+FFFF and bytes that are no text. */
+    private static boolean isSpelled(Path directory) {
+        try {
+            return directory.toFile().getCanonicalPath().codePoints().allMatch(c -> c < 0xfffd);
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

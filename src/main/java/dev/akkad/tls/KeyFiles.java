@@ -138,6 +138,7 @@ public final class KeyFiles {
         private final byte[] given;
 
         GivenBytes(byte[] given) {
+            super(given);
             this.given = given;
         }
 

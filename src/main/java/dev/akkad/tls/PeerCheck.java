@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -63,11 +64,15 @@ final class PeerCheck extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
+        requireServer(chain, engine.getPeerHost());
+    }
+
+    private void requireServer(X509Certificate[] chain, String host) throws CertificateException {
         if (settings.trustsAnyServer()) {
             return;
         }
         requireGood(chain, SERVER_USE);
-        String host = engine.getPeerHost();
+
         if (HostNames.matchesByCommonName(chain[0], host)) {
             tolerate(chain[0], "x509: certificate relies on legacy Common Name field, use SANs instead");
         } else if (!HostNames.matches(chain[0], host)) {
@@ -136,7 +141,10 @@ final class PeerCheck extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
             throws CertificateException {
-        throw new CertificateException("sockets are not used");
+        if (!(socket instanceof SSLSocket secure)) {
+            throw new CertificateException("no socket");
+        }
+        requireServer(chain, secure.getHandshakeSession().getPeerHost());
     }
 
     @Override

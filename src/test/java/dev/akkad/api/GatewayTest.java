@@ -123,7 +123,18 @@ final class GatewayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "  ", "{", "{\"key\":", "[]", "null", "nonsense", "{'key':'Zm9v'}", "{\"key\":\"%%\"}"})
+    @ValueSource(
+            strings = {
+                "{\"key\":1234}",
+                "{\"key\":true}",
+                "{",
+                "{\"key\":",
+                "[]",
+                "null",
+                "nonsense",
+                "{'key':'Zm9v'}",
+                "{\"key\":\"%%\"}"
+            })
     void whatIsNoMessageIsRefusedBeforeAnyCall(String body) {
         Answer answer = post(PUT, body);
 

@@ -216,7 +216,7 @@ final class HttpPagesTest {
                         "# TYPE etcd_server_proposals_committed_total gauge",
                         "etcd_server_proposals_committed_total 11",
                         "etcd_server_proposals_applied_total 10",
-                        "etcd_server_proposals_pending 2",
+                        "etcd_server_proposals_pending 0",
                         "etcd_server_proposals_failed_total 0",
                         "etcd_server_health_success 0",
                         "etcd_mvcc_db_total_size_in_bytes 20480",

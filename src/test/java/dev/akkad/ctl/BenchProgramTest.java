@@ -17,7 +17,8 @@ class BenchProgramTest {
                 "putt | unknown command \"putt\" for \"akkad bench\"",
                 "put --nope | unknown flag: --nope",
                 "put more | unexpected argument \"more\"",
-                "put --clients many | Invalid value for option '--clients': 'many' is not an int",
+                "put --clients many | invalid argument \"many\" for"
+                        + " \"--clients\" flag: strconv.ParseInt: parsing \"many\": invalid syntax",
                 "put --clients 0 | --clients: 0 (expected: at least 1)",
                 "put --connections -1 | --connections: -1 (expected: at least 1)",
                 "put --total -1 | --total: -1 (expected: at least 1)",

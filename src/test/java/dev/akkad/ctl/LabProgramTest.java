@@ -56,9 +56,9 @@ final class LabProgramTest {
             delimiter = '|',
             value = {
                 "'' | no command given",
-                "kil | unknown command \"kil\" for \"akkad lab\"",
+                "kilk | unknown command \"kilk\" for \"akkad lab\"",
                 "kill keyspace --by 1s --endpoint h:1 | unknown flag: --by",
-                "kill keyspace | Missing required option: '--endpoint=HOST:PORT'",
+                "kill keyspace | required flag(s) \"endpoint\" not set",
                 "pause keyspace --for soon --endpoint h:1 | --for: soon (expected: a time such as 200ms or 1.5s)",
                 "link cut --endpoint h:1 | which link? (expected: --to, --from or --peer)",
                 "link cut --peer m2 --by 1s --endpoint h:1 | --by goes with delay, --percent with drop",
@@ -79,7 +79,7 @@ final class LabProgramTest {
 
     @Test
     void whoMistypesACommandIsToldWhichWasMeant() {
-        assertThat(run("kil", "keyspace")).isEqualTo(LabProgram.USAGE);
+        assertThat(run("kilk", "keyspace")).isEqualTo(LabProgram.USAGE);
 
         assertThat(err.toString()).contains("Did you mean kill? Run 'akkad lab --help' for usage.");
     }

@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Quiet.class)
 final class SimProgramTest {
@@ -80,5 +82,19 @@ final class SimProgramTest {
 
         assertThat(out.toString())
                 .contains("akkad sim [flags]", "--seed int", "EXAMPLES:", "akkad sim --list", "EXIT CODES:", "  64 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--seeds 5..1",
+                "--seed 1 --set members=0",
+                "--seeds 1..2 --set members=0",
+                "--seeds 1..2 --threads 0"
+            })
+    void runningNothingIsNoSuccess(String line) {
+        PrintWriter nowhere = new PrintWriter(PrintWriter.nullWriter());
+        assertThat(SimProgram.run(List.of(line.split(" ", -1)), nowhere, nowhere))
+                .isEqualTo(SimProgram.USAGE);
     }
 }

@@ -58,7 +58,7 @@ final class LabIT {
             cluster.member(0).environment("ETCD_LAB", "true");
             cluster.launch(0);
 
-            assertThat(cluster.member(0).awaitEnd(LIMIT)).isEqualTo(ExitCode.STARTUP);
+            assertThat(cluster.member(0).awaitEnd(LIMIT)).isEqualTo(ExitCode.FLAGS);
             assertThat(cluster.member(0).log()).contains("--lab: only on the command line");
             cluster.passed();
         }

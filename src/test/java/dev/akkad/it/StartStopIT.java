@@ -167,7 +167,7 @@ final class StartStopIT {
     @Test
     void contradictingFlagsAreRefused() throws IOException {
         try (ProcessCluster cluster = ProcessCluster.create(1, "--heartbeat-interval=500", "--election-timeout=1000")) {
-            assertRefused(cluster, ExitCode.STARTUP, "election-timeout");
+            assertRefused(cluster, ExitCode.FLAGS, "election-timeout");
             assertNothingWritten(cluster.member(0).dataDirectory());
             cluster.passed();
         }

@@ -3,11 +3,14 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Damage;
 import dev.akkad.tls.TlsSettings.Allowed;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -223,5 +226,44 @@ class ConfigFileTest {
         assertThatThrownBy(() -> read("- a\n")).hasMessageEndingWith("not a map of settings");
         assertThatThrownBy(() -> read("election-timeout: soon\n"))
                 .hasMessageEndingWith("invalid value \"soon\" for election-timeout: parse error");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8e9, 8000000000", "0x200000000, 8589934592", "1_000, 1000", "2GB, 2000000000", "1.5 GiB, 1610612736"})
+    void sizesAsPeopleWriteThem(String text, long bytes) throws IOException {
+        assertThat(read("Quota-Backend-Bytes: " + text).limits().quotaBytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void filesAsPeopleSaveThem() throws IOException {
+        String yaml = """
+                name: &n größe
+                initial-cluster-token: *n
+                pre-vote: no
+                listen-client-urls: http://127.0.0.1:1
+                """.replace("\n", "\r\n");
+        Path wide = Files.writeString(directory.resolve("wide"), "\uFEFF" + yaml, StandardCharsets.UTF_16LE);
+
+        assertThat(ServerSettings.of(List.of("--config-file=" + wide), Map.of()).flags())
+                .containsEntry("initial-cluster-token", "größe")
+                .containsEntry("pre-vote", false);
+        assertThat(read("{\n\t\"name\": \"tabs\"\n}").name()).isEqualTo("tabs");
+    }
+
+    @Test
+    void mistakesAreNamedWithTheirLine() throws IOException {
+        assertThat(read("data_dir: d\npeer-transport-security:\n  cert_file: c").warnings())
+                .anyMatch(line -> line.endsWith("line 1: unknown key data_dir is ignored; did you mean data-dir?"))
+                .anyMatch(line -> line.endsWith("line 3: unknown key cert_file is ignored; did you mean cert-file?"));
+        assertThatThrownBy(() -> read("name: a\nsnapshot-count: many")).hasMessageContaining("line 2: invalid value");
+        assertThatThrownBy(() -> read("socket-options:\n\treuse-port: true")).hasMessageContainingAll("line 2", "TAB");
+    }
+
+    @Test
+    void damagedInput() {
+        Damage.check(
+                Damage.utf8(List.of(YAML, "a: &a {name: [\"\\u00e9\", 1e3]}\n<<: *a\n")),
+                input -> ConfigFile.read(Files.write(directory.resolve("damaged"), input), new ArrayList<>()),
+                StartupException.class);
     }
 }

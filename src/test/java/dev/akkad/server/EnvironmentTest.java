@@ -48,7 +48,7 @@ class EnvironmentTest {
     void aWrongValueIsRefusedWithTheVariablesName() {
         assertThatThrownBy(() -> ServerSettings.of(List.of(), Map.of("ETCD_ELECTION_TIMEOUT", "1s")))
                 .isInstanceOfSatisfying(
-                        StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.STARTUP))
+                        StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.FLAGS))
                 .hasMessage("invalid value \"1s\" for ETCD_ELECTION_TIMEOUT: parse error");
     }
 }

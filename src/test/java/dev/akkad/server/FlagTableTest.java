@@ -1,7 +1,6 @@
 package dev.akkad.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FlagTableTest {
     private static final Map<String, Set<Flag.Support>> ALLOWED = Map.of(
             "M", EnumSet.of(Flag.Support.HONOURED),
-            "A", EnumSet.of(Flag.Support.HONOURED, Flag.Support.REFUSED),
+            "A", EnumSet.of(Flag.Support.HONOURED),
             "I", EnumSet.of(Flag.Support.HONOURED, Flag.Support.IGNORED),
             "S", EnumSet.of(Flag.Support.FORGOTTEN));
 
@@ -82,10 +81,6 @@ class FlagTableTest {
                 .filter(row -> Flags.named(row.name()).kind() != FlagKind.URLS);
     }
 
-    static Stream<Row> refused() {
-        return rows().stream().filter(row -> Flags.named(row.name()).support() == Flag.Support.REFUSED);
-    }
-
     @ParameterizedTest
     @MethodSource("rows")
     void eachFlagIsTreatedAsTheTableSays(Row row) {
@@ -119,18 +114,8 @@ class FlagTableTest {
         ServerSettings settings = ServerSettings.of(List.of(argument(Flags.named(row.name()))), Map.of());
 
         assertThat(settings.warnings())
-                .contains("--" + Flags.named(row.name()).name() + " is accepted and has no effect");
-    }
-
-    @ParameterizedTest
-    @MethodSource("refused")
-    void whatIsNotSupportedIsRefusedByName(Row row) {
-        Flag flag = Flags.named(row.name());
-
-        assertThatThrownBy(() -> ServerSettings.of(List.of(argument(flag)), Map.of()))
-                .isInstanceOf(StartupException.class)
-                .hasMessageContaining("--" + flag.name() + "=")
-                .hasMessageContaining("not supported");
+                .anyMatch(warning -> warning.matches(
+                        "--" + Flags.named(row.name()).name() + " is (accepted and has no effect|deprecated .*)"));
     }
 
     @Test
@@ -146,7 +131,7 @@ class FlagTableTest {
         String value = switch (flag.kind()) {
             case BOOL -> String.valueOf(!FlagKind.parseBool(flag.fallback()));
             case INT, UINT -> "7";
-            case DECIMAL -> "0.5";
+
             case DURATION -> "77s";
             case URLS -> "http://127.0.0.1:7777";
             case TEXT -> "text";

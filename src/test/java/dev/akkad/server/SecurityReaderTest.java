@@ -126,7 +126,7 @@ final class SecurityReaderTest {
                 CLIENT + "--auto-tls --self-signed-cert-validity=0 | "
                         + "selfSignedCertValidity is invalid,it should be greater than 0",
                 "--listen-metrics-urls=https://127.0.0.1:3 | "
-                        + "cannot listen on TLS for 127.0.0.1:3: KeyFile and CertFile are not presented",
+                        + "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url",
                 PEER + "| cannot listen on TLS for 127.0.0.1:2: KeyFile and CertFile are not presented",
                 CLIENT + "--cert-file=c --key-file=k --client-key-file=l | "
                         + "ClientKeyFile and ClientCertFile must both be present or both absent: key: l, cert: ]",

@@ -72,6 +72,7 @@ class ServerTest {
                 settings -> {
                     throw new AssertionError("not to be reached");
                 },
+                DiscoveryService.NONE,
                 Map.of(),
                 stream,
                 stream);

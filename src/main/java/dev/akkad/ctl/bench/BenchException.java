@@ -1,7 +1,9 @@
 package dev.akkad.ctl.bench;
 
+import java.io.IOException;
+
 /** Why a run cannot go on, in words for whoever started it. */
-public final class BenchException extends Exception {
+public final class BenchException extends IOException {
     public BenchException(String message) {
         super(message);
     }

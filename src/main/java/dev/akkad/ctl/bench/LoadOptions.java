@@ -1,72 +1,56 @@
 package dev.akkad.ctl.bench;
 
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.h2.Endpoint;
 import java.util.List;
-import picocli.CommandLine.Option;
 
 /** The options that every load has. */
 public final class LoadOptions {
     private static final int VALUE_BYTES_MAX = 60_000;
 
-    @Option(
-            names = "--endpoints",
-            defaultValue = "127.0.0.1:2379",
-            paramLabel = "LIST",
-            description = "members, between commas; connections are spread over them")
-    String endpoints = "";
+    static final List<Flag> FLAGS = List.of(
+            Flag.text("endpoints", "127.0.0.1:2379", "members, between commas; connections are spread over them"),
+            Flag.bool("leader", "all connections to the leader among the endpoints"),
+            Flag.integer("clients", 1, "clients, each with one request in flight"),
+            Flag.integer(
+                    "connections",
+                    0,
+                    "connections that the clients share (default: one for ten clients or watchers, 100 at most)"),
+            Flag.integer("threads", 1, "event loops of the load"),
+            Flag.integer("total", 0, "requests to measure, instead of a time"),
+            Flag.fraction("seconds", "10", "how long to measure"),
+            Flag.fraction("warmup-seconds", "2", "load before measuring"),
+            Flag.integer("keys", 0, "size of the key space (default 10000; 1 for watch, 1000 for watch --prefix)"),
+            Flag.integer("key-size", 32, "length of a key"),
+            Flag.integer("value-size", 256, "length of a value, of random bytes (at most 60000)"),
+            Flag.bool("json", "print JSON"));
 
-    @Option(names = "--leader", description = "all connections to the leader among the endpoints")
-    boolean leader;
+    private final String endpoints;
+    private final boolean leader;
+    private final int clients;
+    private final int connections;
+    private final int threads;
+    private final long total;
+    private final double seconds;
+    private final double warmupSeconds;
+    private final int keys;
+    private final int keySize;
+    private final int valueSize;
 
-    @Option(
-            names = "--clients",
-            defaultValue = "1",
-            paramLabel = "N",
-            description = "clients, each with one request in flight")
-    int clients;
-
-    @Option(
-            names = "--connections",
-            defaultValue = "0",
-            paramLabel = "N",
-            description = "connections that the clients share (default: one for ten clients or watchers, 100 at most)")
-    int connections;
-
-    @Option(names = "--threads", defaultValue = "1", paramLabel = "N", description = "event loops of the load")
-    int threads;
-
-    @Option(
-            names = "--total",
-            defaultValue = "0",
-            paramLabel = "N",
-            description = "requests to measure, instead of a time")
-    long total;
-
-    @Option(names = "--seconds", defaultValue = "10", paramLabel = "S", description = "how long to measure")
-    double seconds;
-
-    @Option(names = "--warmup-seconds", defaultValue = "2", paramLabel = "S", description = "load before measuring")
-    double warmupSeconds;
-
-    @Option(
-            names = "--keys",
-            defaultValue = "0",
-            paramLabel = "N",
-            description = "size of the key space (default 10000; 1 for watch, 1000 for watch --prefix)")
-    int keys;
-
-    @Option(names = "--key-size", defaultValue = "32", paramLabel = "BYTES", description = "length of a key")
-    int keySize;
-
-    @Option(
-            names = "--value-size",
-            defaultValue = "256",
-            paramLabel = "BYTES",
-            description = "length of a value, of random bytes (at most 60000)")
-    int valueSize;
-
-    @Option(names = "--json", description = "print JSON")
-    boolean json;
+    LoadOptions(Values flags) {
+        this.endpoints = flags.text("endpoints");
+        this.leader = flags.isSet("leader");
+        this.clients = flags.count("clients");
+        this.connections = flags.count("connections");
+        this.threads = flags.count("threads");
+        this.total = flags.number("total");
+        this.seconds = flags.fraction("seconds");
+        this.warmupSeconds = flags.fraction("warmup-seconds");
+        this.keys = flags.count("keys");
+        this.keySize = flags.count("key-size");
+        this.valueSize = flags.count("value-size");
+    }
 
     KeySpace space(int keysByDefault) {
         return new KeySpace(keys == 0 ? keysByDefault : keys, keySize);

@@ -3,6 +3,7 @@ package dev.akkad.ctl.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,30 @@ public record Command<C>(
     /** The same with examples, each a command line and what it does, in turn. */
     public Command<C> examples(String... more) {
         return new Command<>(name, synopsis, about, flags, List.of(more), children, action);
+    }
+
+    /** The same with more flags. */
+    public Command<C> with(List<Flag> more) {
+        return new Command<>(
+                name,
+                synopsis,
+                about,
+                Stream.concat(flags.stream(), more.stream()).toList(),
+                examples,
+                children,
+                action);
+    }
+
+    /** The same without actions, for help and completion in another program's tree. */
+    public <D> Command<D> described() {
+        return new Command<>(
+                name,
+                synopsis,
+                about,
+                flags,
+                examples,
+                children.stream().map(Command::<D>described).toList(),
+                null);
     }
 
     /** A child by its name, or by the beginning of it if that is the beginning of one only. */

@@ -50,16 +50,14 @@ public final class Completion {
         return "# Completion of " + program + ".\n"
                 + "_" + program + "() {\n"
                 + "  local words='' word next='' i\n"
-                + "  for ((i = 1; i < COMP_CWORD; i++)); do\n"
-                + "    word=${COMP_WORDS[i]}\n"
-                + "    case $word in -*) ;; *) words=\"${words:+$words }$word\" ;; esac\n"
-                + "  done\n"
-                + "  while :; do\n"
-                + "    case $words in\n"
+                + "  for ((i = 0; i < COMP_CWORD; i++)); do\n"
+                + "    word=${words:+$words }${COMP_WORDS[i]}\n"
+                + "    ((i > 0)) || word=''\n"
+                + "    case $word in\n"
                 + cases
+                + "    *) continue ;; # a flag, its value, or an argument\n"
                 + "    esac\n"
-                + "    [ -z \"$next\" ] && [ -n \"$words\" ] || break\n"
-                + "    case $words in *' '*) words=${words% *} ;; *) words='' ;; esac\n"
+                + "    words=$word\n"
                 + "  done\n"
                 + "  COMPREPLY=($(compgen -W \"$next\" -- \"${COMP_WORDS[COMP_CWORD]}\"))\n"
                 + "}\n"
@@ -70,7 +68,11 @@ public final class Completion {
         StringBuilder script = new StringBuilder("# Completion of " + program + ".\n");
         for (Place place : places) {
             String condition = place.words().isEmpty()
-                    ? "__fish_use_subcommand"
+                    ? "'not __fish_seen_subcommand_from "
+                            + place.next().stream()
+                                    .filter(next -> !next.startsWith("-"))
+                                    .collect(Collectors.joining(" "))
+                            + "'"
                     : "'__fish_seen_subcommand_from "
                             + place.words().substring(place.words().lastIndexOf(' ') + 1) + "'";
             for (String next : place.next()) {
@@ -91,11 +93,12 @@ public final class Completion {
                 + "  param($word, $line, $position)\n"
                 + "  $next = @{\n" + table + "  }\n"
                 + "  $words = $line.CommandElements | Select-Object -Skip 1 | ForEach-Object { $_.ToString() }\n"
-                + "  $words = @($words | Where-Object { $_ -notlike '-*' -and $_ -ne $word })\n"
-                + "  while ($words.Count -gt 0 -and -not $next.ContainsKey($words -join ' ')) {\n"
-                + "    $words = @($words | Select-Object -SkipLast 1)\n"
+                + "  $place = ''\n"
+                + "  foreach ($each in $words) {\n"
+                + "    $deeper = \"$place $each\".Trim()\n"
+                + "    if ($each -ne $word -and $next.ContainsKey($deeper)) { $place = $deeper }\n"
                 + "  }\n"
-                + "  $next[$words -join ' '] -split ' ' | Where-Object { $_ -like \"$word*\" }\n"
+                + "  $next[$place] -split ' ' | Where-Object { $_ -like \"$word*\" }\n"
                 + "}\n";
     }
 }

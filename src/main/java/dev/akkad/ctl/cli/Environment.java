@@ -1,5 +1,7 @@
 package dev.akkad.ctl.cli;
 
+import dev.akkad.input.GoText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,14 +16,15 @@ public final class Environment {
      *
      * @param prefix such as {@code ETCDCTL_}
      * @param others variables that are known otherwise
-     * @return one line for each variable that nobody knows
-     * @throws Failure when a flag is given twice, or a value is none
+     * @return one line for each variable that nobody knows, or whose value is none
+     * @throws Failure when a flag is given twice
      */
     public static List<String> apply(
             Map<String, String> environment, String prefix, List<Flag> flags, List<String> others, Values values)
             throws Failure {
         Map<String, String> unknown = new TreeMap<>(environment);
         unknown.keySet().removeIf(name -> !name.startsWith(prefix) || others.contains(name));
+        List<String> warnings = new ArrayList<>();
         for (Flag flag : flags) {
             String variable = prefix + flag.name().toUpperCase(Locale.ROOT).replace('-', '_');
             unknown.remove(variable);
@@ -39,13 +42,16 @@ public final class Environment {
             try {
                 Parser.check(flag, value);
             } catch (IllegalArgumentException e) {
-                throw Failure.arguments(
-                        "invalid value " + GoText.quote(value) + " for " + variable + ": " + e.getMessage());
+                warnings.add("invalid value " + GoText.quote(value) + " for " + variable + ": " + e.getMessage());
+                if (flag.kind() != Flag.Kind.BOOL) {
+                    continue;
+                }
+                value = "false"; // as in etcdctl
             }
             values.set(flag, value);
         }
-        return unknown.entrySet().stream()
-                .map(entry -> "unrecognized environment variable " + entry.getKey() + "=" + entry.getValue())
-                .toList();
+        unknown.forEach(
+                (variable, value) -> warnings.add("unrecognized environment variable " + variable + "=" + value));
+        return warnings;
     }
 }

@@ -45,6 +45,10 @@ public record Flag(String name, char letter, Kind kind, String initial, String h
         return new Flag(name, (char) 0, Kind.INTEGER, Long.toString(initial), help);
     }
 
+    public static Flag fraction(String name, String initial, String help) {
+        return new Flag(name, (char) 0, Kind.DECIMAL, initial, help);
+    }
+
     public static Flag duration(String name, String initial, String help) {
         return new Flag(name, (char) 0, Kind.DURATION, initial, help);
     }

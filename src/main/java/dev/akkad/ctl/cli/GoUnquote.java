@@ -2,7 +2,7 @@ package dev.akkad.ctl.cli;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.base.Checks;
-import java.nio.charset.StandardCharsets;
+import dev.akkad.input.Typed;
 
 /** Reads strings as Go writes them: {@code "a\\tb\\x00"} or with back quotes. */
 public final class GoUnquote {
@@ -11,7 +11,7 @@ public final class GoUnquote {
     /** @throws IllegalArgumentException for what is no such string */
     public static ByteString bytes(String quoted) {
         if (quoted.length() >= 2 && quoted.startsWith("`") && quoted.endsWith("`")) {
-            return ByteString.copyFromUtf8(quoted.substring(1, quoted.length() - 1));
+            return ByteString.copyFrom(Typed.bytes(quoted.substring(1, quoted.length() - 1)));
         }
         if (quoted.length() < 2 || !quoted.startsWith("\"") || !quoted.endsWith("\"")) {
             throw new IllegalArgumentException("invalid syntax");
@@ -84,7 +84,7 @@ public final class GoUnquote {
     }
 
     private static void write(ByteString.Output out, String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = Typed.bytes(text);
         out.write(bytes, 0, bytes.length);
     }
 }

@@ -1,5 +1,9 @@
 package dev.akkad.ctl.cli;
 
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoParse;
+import dev.akkad.input.GoText;
+import dev.akkad.input.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -197,8 +201,8 @@ public final class Parser<C> {
         switch (flag.kind()) {
             case BOOL -> GoParse.bool(value);
             case INTEGER -> GoParse.flagNumber(value);
-            case DECIMAL -> Double.parseDouble(value);
-            case DURATION -> GoParse.duration(value);
+            case DECIMAL -> GoParse.fraction(value);
+            case DURATION -> GoDuration.parse(value);
             case TEXT, LIST -> {}
         }
     }

@@ -1,5 +1,10 @@
 package dev.akkad.ctl.cli;
 
+import dev.akkad.base.Checks;
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoParse;
+import dev.akkad.input.TypedPaths;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +43,26 @@ public final class Values {
     }
 
     public long number(String name) {
-        return Long.decode(text(name));
+        return GoParse.flagNumber(text(name));
+    }
+
+    /** @throws IllegalArgumentException for a number beyond 32 bits */
+    public int count(String name) {
+        long number = number(name);
+        Checks.require(number == (int) number, "--%s: %d is out of range", name, number);
+        return (int) number;
+    }
+
+    public double fraction(String name) {
+        return GoParse.fraction(text(name));
+    }
+
+    public Path path(String name) {
+        return TypedPaths.of(text(name));
     }
 
     public java.time.Duration duration(String name) {
-        return GoParse.duration(text(name));
+        return GoDuration.parse(text(name));
     }
 
     /** Without empty elements. */

@@ -3,6 +3,7 @@ package dev.akkad.ctl.client;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
+import java.util.Locale;
 
 /**
  * An endpoint as it is given: {@code host:port}, {@code http://host:port}, {@code https://host:port},
@@ -25,7 +26,7 @@ public record Address(String text, Security security, String host, int port, Str
 
     public static Address parse(String text) {
         int mark = text.indexOf("://");
-        String scheme = mark < 0 ? "" : text.substring(0, mark);
+        String scheme = mark < 0 ? "" : text.substring(0, mark).toLowerCase(Locale.ROOT);
         String rest = mark < 0 ? text : text.substring(mark + 3);
         return switch (scheme) {
             case "" -> network(text, Security.IF_CONFIGURED, rest);

@@ -7,6 +7,7 @@ import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.PrivateFile;
+import dev.akkad.input.TypedPaths;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -41,7 +42,7 @@ final class ExportCommand {
 
     private ExportCommand(Session session) {
         this.session = session;
-        this.file = Path.of(session.word(0));
+        this.file = TypedPaths.of(session.word(0));
         this.prefix = session.words().size() > 1 ? session.bytes(1) : ByteString.EMPTY;
         this.revision = session.flags().number("rev");
     }

@@ -5,6 +5,8 @@ import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.ClientSettings;
+import dev.akkad.input.Typed;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
 import java.nio.file.Path;
@@ -58,6 +60,9 @@ public final class GlobalFlags {
             int colon = user.indexOf(':');
             password = colon < 0 ? passwords.ask("Password: ") : user.substring(colon + 1);
             user = colon < 0 ? user : user.substring(0, colon);
+        }
+        if (!Typed.isText(user + password)) {
+            throw Failure.arguments("names and passwords must be valid UTF-8");
         }
         return new ClientSettings(
                 addresses,
@@ -118,6 +123,6 @@ public final class GlobalFlags {
     }
 
     private static @Nullable Path path(String text) {
-        return text.isEmpty() ? null : Path.of(text);
+        return text.isEmpty() ? null : TypedPaths.of(text);
     }
 }

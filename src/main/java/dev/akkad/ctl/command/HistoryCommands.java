@@ -4,17 +4,23 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.ctl.client.WatchStream;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** history, diff: how keys came to be what they are, as far back as compaction has left it. */
 final class HistoryCommands {
@@ -45,6 +51,14 @@ final class HistoryCommands {
         Paint paint = new Paint(session.io());
         KeyValue shown = null;
         long revision = 0;
+        RangeResponse now = at(session, key, 0);
+        if (now != null && now.getKvsCount() == 0) {
+            revision = lastDeletion(session, key, 1) - 1;
+            if (revision < 0) {
+                throw new Failure(Failure.ERROR, "no key " + session.word(0) + " at the current revision");
+            }
+            session.io().out().println(paint.bold("revision " + (revision + 1)) + ", deleted");
+        }
         boolean isOver = false;
         long count = 0;
         for (; !isOver && (limit <= 0 || count <= limit); count++) {
@@ -52,8 +66,6 @@ final class HistoryCommands {
             KeyValue found = response == null || response.getKvsCount() == 0 ? null : response.getKvs(0);
             if (shown != null) {
                 change(session.io().out(), paint, shown, found, response == null);
-            } else if (found == null) {
-                throw new Failure(Failure.ERROR, "no key " + session.word(0) + " at the current revision");
             }
             isOver = found == null;
             if (found != null) {
@@ -65,6 +77,36 @@ final class HistoryCommands {
                 }
             }
         }
+    }
+
+    /** Only a watch tells of deletions. @return 0 if compaction has left none */
+    private static long lastDeletion(Session session, ByteString key, long from) throws Failure, InterruptedException {
+        BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+        long last = 0;
+        try (WatchStream watch = WatchStream.open(session.client(), heard::add, heard::add, warning -> {})) {
+            watch.create(WatchCreateRequest.newBuilder()
+                    .setKey(key)
+                    .setStartRevision(from)
+                    .addFilters(WatchCreateRequest.FilterType.NOPUT)
+                    .build());
+            for (Deadline deadline = session.deadline(); !deadline.isOver(); watch.requestProgress()) {
+                Object next = heard.poll(200, TimeUnit.MILLISECONDS);
+                if (next instanceof RpcException failure) {
+                    throw Session.failure(Failure.ERROR, failure);
+                }
+                if (next instanceof WatchResponse response) {
+                    if (response.getEventsCount() == 0) {
+                        return response.getCompactRevision() > from
+                                ? lastDeletion(session, key, response.getCompactRevision())
+                                : last;
+                    }
+                    last = response.getEvents(response.getEventsCount() - 1)
+                            .getKv()
+                            .getModRevision();
+                }
+            }
+        }
+        throw new Failure(Failure.ERROR, "context deadline exceeded");
     }
 
     /** Absent when compaction has taken it. */
@@ -135,12 +177,12 @@ final class HistoryCommands {
                 session.bytes(0),
                 revision,
                 false,
-                (keyValue, unused) -> found.put(keyValue.getKey().toStringUtf8(), keyValue));
+                (keyValue, unused) -> found.put(Arguments.text(keyValue.getKey()), keyValue));
         return found;
     }
 
     private static List<String> lines(ByteString value) {
-        String text = value.toString(StandardCharsets.UTF_8);
+        String text = Arguments.text(value);
         return text.isEmpty() ? List.of("") : text.lines().toList();
     }
 

@@ -4,9 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.akkad.base.TextFiles;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.FileText;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.input.FileText;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
@@ -59,8 +60,8 @@ final class ImportCommand {
 
     private ImportCommand(Session session) throws IOException {
         this.session = session;
-        this.file = Path.of(session.word(0));
-        this.noteFile = Path.of(session.word(0) + ".done");
+        this.file = TypedPaths.of(session.word(0));
+        this.noteFile = TypedPaths.of(session.word(0) + ".done");
         this.begun = session.flags().isSet("resume") ? ImportNote.read(noteFile) : ImportNote.NONE;
         this.isResumed = begun.line() == 0;
         this.progress = new Progress(session.io(), "import");

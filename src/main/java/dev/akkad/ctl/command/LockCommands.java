@@ -84,7 +84,7 @@ final class LockCommands {
 
     private static void run(Session session, Seat seat, List<String> command) throws Failure, InterruptedException {
         Map<String, String> variables =
-                Map.of("ETCD_LOCK_KEY", seat.key().toStringUtf8(), "ETCD_LOCK_REV", Long.toString(seat.revision()));
+                Map.of("ETCD_LOCK_KEY", Arguments.text(seat.key()), "ETCD_LOCK_REV", Long.toString(seat.revision()));
         Process process = Programs.start(session.io(), command, variables);
         Thread guard = new Thread(() -> guard(session, seat, process), "lock");
         guard.setDaemon(true);

@@ -2,13 +2,13 @@ package dev.akkad.ctl.command;
 
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.GoParse;
-import dev.akkad.ctl.cli.GoText;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.input.GoParse;
+import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;

@@ -14,6 +14,7 @@ import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.WatchStream;
 import dev.akkad.ctl.print.Prefixes;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
@@ -129,7 +130,7 @@ final class MirrorCommand {
     }
 
     private static @org.jspecify.annotations.Nullable Path path(String text) {
-        return text.isEmpty() ? null : Path.of(text);
+        return text.isEmpty() ? null : TypedPaths.of(text);
     }
 
     private void run() throws Failure, InterruptedException {

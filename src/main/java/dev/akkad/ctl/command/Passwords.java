@@ -1,6 +1,7 @@
 package dev.akkad.ctl.command;
 
 import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Ticker;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
@@ -16,6 +17,7 @@ final class Passwords {
     }
 
     String ask(String prompt) throws Failure {
+        Ticker.stop();
         Console console = io.in() == System.in ? System.console() : null;
         if (console != null) {
             char[] password = console.readPassword("%s", prompt);

@@ -1,8 +1,10 @@
 package dev.akkad.ctl.command;
 
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.GoText;
+import dev.akkad.input.GoText;
+import dev.akkad.input.Typed;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -17,8 +19,13 @@ final class Programs {
 
     static Process start(Io io, List<String> command, Map<String, String> variables) throws Failure {
         io.out().flush();
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(variables);
+        boolean isSpelled = Typed.isSpelled(String.join("", command) + String.join("", variables.values()));
+        ProcessBuilder builder = new ProcessBuilder(isSpelled ? command : throughShell(command, variables));
+        builder.environment().putAll(isSpelled ? variables : Map.of());
+        String locale = System.getProperty("akkad.locale"); // the user's own, where the launcher has replaced it
+        if (locale != null) {
+            builder.environment().compute("LC_ALL", (name, ours) -> locale.isEmpty() ? null : locale);
+        }
         if (io.out() == System.out || io.isTerminal()) {
             builder.inheritIO();
         } else {
@@ -29,6 +36,26 @@ final class Programs {
         } catch (IOException e) {
             throw new Failure(Failure.ERROR, "exec: " + GoText.quote(command.get(0)) + ": " + e.getMessage());
         }
+    }
+
+    /** The shell's printf makes the bytes that the JDK cannot pass on. */
+    private static List<String> throughShell(List<String> command, Map<String, String> variables) {
+        List<String> line = new ArrayList<>(List.of(
+                "/bin/sh",
+                "-c",
+                "for word do shift; word=$(printf \"${word}x\"); set -- \"$@\" \"${word%x}\"; done; exec env \"$@\"",
+                "sh"));
+        variables.forEach((name, value) -> line.add(octal(name + "=" + value)));
+        command.forEach(word -> line.add(octal(word)));
+        return line;
+    }
+
+    private static String octal(String text) {
+        StringBuilder escaped = new StringBuilder();
+        for (byte each : Typed.bytes(text)) {
+            escaped.append('\\').append(Integer.toOctalString(each & 0xff));
+        }
+        return escaped.toString();
     }
 
     /** @return its exit code */

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import dev.akkad.ctl.cli.Ticker;
 import java.util.function.LongSupplier;
 
 /** A bar on a terminal while something takes long; nothing anywhere else. */
@@ -33,6 +34,7 @@ public final class Progress {
         }
         lastNanos = now;
         isShown = true;
+        Ticker.stop();
         int filled = total == 0 ? 0 : (int) (WIDTH * Math.min(done, total) / total);
         String bar = total == 0 ? "" : " [" + "#".repeat(filled) + " ".repeat(WIDTH - filled) + "]";
         String share = total == 0 ? "" : " " + 100 * Math.min(done, total) / total + "%";

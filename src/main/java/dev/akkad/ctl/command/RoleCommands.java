@@ -117,8 +117,8 @@ final class RoleCommands {
         session.printer()
                 .roleRevokePermission(
                         session.word(0),
-                        keys.key().toStringUtf8(),
-                        keys.end().toStringUtf8(),
+                        Arguments.text(keys.key()),
+                        Arguments.text(keys.end()),
                         session.call(AuthCalls.ROLE_REVOKE_PERMISSION, request));
     }
 

@@ -2,12 +2,13 @@ package dev.akkad.ctl.command;
 
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.FileText;
 import dev.akkad.ctl.cli.PrivateFile;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.input.FileText;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class SnapshotCommand {
                             + String.join(
                                     " ", addresses.stream().map(Address::text).toList()) + "]");
         }
-        Path file = Path.of(session.word(0));
+        Path file = TypedPaths.of(session.word(0));
         try (PrivateFile part = new PrivateFile(file)) {
             Receiver receiver = new Receiver(part, new Progress(session.io(), "snapshot"));
             receiver.receive(session);

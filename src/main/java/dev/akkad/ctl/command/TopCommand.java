@@ -4,14 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
-import dev.akkad.ctl.cli.GoText;
 import dev.akkad.ctl.client.Address;
+import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.ctl.client.WatchStream;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.ctl.print.Sizes;
+import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
@@ -25,12 +26,17 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
 
 /** top: members, prefixes, leases and watchers, shown again and again. */
 final class TopCommand {
     private static final int ROWS = 10;
+
+    /** Of a terminal's 24, what headings leave to members and prefixes. */
+    private static final int LINES = 17;
+
+    private static final int COLUMNS = 80;
+    private static final int ENDPOINT_WIDTH = 21;
     private static final int NAME_WIDTH = 40;
 
     static final Command<Session> TOP = Command.<Session>of(
@@ -40,7 +46,7 @@ final class TopCommand {
                     TopCommand::top,
                     EndpointCommands.CLUSTER,
                     Flag.duration("interval", "2s", "time between two looks"),
-                    Flag.integer("count", 0, "how many looks (0 = until Ctrl-C; one where there is no terminal)"),
+                    Flag.integer("count", 0, "how many looks (0 = until q; one where there is no terminal)"),
                     Flag.text("separator", "/", "what separates the parts of a key"),
                     Flag.integer("depth", 2, "how many parts of a key make a prefix"))
             .examples("top --cluster", "who is behind, what is large, what is busy");
@@ -48,6 +54,7 @@ final class TopCommand {
     private final Session session;
     private final String separator;
     private final int depth;
+    private final Map<Address, Client> clients = new HashMap<>();
     private final Map<String, Prefix> prefixes = new HashMap<>();
     private final Map<ByteString, Integer> sizes = new HashMap<>();
 
@@ -73,6 +80,9 @@ final class TopCommand {
 
     private void run() throws Failure, InterruptedException {
         List<Address> addresses = EndpointCommands.addresses(session);
+        for (Address address : addresses) {
+            clients.put(address, session.at(address));
+        }
         long revision = Pages.each(
                 session,
                 ByteString.EMPTY,
@@ -85,15 +95,16 @@ final class TopCommand {
         long looks = session.flags().number("count");
         looks = looks == 0 && !session.io().isTerminal() ? 1 : looks;
         long millis = session.flags().duration("interval").toMillis();
-        try (WatchStream watch = WatchStream.open(session.client(), this::changed, failure -> {}, warning -> {})) {
+        try (WatchStream watch = WatchStream.open(session.client(), this::changed, failure -> {}, warning -> {});
+                QuitKey quit = new QuitKey(session.io())) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(Prefixes.ALL)
                     .setRangeEnd(Prefixes.ALL)
                     .setStartRevision(revision + 1)
                     .build());
-            CountDownLatch never = new CountDownLatch(1);
-            for (long look = 1; looks == 0 || look <= looks; look++) {
-                boolean unused = never.await(millis, TimeUnit.MILLISECONDS);
+
+            for (long look = 1; (looks == 0 || look <= looks) && !quit.await(millis); look++) {
+
                 show(addresses, millis);
             }
         }
@@ -123,7 +134,7 @@ final class TopCommand {
     }
 
     private String name(ByteString key) {
-        String text = key.toStringUtf8();
+        String text = Arguments.text(key);
         int at = 0;
         for (int i = 0; i < depth; i++) {
             int next = text.indexOf(separator, at == 0 && text.startsWith(separator) ? separator.length() : at);
@@ -152,14 +163,14 @@ final class TopCommand {
     private void members(PrintStream out, List<Address> addresses) throws Failure, InterruptedException {
         Paint paint = new Paint(session.io());
         out.println(paint.bold(String.format(
-                "%-28s %-16s %-8s %10s %12s %8s %9s",
+                "%-21s %-16s %-8s %7s %10s %4s %8s",
                 "ENDPOINT", "MEMBER", "ROLE", "DB SIZE", "RAFT INDEX", "LAG", "WATCHERS")));
         List<String> unreachable = new ArrayList<>();
         Map<Address, StatusResponse> statuses = new HashMap<>();
         long newest = 0;
         for (Address address : addresses) {
             try {
-                StatusResponse status = session.at(address)
+                StatusResponse status = Objects.requireNonNull(clients.get(address))
                         .call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), session.deadline());
                 statuses.put(address, status);
                 newest = Math.max(newest, status.getRaftIndex());
@@ -172,8 +183,10 @@ final class TopCommand {
             if (status != null) {
                 boolean leads = status.getLeader() == status.getHeader().getMemberId();
                 out.println(String.format(
-                        "%-28s %-16s %-8s %10s %12d %8d %9s",
-                        address.text(),
+                        "%-21s %-16s %-8s %7s %10d %4d %8s",
+                        session.io().isTerminal()
+                                ? shortened(address.text().replaceFirst(".*://", ""), ENDPOINT_WIDTH)
+                                : address.text(),
                         GoText.hex(status.getHeader().getMemberId()),
                         leads ? "leader" : status.getIsLearner() ? "learner" : "follower",
                         Sizes.text(status.getDbSize()),
@@ -182,7 +195,8 @@ final class TopCommand {
                         watchers(address)));
             }
         }
-        unreachable.forEach(line -> out.println(paint.red(line)));
+        unreachable.forEach(
+                line -> out.println(paint.red(session.io().isTerminal() ? shortened(line, COLUMNS) : line)));
     }
 
     private String watchers(Address address) throws Failure {
@@ -200,13 +214,16 @@ final class TopCommand {
         top(Comparator.comparingLong((Prefix prefix) -> prefix.bytes), prefix -> prefix.bytes > 0)
                 .forEach(entry -> out.println(String.format(
                         "%-40s %10d %10s",
-                        shortened(entry.getKey()), entry.getValue().keys, Sizes.text(entry.getValue().bytes))));
+                        shortened(entry.getKey(), NAME_WIDTH),
+                        entry.getValue().keys,
+                        Sizes.text(entry.getValue().bytes))));
         out.println();
         out.println(paint.bold(String.format("%-40s %10s", "BUSIEST PREFIXES", "CHANGES/S")));
         top(Comparator.comparingLong((Prefix prefix) -> prefix.changes), prefix -> prefix.changes > 0)
                 .forEach(entry -> out.println(String.format(
                         "%-40s %10.1f",
-                        shortened(entry.getKey()), entry.getValue().changes * 1000.0 / Math.max(1, millis))));
+                        shortened(entry.getKey(), NAME_WIDTH),
+                        entry.getValue().changes * 1000.0 / Math.max(1, millis))));
         prefixes.values().forEach(prefix -> prefix.changes = 0);
     }
 
@@ -216,11 +233,11 @@ final class TopCommand {
                 .sorted(Map.Entry.<String, Prefix>comparingByValue(order)
                         .reversed()
                         .thenComparing(Map.Entry::getKey))
-                .limit(ROWS)
+                .limit(session.io().isTerminal() ? Math.max(1, (LINES - clients.size()) / 2) : ROWS)
                 .toList();
     }
 
-    private static String shortened(String name) {
-        return name.length() <= NAME_WIDTH ? name : name.substring(0, NAME_WIDTH - 1) + "\u2026";
+    private static String shortened(String name, int width) {
+        return name.length() <= width ? name : name.substring(0, width - 1) + "\u2026";
     }
 }

@@ -46,13 +46,15 @@ final class TreeCommand {
         long revision = session.flags().number("rev");
         Node root = new Node();
         Pages.each(session, Arguments.bytes(prefix), revision, false, (keyValue, unused) -> {
-            String rest = keyValue.getKey().toStringUtf8().substring(prefix.length());
+            String rest = Arguments.text(
+                    keyValue.getKey().substring(Arguments.bytes(prefix).size()));
             long size = (long) keyValue.getKey().size() + keyValue.getValue().size();
             add(root, rest, separator, depth <= 0 ? Integer.MAX_VALUE : (int) depth, size);
         });
         PrintStream out = session.io().out();
         out.println((prefix.isEmpty() ? "(all keys)" : prefix) + " " + sum(root));
         print(out, root, "");
+        out.println("total " + sum(root));
     }
 
     private static void add(Node root, String key, String separator, int depth, long size) {

@@ -4,6 +4,7 @@ import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.input.Typed;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
@@ -31,7 +32,7 @@ final class TxnCommand {
         session.requireWords(0, "txn command does not accept argument");
         boolean isInteractive = session.flags().isSet("interactive");
         BufferedReader in =
-                new BufferedReader(new InputStreamReader(session.io().in(), StandardCharsets.UTF_8));
+                new BufferedReader(new InputStreamReader(session.io().in(), StandardCharsets.ISO_8859_1));
         TxnRequest.Builder request = TxnRequest.newBuilder();
         prompt(session, isInteractive, "compares:");
         for (String line : block(in)) {
@@ -59,7 +60,7 @@ final class TxnCommand {
             if (line.isBlank()) {
                 return lines;
             }
-            lines.add(line.strip());
+            lines.add(Typed.ofLatin1(line).strip());
         }
         throw new Failure(Failure.INVALID_INPUT, "EOF");
     }

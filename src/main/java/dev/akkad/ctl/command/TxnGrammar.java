@@ -3,10 +3,10 @@ package dev.akkad.ctl.command;
 import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.GoParse;
 import dev.akkad.ctl.cli.GoUnquote;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.cli.Parser;
+import dev.akkad.input.GoParse;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class TxnGrammar {
 
     private static String unquoted(String word) throws Failure {
         try {
-            return GoUnquote.bytes(word).toStringUtf8();
+            return Arguments.text(GoUnquote.bytes(word));
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.INVALID_INPUT, String.valueOf(e.getMessage()));
         }
@@ -77,7 +77,7 @@ final class TxnGrammar {
     }
 
     private static void target(Compare.Builder compare, String target, ByteString value, String line) throws Failure {
-        String text = value.toStringUtf8();
+        String text = Arguments.text(value);
         switch (target) {
             case "ver", "version" ->
                 compare.setTarget(Compare.CompareTarget.VERSION).setVersion(GoParse.decimal(text));

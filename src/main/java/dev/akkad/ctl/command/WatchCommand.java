@@ -4,12 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
-import dev.akkad.ctl.cli.GoText;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.cli.Parser;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.WatchStream;
+import dev.akkad.input.GoText;
+import dev.akkad.input.Typed;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
@@ -216,7 +217,7 @@ final class WatchCommand {
 
     private static void read(Session session, BlockingQueue<Object> heard) {
         BufferedReader in =
-                new BufferedReader(new InputStreamReader(session.io().in(), StandardCharsets.UTF_8));
+                new BufferedReader(new InputStreamReader(session.io().in(), StandardCharsets.ISO_8859_1));
         try {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 order(session, line.strip(), heard);
@@ -233,7 +234,7 @@ final class WatchCommand {
             return;
         }
         try {
-            List<String> words = TxnGrammar.words(line);
+            List<String> words = TxnGrammar.words(Typed.ofLatin1(line));
             if (words.isEmpty()) {
                 session.io().err().println("Invalid command " + line + " (watch and progress supported)");
                 return;

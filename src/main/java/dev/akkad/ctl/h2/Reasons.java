@@ -1,5 +1,6 @@
 package dev.akkad.ctl.h2;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
@@ -15,6 +16,9 @@ public final class Reasons {
         Throwable cause = failure;
         while (cause.getCause() != null && !(cause instanceof SSLException)) {
             cause = cause.getCause();
+        }
+        if (cause instanceof NotSslRecordException) {
+            return "this port speaks no TLS: try http://";
         }
         if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
             return "no such host";

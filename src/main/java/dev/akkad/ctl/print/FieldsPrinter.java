@@ -3,7 +3,7 @@ package dev.akkad.ctl.print;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.GoText;
+import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.akkad.ctl.cli.GoText;
+import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;

@@ -1,6 +1,6 @@
 package dev.akkad.ctl.print;
 
-import dev.akkad.ctl.cli.GoText;
+import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;

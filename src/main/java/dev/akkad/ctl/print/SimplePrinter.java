@@ -3,7 +3,8 @@ package dev.akkad.ctl.print;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.GoText;
+import dev.akkad.input.GoText;
+import dev.akkad.input.Typed;
 import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;
@@ -162,7 +163,7 @@ public final class SimplePrinter extends Printer {
             return;
         }
         String keys = response.getKeysList().stream()
-                .map(ByteString::toStringUtf8)
+                .map(key -> Typed.text(key.toByteArray()))
                 .collect(Collectors.joining(" ", ", attached keys([", "])"));
         out.println(lease + " granted with TTL(" + response.getGrantedTTL() + "s), remaining(" + response.getTTL()
                 + "s)" + (showsKeys ? keys : ""));
@@ -281,11 +282,12 @@ public final class SimplePrinter extends Printer {
     }
 
     private static String interval(ByteString key, ByteString end) {
-        String first = key.toStringUtf8();
+        String first = Typed.text(key.toByteArray());
         if (end.isEmpty()) {
             return first;
         }
-        String text = "[" + first + (end.equals(Prefixes.ALL) ? ", <open ended>" : ", " + end.toStringUtf8() + ")");
+        String text = "[" + first
+                + (end.equals(Prefixes.ALL) ? ", <open ended>" : ", " + Typed.text(end.toByteArray()) + ")");
         return !key.isEmpty() && end.equals(Prefixes.end(key)) ? text + " (prefix " + first + ")" : text;
     }
 

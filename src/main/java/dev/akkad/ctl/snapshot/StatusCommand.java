@@ -1,47 +1,37 @@
 package dev.akkad.ctl.snapshot;
 
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.ctl.print.Sizes;
+import dev.akkad.input.FileText;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code snapshot status}: checks a file and says what is in it. */
-@Command(
-        name = "status",
-        description = "Checks a snapshot file, or the database of a member of etcd, and says what is in it",
-        mixinStandardHelpOptions = true,
-        footer = "snapshot status backup.db -w table  # checks it, and says what is in it")
-public final class StatusCommand implements Callable<Integer> {
-    @Spec
-    CommandSpec spec = CommandSpec.create();
+public final class StatusCommand {
+    public static final Command<Invocation> COMMAND = Command.<Invocation>of(
+                    "status",
+                    "<file>",
+                    "Checks a snapshot file, or the database of a member of etcd, and says what is in it",
+                    StatusCommand::status,
+                    Flag.text("write-out", "simple", "set the output format (fields, json, simple, table)")
+                            .or('w'))
+            .examples("snapshot status backup.db -w table", "checks it, and says what is in it");
 
-    @Parameters(paramLabel = "FILE", description = "A snapshot, or DIR/member/snap/db of a member that is stopped")
-    Path file = Path.of("");
+    private StatusCommand() {}
 
-    @Option(
-            names = {"-w", "--write-out"},
-            defaultValue = "simple",
-            paramLabel = "FORMAT",
-            description = "set the output format (fields, json, simple, table)")
-    String format = "";
-
-    @Override
-    public Integer call() throws IOException {
-        SnapshotFile.Status status;
-        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
-            status = snapshot.status();
+    private static void status(Invocation call) throws Failure, IOException {
+        try (SnapshotFile snapshot =
+                SnapshotFile.open(TypedPaths.of(call.words().get(0)))) {
+            call.out().print(text(snapshot.status(), call.flags().text("write-out")));
+        } catch (IllegalArgumentException e) {
+            throw new Failure(Failure.ERROR, FileText.of(e));
         }
-        spec.commandLine().getOut().print(text(status, format));
-        spec.commandLine().getOut().flush();
-        return 0;
     }
 
     static String text(SnapshotFile.Status status, String format) {

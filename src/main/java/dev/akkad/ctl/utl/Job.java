@@ -4,6 +4,7 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.store.DataDirLockedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ public record Job(Io io, Parsed<Job> line) {
         if (words().size() != 1) {
             throw Failure.arguments(command + " requires exactly one argument");
         }
-        return Path.of(words().get(0));
+        return TypedPaths.of(words().get(0));
     }
 
     /** A flag that must be there. */

@@ -2,7 +2,8 @@ package dev.akkad.ctl.utl;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.GoText;
+import dev.akkad.input.GoText;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.EventCodec;
 import dev.akkad.raft.ConfigChange;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
@@ -30,10 +32,12 @@ import java.util.stream.Collectors;
  */
 final class LogDump {
     private final PrintStream out;
+    private final boolean isWhole;
     private HardState state = HardState.INITIAL;
     private long commitIndex;
 
-    private LogDump(PrintStream out) {
+    private LogDump(PrintStream out, boolean isWhole) {
+        this.isWhole = isWhole;
         this.out = out;
     }
 
@@ -41,11 +45,11 @@ final class LogDump {
         if (job.words().size() != 1) {
             throw Failure.arguments("log dump requires exactly one argument");
         }
-        Path path = Path.of(job.words().get(0));
+        Path path = TypedPaths.of(job.words().get(0));
         SnapshotFiles.requireDataDir(path);
         try (DataDir directory = job.whenUnlocked(() -> DataDir.open(path));
                 LevelJournal journal = directory.openJournal()) {
-            LogDump dump = new LogDump(job.io().out());
+            LogDump dump = new LogDump(job.io().out(), job.flags().isSet("whole"));
             journal.replayHistory(record -> dump.record(record.payload()));
             try (LevelStore store = directory.openStore()) {
                 dump.end(store.durableIndex());
@@ -116,6 +120,10 @@ final class LogDump {
 
     private void entry(Entry entry) {
         String begin = "{\"type\":\"entry\",\"index\":" + entry.index() + ",\"term\":" + entry.term();
+        if (isWhole) {
+            begin += ",\"data\":\""
+                    + Base64.getEncoder().encodeToString(entry.data().unsafeArray()) + "\"";
+        }
         if (entry.kind() == Entry.Kind.CONFIG) {
             ConfigChange change = ConfigChange.decode(entry.data());
             line(begin + ",\"kind\":\"config\",\"change\":\"" + change.type() + "\",\"member\":\""

@@ -8,13 +8,14 @@ import dev.akkad.ctl.command.Progress;
 import dev.akkad.ctl.command.Versions;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.ctl.print.Table;
-import dev.akkad.ctl.snapshot.Restore;
 import dev.akkad.ctl.snapshot.RestoreBars;
-import dev.akkad.ctl.snapshot.RestoredMember;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
+import dev.akkad.server.Restore;
+import dev.akkad.server.RestoredMember;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelStore;
@@ -88,18 +89,19 @@ final class SnapshotFiles {
                             : "--mark-compacted required if --bump-revision > 0");
         }
         String directory = job.flags().text("data-dir");
-        Path target = Path.of(directory.isEmpty() ? name + ".etcd" : directory);
+        Path target = TypedPaths.directory(directory.isEmpty() ? name + ".etcd" : directory);
         RestoredMember member = RestoredMember.of(
                 name,
                 job.flags().text("initial-cluster"),
                 job.flags().text("initial-cluster-token"),
                 job.flags().text("initial-advertise-peer-urls"));
-        if (DataDir.isFounded(Path.of(job.words().get(0)))) {
+        if (DataDir.isFounded(TypedPaths.of(job.words().get(0)))) {
             throw new Failure(Failure.ERROR, "read " + job.words().get(0) + ": is a directory")
                     .withHint("Make a file of it first: akkadutl snapshot save "
                             + job.words().get(0) + " backup.db");
         }
-        Restore restore = new Restore(Path.of(job.words().get(0)), job.flags().isSet("skip-hash-check"), bump);
+        Restore restore =
+                new Restore(TypedPaths.of(job.words().get(0)), job.flags().isSet("skip-hash-check"), bump);
         long revision = restored(restore, target, member, job.io());
         job.io()
                 .err()
@@ -112,8 +114,8 @@ final class SnapshotFiles {
         if (job.words().size() != 2) {
             throw Failure.arguments("snapshot save requires a data directory and a file name");
         }
-        Path directory = Path.of(job.words().get(0));
-        Path file = Path.of(job.words().get(1));
+        Path directory = TypedPaths.of(job.words().get(0));
+        Path file = TypedPaths.of(job.words().get(1));
         String version = job.flags().text("cluster-version");
         if (!version.matches("(3\\.[5-7])?")) {
             throw Failure.arguments("--cluster-version=" + version + " (expected: 3.5, 3.6 or 3.7)");
@@ -216,7 +218,7 @@ final class SnapshotFiles {
     }
 
     static void defragment(Job job) throws Failure, IOException {
-        Path directory = Path.of(job.required("data-dir"));
+        Path directory = TypedPaths.of(job.required("data-dir"));
         requireDataDir(directory);
         try (DataDir dir = job.whenUnlocked(() -> DataDir.open(directory));
                 LevelStore store = dir.openStore()) {
@@ -242,7 +244,7 @@ final class SnapshotFiles {
 
     /** The form of akkad's directories is its own, and the same for all versions of etcd it speaks for. */
     static void migrate(Job job) throws Failure, IOException {
-        Path directory = Path.of(job.required("data-dir"));
+        Path directory = TypedPaths.of(job.required("data-dir"));
         String target = job.required("target-version");
         if (!target.matches("\\d+\\.\\d+")) {
             throw new Failure(

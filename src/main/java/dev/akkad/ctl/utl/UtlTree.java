@@ -16,6 +16,9 @@ public final class UtlTree {
 
     private static final Flag REV = Flag.integer("rev", 0, "maximum revision to hash (default: latest revision)");
 
+    private static final Flag WHOLE =
+            Flag.bool("whole", "add each entry's bytes in base64: a command is etcd's InternalRaftRequest");
+
     private UtlTree() {}
 
     public static Command<Job> of(String program) {
@@ -47,7 +50,8 @@ public final class UtlTree {
                                                 "dump",
                                                 "<data directory>",
                                                 "Prints the Raft log as JSON lines",
-                                                LogDump::dump)
+                                                LogDump::dump,
+                                                WHOLE)
                                         .examples(
                                                 "log dump default.etcd",
                                                 "of a member that does not run; all of it if it kept its log"))),
@@ -92,7 +96,7 @@ public final class UtlTree {
                                         "Restores an etcd member snapshot to an etcd directory",
                                         SnapshotFiles::restore,
                                         Flag.text("data-dir", "", "path to the output data directory (NAME.etcd)"),
-                                        Flag.text("wal-dir", "", "without effect: akkad has one directory"),
+                                        Flag.text("wal-dir", "", "not needed: the member moves its journal"),
                                         Flag.text("name", "default", "human-readable name for this member"),
                                         Flag.text(
                                                 "initial-cluster",

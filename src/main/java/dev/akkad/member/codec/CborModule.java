@@ -14,6 +14,7 @@ import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
+import dev.akkad.machine.AuthChange;
 import dev.akkad.member.PeerMessage;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.HardState;
@@ -90,7 +91,8 @@ final class CborModule extends SimpleModule {
         kinds(RaftEvent.class, EVENTS);
         kinds(Message.class, MESSAGES);
         kinds(PeerMessage.class, PEER_MESSAGES);
-        for (Class<?> plain : Arrays.asList(HardState.class, Membership.class, EventCodec.Envelope.class)) {
+        for (Class<?> plain : Arrays.asList(
+                HardState.class, Membership.class, EventCodec.Envelope.class, AuthChange.TokenIssued.class)) {
             setMixInAnnotation(plain, Positional.class);
         }
         addSerializer(Bytes.class, new ValueCodecs.BytesWriter());

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoParse;
+import dev.akkad.input.GoText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,13 +46,13 @@ final class GoTextTest {
     })
     void durationsAreThoseOfGo(long nanos, String text) {
         assertThat(GoText.duration(Duration.ofNanos(nanos))).isEqualTo(text);
-        assertThat(GoParse.duration(text)).isEqualTo(Duration.ofNanos(nanos));
+        assertThat(GoDuration.parse(text)).isEqualTo(Duration.ofNanos(nanos));
     }
 
     @ParameterizedTest
-    @CsvSource({"1, missing unit in", "x, invalid", "1y, unknown unit \"y\" in", "1..5s, invalid"})
+    @CsvSource({"1, missing unit in", "x, invalid", "1y, unknown unit \"y\" in", "1..5s, missing unit in"})
     void whatIsNoDurationIsRefusedInGosWords(String text, String why) {
-        assertThatThrownBy(() -> GoParse.duration(text)).hasMessage("time: " + why + " duration \"" + text + "\"");
+        assertThatThrownBy(() -> GoDuration.parse(text)).hasMessage("time: " + why + " duration \"" + text + "\"");
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.akkad.ctl.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.ctl.command.Io;
+import dev.akkad.server.Restore;
+import dev.akkad.server.RestoredMember;
 import dev.akkad.store.ReadProgress;
 import dev.akkad.store.ReadProgress.Phase;
 import dev.akkad.store.bolt.RealFiles;

@@ -15,6 +15,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.member.codec.EventCodec;
 import dev.akkad.raft.RaftEvent;
+import dev.akkad.server.RestoredMember;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
@@ -155,9 +156,9 @@ final class SnapshotProgramTest {
                 "restore FILE --mark-compacted | 128 | --mark-compacted disallowed unless --bump-revision > 0",
                 "restore FILE --bump-revision -1 | 128 | --bump-revision=-1 (expected: not negative)",
                 "restore FILE --no-such-flag | 128 | unknown flag: --no-such-flag",
-                "restore | 128 | Missing required parameter: 'FILE'",
-                "status | 128 | Missing required parameter: 'FILE'",
-                "'' | 128 | no command given (expected: status or restore)",
+                "restore | 128 | restore needs <file>",
+                "status | 128 | status needs <file>",
+                "'' | 128 | no command given ",
                 "status FILE -w yaml | 1 | unsupported output format: yaml (expected: fields, json, simple or table)",
                 "restore FILE --name zz | 1 | couldn't find local name \"zz\" in the initial cluster configuration",
                 "restore FILE --initial-cluster default=hp://a | 1 | URL scheme must be http, https, unix, or unixs:"

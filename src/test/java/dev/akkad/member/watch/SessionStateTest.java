@@ -549,4 +549,32 @@ class SessionStateTest {
         }
         return text.toString();
     }
+
+    @Test
+    void aWatchThatCatchesUpGetsAThousandEventsAtATime() {
+        for (int i = 0; i < 2500; i++) {
+            world.put("a", "v");
+        }
+
+        rig.credit(10_000).tell(SessionRig.create("a", "", 2));
+
+        assertThat(rig.take()).extracting(response -> response.events().size()).containsExactly(0, 1000, 1000, 500);
+    }
+
+    @Test
+    void theIdOfACompactedWatchIsTakenUntilItIsCancelled() {
+        world.put("a", "1");
+        world.put("a", "2");
+        world.compact(3);
+        rig.credit(100).tell(SessionRig.create(7, "a", "", 1, "")).take();
+
+        rig.tell(
+                SessionRig.create(7, "a", "", 0, ""),
+                new SessionCommand.Cancel(7),
+                SessionRig.create(7, "a", "", 0, ""));
+
+        assertThat(text(rig.take()))
+                .containsExactly(
+                        "-1 created canceled r3 " + SessionState.ID_DUPLICATE, "7 canceled r3", "7 created r3");
+    }
 }

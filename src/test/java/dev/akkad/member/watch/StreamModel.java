@@ -7,10 +7,12 @@ import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** A client that believes nothing: it checks each response of a stream against everything the world ever wrote. */
 final class StreamModel {
@@ -32,6 +34,7 @@ final class StreamModel {
     private final Deque<Watch> awaited = new ArrayDeque<>();
     private final Map<Long, Watch> watches = new LinkedHashMap<>();
     private final List<WatchEvent> parts = new ArrayList<>();
+    private final Set<Long> compacted = new HashSet<>();
     private long partsOf;
     private long lastResponseRevision;
     int progressCount;
@@ -68,18 +71,24 @@ final class StreamModel {
 
     private void created(WatchResponse response) {
         assertThat(response.canceled()).as("%s", response).isFalse();
+        assertThat(compacted).doesNotContain(response.watchId());
         Watch watch = awaited.remove();
         watch.next = watch.start == 0 ? response.revision() + 1 : watch.start;
         assertThat(watches.put(response.watchId(), watch)).as("%s", response).isNull();
     }
 
     private void canceled(WatchResponse response) {
+        if (compacted.remove(response.watchId())) {
+            assertThat(response.compactRevision()).isZero();
+            return;
+        }
         Watch watch = watches.remove(response.watchId());
         assertThat(watch).as("%s", response).isNotNull();
         if (response.compactRevision() != 0) {
             assertThat(response.compactRevision()).isLessThanOrEqualTo(world.compactRevision);
             assertThat(response.revision()).isZero();
             compactedCount++;
+            compacted.add(response.watchId());
         }
     }
 

@@ -56,20 +56,19 @@ final class Cluster {
     }
 
     /** Starts the members and waits until each answers a linearizable read. */
-    static Cluster start(Product product, int members, Path directory)
-            throws BenchException, IOException, InterruptedException {
+    static Cluster start(Product product, int members, Path directory) throws IOException, InterruptedException {
         DIRECTORIES.add(directory);
         Cluster cluster = new Cluster(product, members, Files.createDirectories(directory));
         try {
             cluster.startAll();
             return cluster;
-        } catch (BenchException | IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException e) {
             cluster.remove();
             throw e;
         }
     }
 
-    private void startAll() throws BenchException, IOException, InterruptedException {
+    private void startAll() throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         for (int i = 0; i < clientPorts.size(); i++) {
             ProcessBuilder builder = new ProcessBuilder(command(i))
@@ -91,8 +90,7 @@ final class Cluster {
         readySeconds = (System.nanoTime() - startNanos) / 1e9;
     }
 
-    private void awaitReady(Loops loops, int member, long startNanos)
-            throws BenchException, IOException, InterruptedException {
+    private void awaitReady(Loops loops, int member, long startNanos) throws IOException, InterruptedException {
         while (!Members.serves(loops, endpoints().get(member), 5)) {
             boolean late = System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(READY_SECONDS_MAX);
             if (late || !processes.get(member).isAlive()) {
@@ -144,7 +142,7 @@ final class Cluster {
     }
 
     /** Ends the members and starts them again on what they have. */
-    void restart() throws BenchException, IOException, InterruptedException {
+    void restart() throws IOException, InterruptedException {
         stop();
         startAll();
     }

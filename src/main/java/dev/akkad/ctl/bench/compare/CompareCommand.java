@@ -3,6 +3,10 @@ package dev.akkad.ctl.bench.compare;
 import dev.akkad.ctl.bench.BenchException;
 import dev.akkad.ctl.bench.KeySpace;
 import dev.akkad.ctl.bench.LoadSettings;
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Invocation;
+import dev.akkad.ctl.cli.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -10,126 +14,112 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code compare}: starts the servers itself and prints a table. */
-@Command(
-        name = "compare",
-        description = "Run etcd and akkad in turn under the same loads, and print medians as a table",
-        mixinStandardHelpOptions = true,
-        footer = {
-            "bench compare  # all of it: hours",
-            "bench compare --rows put1000,range1000 --members 3 --rounds 3 --seconds 5  # a look",
-            "bench compare --keep figures.jsonl  # go on where it was ended"
-        })
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand {
     /** The checkout, as the launcher tells it. */
     private static final String HOME_PROPERTY = "akkad.home";
     /** A measurement could not be made. */
     private static final int FAILED = 1;
 
-    @Option(
-            names = "--rows",
-            defaultValue = "put1,put100,put1000,range1,range100,range1000,srange100,srange1000,txn100,txn1000,"
-                    + "watch1000,watchkeys1000,lease1000,restart1000000",
-            paramLabel = "LIST",
-            description =
-                    "loads: put, range, srange (serializable), txn, lease or h2load and the requests in flight; watch"
-                            + " and the watchers; watchkeys or restart and the keys")
-    String rows = "";
+    public static final Command<Invocation> COMMAND = Command.<Invocation>of(
+                    "compare",
+                    "",
+                    "Run etcd and akkad in turn under the same loads, and print medians as a table",
+                    call -> call.end(new CompareCommand(call).run()),
+                    Flag.text(
+                            "rows",
+                            "put1,put100,put1000,range1,range100,range1000,srange100,srange1000,txn100,txn1000,"
+                                    + "watch1000,watchkeys1000,lease1000,restart1000000",
+                            "loads: put, range, srange (serializable), txn, lease or h2load"
+                                    + " and the requests in flight; watch"
+                                    + " and the watchers; watchkeys or restart and the keys"),
+                    Flag.text("members", "1,3", "sizes of the clusters"),
+                    Flag.integer("rounds", 5, "measurements of each row and server"),
+                    Flag.fraction("seconds", "10", "length of one measurement"),
+                    Flag.fraction(
+                            "warmup-seconds",
+                            "15",
+                            "puts with 100 in flight after each start, for both servers; the"
+                                    + " row's own load follows for a" + " third of that time"),
+                    Flag.text("servers", "etcd,akkad", "which to run, in this order"),
+                    Flag.text(
+                            "etcd",
+                            "",
+                            "the etcd program (default: $AKKAD_ETCD, or what bin/check --tools has fetched)"),
+                    Flag.text("akkad", "", "the akkad program (default: this checkout's)"),
+                    Flag.bool(
+                            "spread", "with several members, spread the connections instead of using the leader alone"),
+                    Flag.bool(
+                            "together",
+                            "measure all rows of a round on one cluster, one after the"
+                                    + " other: a fraction of the time, and"
+                                    + " warmer members. Memory is then that of all rows so far. Rows"
+                                    + " that restart keep their own"),
+                    Flag.text(
+                            "h2load",
+                            "",
+                            "the program for rows such as h2load1000 (bin/check --h2load"
+                                    + " fetches .cache/tools/bin/h2load)"),
+                    Flag.integer("keys", 10000, "size of the key space"),
+                    Flag.text(
+                            "keep",
+                            "",
+                            "keep measurements in FILE as JSON lines, and do not measure again what is there already:"
+                                    + " a long comparison goes on where it was ended"),
+                    Flag.integer("key-size", 32, "length of a key"),
+                    Flag.integer("value-size", 256, "length of a value"),
+                    Flag.text("dir", "", "where the members' directories are made and removed (default: target/bench)"))
+            .examples(
+                    "bench compare",
+                    "all of it: hours",
+                    "bench compare --rows put1000,range1000 --members 3 --rounds 3 --seconds 5",
+                    "a look",
+                    "bench compare --keep figures.jsonl",
+                    "go on where it was ended");
 
-    @Option(names = "--members", defaultValue = "1,3", paramLabel = "LIST", description = "sizes of the clusters")
-    String members = "";
+    private final Invocation call;
 
-    @Option(
-            names = "--rounds",
-            defaultValue = "5",
-            paramLabel = "N",
-            description = "measurements of each row and server")
-    int rounds;
+    private final String rows;
+    private final String members;
+    private final int rounds;
+    private final double seconds;
+    private final double warmupSeconds;
+    private final String servers;
+    private final @Nullable Path etcd;
+    private final @Nullable Path akkad;
+    private final boolean spread;
+    private final boolean together;
+    private final @Nullable Path h2load;
+    private final int keys;
+    private final @Nullable Path keep;
+    private final int keySize;
+    private final int valueSize;
+    private final @Nullable Path directory;
 
-    @Option(names = "--seconds", defaultValue = "10", paramLabel = "S", description = "length of one measurement")
-    double seconds;
+    private CompareCommand(Invocation call) {
+        Values flags = call.flags();
+        this.call = call;
+        this.rows = flags.text("rows");
+        this.members = flags.text("members");
+        this.rounds = flags.count("rounds");
+        this.seconds = flags.fraction("seconds");
+        this.warmupSeconds = flags.fraction("warmup-seconds");
+        this.servers = flags.text("servers");
+        this.etcd = flags.isGiven("etcd") ? flags.path("etcd") : null;
+        this.akkad = flags.isGiven("akkad") ? flags.path("akkad") : null;
+        this.spread = flags.isSet("spread");
+        this.together = flags.isSet("together");
+        this.h2load = flags.isGiven("h2load") ? flags.path("h2load") : null;
+        this.keys = flags.count("keys");
+        this.keep = flags.isGiven("keep") ? flags.path("keep") : null;
+        this.keySize = flags.count("key-size");
+        this.valueSize = flags.count("value-size");
+        this.directory = flags.isGiven("dir") ? flags.path("dir") : null;
+    }
 
-    @Option(
-            names = "--warmup-seconds",
-            defaultValue = "15",
-            paramLabel = "S",
-            description = "puts with 100 in flight after each start, for both servers; the row's own load follows for a"
-                    + " third of that time")
-    double warmupSeconds;
-
-    @Option(
-            names = "--servers",
-            defaultValue = "etcd,akkad",
-            paramLabel = "LIST",
-            description = "which to run, in this order")
-    String servers = "";
-
-    @Option(
-            names = "--etcd",
-            paramLabel = "FILE",
-            description = "the etcd program (default: $AKKAD_ETCD, or what bin/check --tools has fetched)")
-    @Nullable
-    Path etcd;
-
-    @Option(names = "--akkad", paramLabel = "FILE", description = "the akkad program (default: this checkout's)")
-    @Nullable
-    Path akkad;
-
-    @Option(
-            names = "--spread",
-            description = "with several members, spread the connections instead of using the leader alone")
-    boolean spread;
-
-    @Option(
-            names = "--together",
-            description = "measure all rows of a round on one cluster, one after the other: a fraction of the time, and"
-                    + " warmer members. Memory is then that of all rows so far. Rows that restart keep their own")
-    boolean together;
-
-    @Option(
-            names = "--h2load",
-            paramLabel = "FILE",
-            description =
-                    "the program for rows such as h2load1000 (bin/check --h2load fetches .cache/tools/bin/h2load)")
-    @Nullable
-    Path h2load;
-
-    @Option(names = "--keys", defaultValue = "10000", paramLabel = "N", description = "size of the key space")
-    int keys;
-
-    @Option(
-            names = "--keep",
-            paramLabel = "FILE",
-            description = "keep measurements in FILE as JSON lines, and do not measure again what is there already:"
-                    + " a long comparison goes on where it was ended")
-    @Nullable
-    Path keep;
-
-    @Option(names = "--key-size", defaultValue = "32", paramLabel = "BYTES", description = "length of a key")
-    int keySize;
-
-    @Option(names = "--value-size", defaultValue = "256", paramLabel = "BYTES", description = "length of a value")
-    int valueSize;
-
-    @Option(
-            names = "--dir",
-            paramLabel = "DIR",
-            description = "where the members' directories are made and removed (default: target/bench)")
-    @Nullable
-    Path directory;
-
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    @Override
-    public Integer call() throws BenchException, IOException, InterruptedException {
+    private int run() throws IOException, InterruptedException {
         List<Row> wanted = Row.parseAll(rows);
         List<Integer> sizes =
                 Arrays.stream(members.split(",", -1)).map(CompareCommand::size).toList();
@@ -240,7 +230,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private void progress(String line) {
-        PrintWriter err = spec.commandLine().getErr();
+        PrintWriter err = call.err();
         err.println(line);
         err.flush();
     }
@@ -274,6 +264,6 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private PrintWriter out() {
-        return spec.commandLine().getOut();
+        return call.out();
     }
 }

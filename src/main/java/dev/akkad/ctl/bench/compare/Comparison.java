@@ -81,7 +81,7 @@ final class Comparison {
     }
 
     private Measurement measure(Cluster cluster, Path own, Row row, boolean warm)
-            throws BenchException, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         List<Endpoint> endpoints = cluster.endpoints();
         Endpoint leader = Members.leader(endpoints);
         List<Endpoint> targets = spread ? endpoints : List.of(leader);
@@ -130,8 +130,7 @@ final class Comparison {
         }
     }
 
-    private Report byH2load(Endpoint leader, Row row, Probe probe, Path own)
-            throws BenchException, IOException, InterruptedException {
+    private Report byH2load(Endpoint leader, Row row, Probe probe, Path own) throws IOException, InterruptedException {
         if (h2load == null) {
             throw new BenchException("the row " + row.name() + " needs --h2load");
         }

@@ -43,7 +43,7 @@ final class H2load {
     }
 
     Report run(Endpoint target, Row row, KeySpace space, int valueLength, double seconds, Probe probe)
-            throws BenchException, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         long before = Members.revision(target);
         Path output = directory.resolve("h2load.log");
         Process process = new ProcessBuilder(command(target, row, request(space, valueLength), seconds))

@@ -40,7 +40,7 @@ final class KeptMeasurements {
     }
 
     /** @param file null: kept nowhere */
-    static KeptMeasurements open(@Nullable Path file, Conditions conditions) throws BenchException, IOException {
+    static KeptMeasurements open(@Nullable Path file, Conditions conditions) throws IOException {
         KeptMeasurements kept = new KeptMeasurements(file, conditions);
         if (file != null && Files.exists(file)) {
             kept.read(file);
@@ -48,7 +48,7 @@ final class KeptMeasurements {
         return kept;
     }
 
-    private void read(Path existing) throws BenchException, IOException {
+    private void read(Path existing) throws IOException {
         String text = Files.readString(existing);
         int complete = text.lastIndexOf('\n') + 1;
         int number = 0;

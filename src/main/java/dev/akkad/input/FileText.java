@@ -1,4 +1,4 @@
-package dev.akkad.ctl.cli;
+package dev.akkad.input;
 
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;

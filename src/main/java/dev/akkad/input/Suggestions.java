@@ -1,4 +1,4 @@
-package dev.akkad.ctl.cli;
+package dev.akkad.input;
 
 import java.util.List;
 
@@ -14,6 +14,9 @@ public final class Suggestions {
         int bestDistance = DISTANCE_MAX + 1;
         for (String candidate : known) {
             boolean isBeginning = word.length() > 1 && candidate.startsWith(word);
+            if (word.length() > candidate.length() + DISTANCE_MAX) {
+                continue;
+            }
             int distance = isBeginning ? 1 : distance(word, candidate);
             // Of a short word nearly everything is near.
             if (distance < bestDistance && distance < Math.max(2, candidate.length() - 1)) {
@@ -25,7 +28,7 @@ public final class Suggestions {
     }
 
     /** Letters to add, drop, replace or swap with the next. */
-    static int distance(String a, String b) {
+    public static int distance(String a, String b) {
         int[][] steps = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {

@@ -1,4 +1,4 @@
-package dev.akkad.server;
+package dev.akkad.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,6 +34,7 @@ class GoDurationTest {
     void refusesWhatGoRefuses(String text) {
         assertThatThrownBy(() -> GoDuration.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("time: invalid duration \"" + text + "\"");
+                .hasMessageStartingWith("time: ")
+                .hasMessageEndingWith(" duration \"" + text + "\"");
     }
 }

@@ -1,4 +1,4 @@
-package dev.akkad.server;
+package dev.akkad.input;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -21,12 +21,12 @@ public final class GoDuration {
             "s", 1_000_000_000L,
             "m", 60_000_000_000L,
             "h", 3_600_000_000_000L);
-    private static final Pattern PART = Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)");
+    private static final Pattern PART = Pattern.compile("([0-9]{1,99}+\\.?+[0-9]{0,99}+|\\.[0-9]{1,99}+)([^0-9.]*)");
     private static final BigDecimal NANOS_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private GoDuration() {}
 
-    /** @throws IllegalArgumentException with Go's text, such as {@code time: invalid duration "5"} */
+    /** @throws IllegalArgumentException with Go's text, such as {@code time: invalid duration "x"} */
     public static Duration parse(String text) {
         boolean negative = text.startsWith("-");
         String unsigned = negative || text.startsWith("+") ? text.substring(1) : text;
@@ -36,8 +36,8 @@ public final class GoDuration {
         Matcher part = PART.matcher(unsigned);
         BigDecimal nanos = BigDecimal.ZERO;
         int end = 0;
-        while (end < unsigned.length() && part.find(end) && part.start() == end) {
-            nanos = nanos.add(nanosOf(part));
+        while (end < unsigned.length() && part.region(end, unsigned.length()).lookingAt()) {
+            nanos = nanos.add(nanosOf(part, text));
             end = part.end();
         }
         if (end == 0 || end < unsigned.length() || nanos.compareTo(NANOS_MAX) > 0) {
@@ -73,8 +73,12 @@ public final class GoDuration {
         return (minutes < 60 ? "" : minutes / 60 + "h") + minutes % 60 + "m" + seconds;
     }
 
-    private static BigDecimal nanosOf(Matcher part) {
+    private static BigDecimal nanosOf(Matcher part, String text) {
         long unit = NANOS_OF_UNIT.getOrDefault(part.group(2), 0L);
+        if (unit == 0) {
+            String what = part.group(2).isEmpty() ? "missing unit" : "unknown unit " + GoText.quote(part.group(2));
+            throw new IllegalArgumentException("time: " + what + " in duration " + GoText.quote(text));
+        }
         return new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit));
     }
 

@@ -1,4 +1,4 @@
-package dev.akkad.ctl.cli;
+package dev.akkad.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;

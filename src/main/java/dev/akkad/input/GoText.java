@@ -1,4 +1,4 @@
-package dev.akkad.ctl.cli;
+package dev.akkad.input;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -14,7 +14,7 @@ public final class GoText {
 
     /** As {@code %q} does. */
     public static String quote(String text) {
-        return quote(text.getBytes(StandardCharsets.UTF_8));
+        return quote(Typed.bytes(text));
     }
 
     /** As {@code %q} does with bytes, which need not be text. */

@@ -1,4 +1,4 @@
-package dev.akkad.ctl.snapshot;
+package dev.akkad.server;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemberRecord;

@@ -1,9 +1,7 @@
-package dev.akkad.ctl.snapshot;
+package dev.akkad.server;
 
+import dev.akkad.input.Typed;
 import dev.akkad.machine.MemberRecord;
-import dev.akkad.server.ClusterIds;
-import dev.akkad.server.EtcdUrl;
-import dev.akkad.server.InitialCluster;
 import dev.akkad.store.Identity;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,7 @@ public record RestoredMember(Identity identity, List<MemberRecord> members) {
 
     /** From what etcd's tool is told; {@link IllegalArgumentException} when it contradicts itself. */
     public static RestoredMember of(String name, String initialCluster, String token, String advertisedPeerUrls) {
-        InitialCluster cluster = InitialCluster.parse(initialCluster);
+        InitialCluster cluster = InitialCluster.parse(Typed.name(initialCluster));
         List<EtcdUrl> own = cluster.peerUrlsByName().get(name);
         if (own == null) {
             throw new IllegalArgumentException(

@@ -1,0 +1,104 @@
+package dev.akkad.ctl;
+
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Help;
+import dev.akkad.ctl.cli.Invocation;
+import dev.akkad.ctl.cli.Parsed;
+import dev.akkad.ctl.cli.Parser;
+import dev.akkad.ctl.cli.Ticker;
+import dev.akkad.input.FileText;
+import dev.akkad.input.GoText;
+import dev.akkad.input.Suggestions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A program below {@code akkad} with exit codes of its own. What goes wrong is one line, perhaps with one of advice,
+ * and no stack trace unless {@code --debug} asks for it.
+ *
+ * @param usage exit code for a command line that makes no sense
+ * @param failed exit code for what goes wrong later
+ * @param exitCodes the end of its help
+ */
+record Subprogram(Command<Invocation> root, int usage, int failed, String exitCodes) {
+    static final List<Flag> GLOBALS = List.of(Flag.bool("debug", "show where something went wrong"));
+
+    /** Runs to the end; returns the exit code. */
+    int run(List<String> arguments, PrintWriter out, PrintWriter err) {
+        List<String> all = new ArrayList<>(arguments);
+        all.add(arguments.indexOf("help") == 0 ? 1 : 0, root.name());
+        Parsed<Invocation> line;
+        try {
+            line = new Parser<>(Command.group("akkad", "", List.of(root)), GLOBALS).parse(all);
+        } catch (Failure e) {
+            return complain(err, e.text(), e.hint(), usage);
+        }
+        String advice = "Run '" + line.title() + " --help' for usage.";
+        try {
+            if (line.values().isSet("help")) {
+                out.print(Help.of(line.path(), GLOBALS)
+                        + (exitCodes.isEmpty() ? "" : "\nEXIT CODES:\n" + exitCodes.indent(2)));
+            } else {
+                action(line).run(new Invocation(line.values(), line.words(), out, err));
+            }
+            return 0;
+        } catch (Failure e) {
+            return e.exitCode() == Failure.BAD_ARGUMENTS
+                    ? complain(err, e.text(), e.hint() + advice, usage)
+                    : complain(err, e.text(), e.hint(), e.exitCode());
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
+            boolean isUsage = e instanceof IllegalArgumentException;
+            boolean isSaid = isUsage || e instanceof IOException || e instanceof UncheckedIOException;
+            int code = complain(
+                    err, isSaid ? FileText.of(e) : e.toString(), isUsage ? advice : "", isUsage ? usage : failed);
+            if (line.values().isSet("debug")) {
+                e.printStackTrace(err);
+            }
+            return code;
+        } finally {
+            out.flush();
+            err.flush();
+        }
+    }
+
+    /** A command takes as many words as its synopsis names. */
+    private static Command.Action<Invocation> action(Parsed<Invocation> line) throws Failure {
+        Command<Invocation> command = line.command();
+        List<String> words = line.words();
+        if (command.action() == null) {
+            if (words.isEmpty()) {
+                throw Failure.arguments("no command given");
+            }
+            String meant = Suggestions.of(
+                    words.get(0), command.children().stream().map(Command::name).toList());
+            throw Failure.arguments(
+                            "unknown command " + GoText.quote(words.get(0)) + " for " + GoText.quote(line.title()))
+                    .withHint(meant.isEmpty() ? "" : "Did you mean " + meant + "? ");
+        }
+        int wanted = (int) command.synopsis().chars().filter(c -> c == '<').count();
+        if (words.size() != wanted) {
+            throw Failure.arguments(
+                    words.size() > wanted
+                            ? "unexpected argument " + GoText.quote(words.get(wanted))
+                            : command.name() + " needs " + command.synopsis());
+        }
+        return command.action();
+    }
+
+    private static int complain(PrintWriter err, String text, String advice, int exitCode) {
+        Ticker.stop();
+        if (!text.isEmpty()) {
+            err.println("Error: " + text.replaceAll("\\R+", " "));
+        }
+        if (!advice.isEmpty()) {
+            err.println(advice);
+        }
+        err.flush();
+        return exitCode;
+    }
+}

@@ -1,0 +1,136 @@
+package dev.akkad.ctl.bench;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Invocation;
+import dev.akkad.ctl.cli.Ticker;
+import dev.akkad.ctl.cli.Values;
+import java.io.IOException;
+import java.util.List;
+
+/** One load on servers that run already, and its report. */
+public final class LoadCommands {
+    private static final int KEYS = 10_000;
+    private static final int KEYS_OF_PREFIX = 1_000;
+
+    public static final List<Command<Invocation>> ALL = List.of(
+            Command.<Invocation>of(
+                            "put",
+                            "",
+                            "Put random keys of the key space",
+                            call -> new LoadCommands(call).put(),
+                            Flag.bool(
+                                    "beside-lists",
+                                    "one more client lists the whole key space over and over; it is put before"))
+                    .examples(
+                            "bench put --clients 1000",
+                            "with a thousand requests in flight, for ten seconds",
+                            "bench put --endpoints 10.0.0.1:2379,10.0.0.2:2379 --leader --total 100000",
+                            "a fixed number")
+                    .with(LoadOptions.FLAGS),
+            Command.<Invocation>of(
+                            "range",
+                            "",
+                            "Put every key of the key space, then read random ones",
+                            call -> new LoadCommands(call).range(),
+                            Flag.bool("serializable", "read what the member has, without asking the others"),
+                            Flag.integer(
+                                    "limit", 0, "read so many keys from the random one on (default: that key alone)"),
+                            Flag.bool("no-fill", "the keys are there already"))
+                    .examples(
+                            "bench range --clients 100",
+                            "linearizable reads of one key each",
+                            "bench range --clients 100 --serializable --no-fill",
+                            "from what the member has")
+                    .with(LoadOptions.FLAGS),
+            Command.<Invocation>of(
+                            "txn",
+                            "",
+                            "Compare a random key's version (which always holds), then put the key",
+                            call -> new LoadCommands(call).txn())
+                    .examples("bench txn --clients 100 --json", "figures for a program")
+                    .with(LoadOptions.FLAGS),
+            Command.<Invocation>of(
+                            "watch",
+                            "",
+                            "Put a key (or with --prefix any of many keys) and wait for the event of every watcher",
+                            call -> new LoadCommands(call).watch(),
+                            Flag.integer("watchers", 1, "watchers, dealt out to one stream on each connection"),
+                            Flag.bool("prefix", "watch all keys of the key space instead of one key"))
+                    .examples(
+                            "bench watch --watchers 1000",
+                            "how long until the last of them has heard",
+                            "bench watch --watchers 100 --prefix",
+                            "each of all keys")
+                    .with(LoadOptions.FLAGS),
+            Command.<Invocation>of(
+                            "lease",
+                            "",
+                            "Keep leases alive: each client has one, and each connection one stream",
+                            call -> new LoadCommands(call).lease())
+                    .examples("bench lease --clients 1000", "a thousand leases, always kept alive")
+                    .with(LoadOptions.FLAGS));
+
+    private final Invocation call;
+    private final Values flags;
+    private final LoadOptions load;
+
+    private LoadCommands(Invocation call) {
+        this.call = call;
+        this.flags = call.flags();
+        this.load = new LoadOptions(flags);
+    }
+
+    private void put() throws Failure, IOException, InterruptedException {
+        Workload puts = UnaryLoad.put(load.space(KEYS), load.valueLength(0));
+        boolean lists = flags.isSet("beside-lists");
+        run(lists ? new BesideLists(puts, load.endpoint(), load.space(KEYS)) : puts, load.clients(), lists);
+    }
+
+    private void range() throws Failure, IOException, InterruptedException {
+        LoadSettings.atLeast("--limit", flags.count("limit"), 0);
+        load.valueLength(0);
+        run(
+                UnaryLoad.range(load.space(KEYS), flags.isSet("serializable"), flags.count("limit")),
+                load.clients(),
+                !flags.isSet("no-fill"));
+    }
+
+    private void txn() throws Failure, IOException, InterruptedException {
+        run(UnaryLoad.txn(load.space(KEYS), load.valueLength(0)), load.clients(), false);
+    }
+
+    private void watch() throws Failure, IOException, InterruptedException {
+        boolean prefix = flags.isSet("prefix");
+        int watchers = flags.count("watchers");
+        KeySpace keys = load.space(prefix ? KEYS_OF_PREFIX : 1);
+        run(
+                new WatchLoad(keys, load.valueLength(Template.STAMP_BYTES), watchers, prefix),
+                Math.max(load.clients(), watchers),
+                false);
+    }
+
+    private void lease() throws Failure, IOException, InterruptedException {
+        run(new LeaseLoad(load.clients()), load.clients(), false);
+    }
+
+    /** @param users clients or watchers that share the connections, @param fills whether all keys are put before */
+    private void run(Workload workload, int users, boolean fills) throws Failure, IOException, InterruptedException {
+        try (LoadRun run = LoadRun.connect(load.settings(LoadOptions.connectionsFor(users)))) {
+            Ticker.start("load");
+            if (fills) {
+                run.fill(load.space(KEYS), load.valueLength(0));
+            }
+            Report report = run.run(workload, Probe.NONE);
+            Ticker.stop();
+            call.out()
+                    .print(
+                            flags.isSet("json")
+                                    ? new ObjectMapper().writeValueAsString(ReportText.fields(report)) + "\n"
+                                    : ReportText.plain(report));
+            call.end(report.count() == 0 && report.errorCount() > 0 ? Failure.ERROR : 0);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.akkad.ctl.cli;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Shows at a terminal for how long something has run that cannot say how far it is. A process has one terminal. */
+public final class Ticker {
+    private static final int SILENT_SECONDS = 2;
+
+    private static @Nullable ScheduledExecutorService timer;
+    private static int seconds;
+
+    private Ticker() {}
+
+    public static synchronized void start(String title) {
+        if (timer == null && Boolean.getBoolean("akkad.terminal")) {
+            seconds = 0;
+            timer = Executors.newSingleThreadScheduledExecutor();
+            var unused = timer.scheduleAtFixedRate(() -> tick(title), 1, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private static synchronized void tick(String title) {
+        if (timer != null && ++seconds >= SILENT_SECONDS) {
+            System.err.print(title + ": " + seconds + " s\r");
+            System.err.flush();
+        }
+    }
+
+    /** Before anything else is printed. */
+    public static synchronized void stop() {
+        if (timer != null) {
+            timer.shutdownNow();
+            timer = null;
+            System.err.print(seconds >= SILENT_SECONDS ? "\u001b[K" : "");
+            System.err.flush();
+        }
+    }
+}

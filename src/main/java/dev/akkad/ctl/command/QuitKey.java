@@ -1,0 +1,63 @@
+package dev.akkad.ctl.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Hears {@code q} at a terminal without a line's end. The JDK cannot set a terminal's mode, so stty does. */
+final class QuitKey implements AutoCloseable {
+    private final CountDownLatch pressed = new CountDownLatch(1);
+    private final String mode;
+
+    QuitKey(Io io) {
+        this.mode = io.isTerminal() ? stty("-g") : "";
+        if (!mode.isEmpty()) {
+            Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+            stty("-icanon", "-echo");
+            Thread reader = new Thread(() -> read(io.in()), "keys");
+            reader.setDaemon(true);
+            reader.start();
+        }
+    }
+
+    private void read(InputStream keys) {
+        try {
+            for (int key = keys.read(); key >= 0; key = keys.read()) {
+                if (key == 'q') {
+                    pressed.countDown();
+                    return;
+                }
+            }
+        } catch (IOException e) {
+            // The terminal is gone, and a signal follows.
+        }
+    }
+
+    /** @return whether it was pressed within that time */
+    boolean await(long millis) throws InterruptedException {
+        return pressed.await(millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** What it prints; nothing where there is no terminal or no stty. */
+    private static String stty(String... arguments) {
+        ProcessBuilder stty = new ProcessBuilder(
+                Stream.concat(Stream.of("stty"), Stream.of(arguments)).toList());
+        try (InputStream said =
+                stty.redirectInput(ProcessBuilder.Redirect.INHERIT).start().getInputStream()) {
+            return new String(said.readAllBytes(), UTF_8).strip();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!mode.isEmpty()) {
+            stty(mode);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.akkad.store;
+
+import dev.akkad.machine.MemberRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A data directory that etcd's own tool restored becomes one of ours. What etcd wrote stays, as {@code member.etcd}.
+ *
+ * @param walDir where etcd's log is, null = in the directory
+ */
+public record EtcdDirectory(Path root, @Nullable Path walDir) {
+    private static final String KEPT = "member.etcd";
+    private static final String STAGING = "from-etcd";
+
+    /** Makes a data directory of etcd's database. */
+    @FunctionalInterface
+    public interface Restorer {
+        void restore(Path database, Path into, Identity identity, List<MemberRecord> members) throws IOException;
+    }
+
+    /** Whether etcd or its tool wrote it. */
+    public static boolean isThere(Path root) {
+        return Files.exists(root.resolve("member/snap")) || Files.exists(root.resolve(STAGING));
+    }
+
+    /** Does nothing to any other directory. Cut short, it begins again or goes on at the next call. */
+    public void takeOver(Restorer restorer) throws IOException {
+        Path member = root.resolve("member");
+        Path staging = root.resolve(STAGING);
+        Path database = member.resolve("snap/db");
+        if (Files.exists(database)) {
+            Path own = member.resolve("wal");
+            Optional<EtcdLog> log = EtcdLog.ofRestore(walDir == null || Files.exists(own) ? own : walDir);
+            if (log.isEmpty()) {
+                return;
+            }
+            DirectoryLock lock = DirectoryLock.take(member);
+            try (lock) {
+                Directories.delete(staging);
+                restorer.restore(
+                        database, staging, log.get().identity(), log.get().members());
+                Directories.delete(root.resolve(KEPT));
+                Directories.rename(member, root.resolve(KEPT));
+            }
+        }
+        if (!Files.exists(member) && DataDir.isFounded(staging)) {
+            Directories.rename(staging.resolve("member"), member);
+            Directories.delete(staging);
+            LoggerFactory.getLogger(EtcdDirectory.class)
+                    .info("took over what etcdutl restored; {} may be removed", root.resolve(KEPT));
+        }
+    }
+}
