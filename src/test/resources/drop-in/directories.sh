@@ -19,9 +19,14 @@ start 0 --wal-dir elsewhere
 says 'in the journal' at 0 get k
 is_akkad || exit 0
 
-cp -a m0.etcd copy || true # files come and go
-says 'in use' "$utl" log dump copy --timeout 1ms
 stop 0
+cp -a m0.etcd copy
+says 'in use' "$utl" log dump copy
+cp -aL m0.etcd whole
+"$utl" log dump whole
+start 0 --data-dir whole --wal-dir whole/member/wal
+stop 0
+"$utl" log dump whole
 [ ! -e m0.etcd/member/journal ]
 "$utl" log dump --whole m0.etcd | sed -n 's/.*"data":"\([^"]*\)".*/\1/p' | base64 -d | grep -q 'in the journal'
 server=$etcd launch 0

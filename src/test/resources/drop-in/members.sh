@@ -34,7 +34,13 @@ eventually root 0 member add m2 --learner --peer-urls "$(peer 2)"
 start 2 --initial-cluster "m0=$(peer 0),m1=$(peer 1),m2=$(peer 2)" --initial-cluster-state existing
 logs 0 'added member'
 id=$(root 0 member list | grep m2 | cut -d, -f1)
-eventually root 0 member promote "$id"
+# One curl asks both, for the second must come before the learner has heard. etcd loses that race at times.
+promote() {
+  web -f "$(url 0)/v3/cluster/member/promote" -H "Authorization: $token" -d "$(printf '{"ID":"%u"}' "0x$id")" \
+    --next -s --noproxy '*' "$(url 2)/v3/kv/range" -H "Authorization: $token" -d '{"key":"aw=="}' -o first
+}
+eventually says members promote
+! is_akkad || says '"revision"' cat first
 eventually says '"revision"' as_root 2 kv/put '{"key":"aw=="}'
 eventually root 0 member remove "$id"
 logs 0 'removed member'

@@ -1,7 +1,6 @@
 package dev.akkad.api;
 
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.MemberStatus;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import java.nio.ByteBuffer;
@@ -17,20 +16,21 @@ final class Admission {
 
     /** Why the call is not served, or null. */
     static @Nullable GrpcError refusal(Loop loop, Transport request, GrpcMethod method) {
-        MemberStatus status = loop.member().status();
-        if (status.learner() && !isForLearners(method)) {
-            return GrpcErrors.of(EtcdError.LEARNER_RPC_NOT_SUPPORTED);
-        }
         String version = request.header("client-api-version");
         if (version != null && !isUtf8(version)) {
             return GrpcErrors.of(EtcdError.INVALID_CLIENT_API_VERSION);
         }
         loop.metrics()
                 .onClientRequest(method.isUnary() ? "unary" : "stream", version == null ? UNKNOWN_VERSION : version);
-        if (requiresLeader(request) && status.leaderId() == 0) {
+        if (requiresLeader(request) && loop.member().status().leaderId() == 0) {
             return GrpcErrors.of(EtcdError.NO_LEADER);
         }
         return null;
+    }
+
+    /** Whether this member is a learner, and the method not for those. */
+    static boolean needsVoter(Loop loop, GrpcMethod method) {
+        return !isForLearners(method) && loop.member().status().learner();
     }
 
     static boolean requiresLeader(Transport request) {

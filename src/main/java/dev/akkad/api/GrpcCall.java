@@ -16,6 +16,7 @@ import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
     private static final long NO_TIMER = -1;
+    private static final long PROMOTION_MILLIS_MAX = 500;
 
     private final Loop loop;
     private final GrpcMethod method;
@@ -127,7 +129,35 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return true;
     }
 
+    /** The leader answers a promotion before the learner has heard of it, so a learner asks before it refuses. */
+    void ifPromoted(Runnable then) {
+        Consumer<Boolean> decide = isFirst -> {
+            if (isFirst && !ended) {
+                if (loop.member().status().learner()) {
+                    refuse(EtcdError.LEARNER_RPC_NOT_SUPPORTED);
+                } else {
+                    then.run();
+                }
+            }
+        };
+        long patience = loop.vertx().setTimer(PROMOTION_MILLIS_MAX, id -> decide.accept(true));
+        loop.member()
+                .linearize(outcome ->
+                        loop.inbox().execute(() -> decide.accept(loop.vertx().cancelTimer(patience))));
+    }
+
     private void openStream(GrpcMethod.Bidi bidi) {
+        if (Admission.needsVoter(loop, method)) {
+            transport.pause();
+            ifPromoted(() -> {
+                openStream(bidi);
+                if (message != null) {
+                    onMessage(message);
+                } // the gateway begins a call with its first
+                transport.resume();
+            });
+            return;
+        }
         GrpcError refusal = Admission.refusal(loop, transport, method);
         if (refusal != null) {
             fail(refusal);
@@ -190,6 +220,10 @@ final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private void handle(byte[] received) {
         message = null;
+        if (Admission.needsVoter(loop, method)) {
+            ifPromoted(() -> handle(received));
+            return;
+        }
         requestBytes = received.length;
         request = received.length <= SlowRequest.SHOWN_BYTES_MAX ? Bytes.wrap(received) : null;
         GrpcError refusal = Admission.refusal(loop, transport, method);

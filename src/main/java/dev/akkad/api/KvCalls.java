@@ -19,15 +19,16 @@ final class KvCalls {
     static void range(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         RangeRequest range = RangeRequest.parseFrom(message);
         EtcdError refusal = Requests.refusal(range);
-        if (refusal == null
-                && !range.getSerializable()
-                && call.loop().member().status().learner()) {
-            refusal = EtcdError.LEARNER_RPC_NOT_SUPPORTED;
-        }
         if (refusal != null) {
             call.refuse(refusal);
-            return;
+        } else if (!range.getSerializable() && call.loop().member().status().learner()) {
+            call.ifPromoted(() -> read(call, range));
+        } else {
+            read(call, range);
         }
+    }
+
+    private static void read(GrpcCall call, RangeRequest range) {
         call.member().submit(Requests.of(range), call.rangeReply(KvCalls::sendRange));
     }
 

@@ -19,10 +19,10 @@ record ClusterDiscovery(FlagValues values, DiscoveryService service, String name
             throw StartupException.settings("multiple discovery or bootstrap flags are set. Choose one of "
                     + "\"initial-cluster\", \"discovery-endpoints\" or \"discovery-srv\"");
         }
-        if (isGiven("discovery-endpoints") && !isGiven("discovery-token")) {
+        if (isGiven("discovery-endpoints") != isGiven("discovery-token") && !isGiven("initial-cluster")) {
             throw StartupException.settings("both --discovery-token and --discovery-endpoints must be set");
         }
-        return ways > 0;
+        return ways > 0 || isGiven("discovery-srv-name") && !isGiven("initial-cluster");
     }
 
     private boolean isGiven(String flag) {

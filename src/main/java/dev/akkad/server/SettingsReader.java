@@ -35,6 +35,7 @@ final class SettingsReader {
     private final boolean isFile;
     private final DiscoveryService service;
     private final List<String> warnings;
+    private boolean hasDiscovered;
 
     private SettingsReader(FlagValues values, boolean isFile, DiscoveryService service, List<String> warnings) {
         this.isFile = isFile;
@@ -48,9 +49,13 @@ final class SettingsReader {
         List<String> warnings = new ArrayList<>();
         boolean isLab = commandLine.values().bool(LabFlags.LAB); // before variables join in
         FlagValues values = sources(commandLine, environment, warnings);
-        SettingsReader reader = new SettingsReader(values, values != commandLine.values(), service, warnings);
+        boolean isFile = values != commandLine.values();
         try {
-            return reader.read(LabFlags.read(isLab, values, environment, warnings));
+            if (values.isSet("discovery-endpoints")) { // who is refused must not take a founder's place first
+                new SettingsReader(values, isFile, (flags, id, alone) -> alone, new ArrayList<>()).read(null);
+            }
+            return new SettingsReader(values, isFile, service, warnings)
+                    .read(LabFlags.read(isLab, values, environment, warnings));
         } catch (IllegalArgumentException e) {
             throw StartupException.settings(String.valueOf(e.getMessage()));
         }
@@ -214,7 +219,7 @@ final class SettingsReader {
         try {
             return founding(name, listenUrl, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));
         } catch (StartupException | IllegalArgumentException e) {
-            if (!hasData(name)) {
+            if (!hasData(name) || hasDiscovered) {
                 throw e;
             }
             warnings.add("without effect, for there is data: " + e.getMessage());
@@ -274,7 +279,8 @@ final class SettingsReader {
     private InitialCluster initialCluster(String name, EtcdUrl advertiseUrl) {
         ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertiseUrl);
         if (discovery.isAskedFor()) {
-            return InitialCluster.parse(hasData(name) && DataDir.hasLog(dataDir(name)) ? "" : discovery.members());
+            hasDiscovered = !(hasData(name) && DataDir.hasLog(dataDir(name)));
+            return InitialCluster.parse(hasDiscovered ? discovery.members() : "");
         }
         boolean onlyNamed = !values.isSet("initial-cluster") && !name.equals(DEFAULT_NAME);
         return InitialCluster.parse(onlyNamed ? name + "=" + advertiseUrl : values.text("initial-cluster"));

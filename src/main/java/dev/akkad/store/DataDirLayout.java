@@ -118,10 +118,14 @@ final class DataDirLayout {
         return true;
     }
 
+    /** Also {@code proxy}, and a {@code --wal-dir} in here. */
     private static boolean isHarmless(Path path) throws IOException {
-        return path.endsWith("proxy")
-                ? Files.isDirectory(path) && Directories.list(path).isEmpty()
-                : HARMLESS.matcher(path.getFileName().toString()).matches();
+        return HARMLESS.matcher(path.getFileName().toString()).matches()
+                || !path.endsWith("member")
+                        && Files.isDirectory(path)
+                        && Directories.list(path).stream()
+                                .allMatch(
+                                        inner -> inner.getFileName().toString().matches("lost\\+found|akkad-\\d+"));
     }
 
     /** Indexes of store directories, ascending. */

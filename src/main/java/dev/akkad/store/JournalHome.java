@@ -1,9 +1,13 @@
 package dev.akkad.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A directory for the journal outside the data directory, {@code --wal-dir}. A link in the data directory names it, so
@@ -15,28 +19,62 @@ final class JournalHome {
     /**
      * Moves the journal below {@code walDir} unless it is there. The link changes last, in one step.
      *
-     * @return the lock of its home, for a copy of the data directory names the same one; null if it has none
+     * @return the lock of its home; null if it has none
      */
     static @Nullable DirectoryLock settle(DataDirLayout layout, @Nullable Path walDir) throws IOException {
         Path link = layout.journalHome();
-        if (layout.isJournalAway()) {
-            Path named = Files.readSymbolicLink(link);
-            if (walDir == null || !Files.isDirectory(walDir.resolve(named.getFileName()))) {
-                throw new IOException("the journal of " + layout.root() + " is in " + named + ", which is not there");
+        if (walDir != null && Files.isSymbolicLink(link)) {
+            Path twin = walDir.resolve(Files.readSymbolicLink(link).getFileName());
+            if (Files.isDirectory(twin) && !isSame(link, twin)) {
+                point(link, twin); // the operator has moved or copied it
             }
-            point(link, walDir.resolve(named.getFileName()));
         }
-        if (walDir != null) {
-            Directories.createPrivate(walDir);
-            if (!Files.exists(link) || !Files.isSameFile(link.resolve(".."), walDir)) {
-                move(layout, walDir);
+        if (layout.isJournalAway()) {
+            throw new IOException("the journal of " + layout.root() + " is in " + Files.readSymbolicLink(link)
+                    + ", which is not there");
+        }
+        Path inside = layout.member().resolve("journal");
+        if (!Files.isSymbolicLink(link) && Files.isDirectory(link)) { // a copy that followed the link
+            if (Files.exists(layout.journal())) {
+                Directories.rename(layout.journal(), inside);
             }
+            Directories.delete(link);
+        }
+        if (walDir != null && !isBelow(walDir, layout.member()) && !isSame(link.resolve(".."), walDir)) {
+            move(layout, walDir);
         }
         if (!Files.exists(link)) {
             return null;
         }
-        Directories.delete(layout.member().resolve("journal"));
+        claim(layout);
+        if (Files.exists(layout.journal().resolve("CURRENT"))) {
+            Directories.delete(inside);
+        }
         return DirectoryLock.take(link);
+    }
+
+    /** A copy of the data directory names the same home, and must not write to the journal of the original. */
+    private static void claim(DataDirLayout layout) throws IOException {
+        Path link = layout.journalHome();
+        Path note = link.resolve("owner");
+        Path owner = Files.exists(note) ? Path.of(URI.create(Files.readString(note))) : note;
+        if (isSame(owner, layout.member())) {
+            return;
+        }
+        if (isSame(owner.resolve(link.getFileName()), link)) {
+            throw new IOException("the journal in " + link.toRealPath() + " is in use by " + owner);
+        }
+        Directories.replace(
+                note, layout.member().toRealPath().toUri().toString().getBytes(UTF_8));
+    }
+
+    private static boolean isSame(Path one, Path other) throws IOException {
+        return Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
+    }
+
+    /** etcd's default, {@code member/wal}, is often spelled out. */
+    private static boolean isBelow(@Nullable Path path, Path directory) throws IOException {
+        return path != null && (isSame(path, directory) || isBelow(path.getParent(), directory));
     }
 
     private static void move(DataDirLayout layout, Path walDir) throws IOException {
@@ -44,10 +82,12 @@ final class JournalHome {
         Path former = Files.exists(link) ? link.toRealPath() : null;
         DirectoryLock lock = former == null ? null : DirectoryLock.take(former);
         try (lock) {
+            Directories.createPrivate(walDir);
             point(link, copy(layout.journal(), walDir));
-            if (former != null) {
-                Directories.delete(former);
-            }
+        }
+        if (former != null) {
+            LoggerFactory.getLogger(JournalHome.class)
+                    .info("moved the journal; this member no longer needs {}", former);
         }
     }
 

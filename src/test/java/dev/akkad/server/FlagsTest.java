@@ -160,7 +160,7 @@ class FlagsTest {
                 "--max-request-bytes 0 | --max-request-bytes=0 (expected: 1..1073741824)",
                 "--discovery http://d/1 --initial-cluster default=http://localhost:2380 | "
                         + "multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\", "
-                        + " \"discovery-endpoints\" or \"discovery-srv\"",
+                        + "\"discovery-endpoints\" or \"discovery-srv\"",
             })
     void contradictionsEndWithTwo(String commandLine, String text) {
         refuses(commandLine, ExitCode.FLAGS, text);

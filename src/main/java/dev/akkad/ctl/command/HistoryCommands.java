@@ -66,6 +66,8 @@ final class HistoryCommands {
             KeyValue found = response == null || response.getKvsCount() == 0 ? null : response.getKvs(0);
             if (shown != null) {
                 change(session.io().out(), paint, shown, found, response == null);
+            } else if (response == null) {
+                session.io().out().println("what was before is compacted");
             }
             isOver = found == null;
             if (found != null) {
