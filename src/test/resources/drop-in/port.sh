@@ -51,9 +51,11 @@ logs 0 'finished scheduled compaction'
 stop 0
 
 AKKAD_JAVA_OPTS='-Xmx1g -XX:TieredStopAtLevel=1' start 0 --listen-client-http-urls "$(url 1)" --socket-reuse-port \
-  --max-request-bytes 0x2000000 --bootstrap-defrag-threshold-megabytes 1000
+  --max-request-bytes 0x2000000 --bootstrap-defrag-threshold-megabytes 1000 \
+  --snapshot-count 1 --snapshot-catchup-entries 1
 logs 0 'Skipping defragmentation'
 at 0 put k v
+logs 0 'saved snapshot'
 eventually says '"health":"true"' web "$(url 1)/health"
 says refused eval 'web -f "$(url 0)/health" || echo refused'
 says Error at 1 --command-timeout 1s get k

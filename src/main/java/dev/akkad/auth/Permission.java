@@ -3,6 +3,7 @@ package dev.akkad.auth;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
+import java.util.List;
 
 /**
  * What a role permits on one key or an interval, stored as etcd's {@code authpb.Permission}.
@@ -18,6 +19,11 @@ public record Permission(Type type, Bytes key, Bytes end) implements Comparable<
 
         public boolean isKnown() {
             return covers(READ) || covers(WRITE);
+        }
+
+        @Override
+        public String toString() {
+            return isKnown() ? List.of("READ", "WRITE", "READWRITE").get(number) : Integer.toString(number);
         }
 
         boolean covers(Type wanted) {

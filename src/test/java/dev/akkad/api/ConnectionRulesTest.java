@@ -306,4 +306,15 @@ final class ConnectionRulesTest {
         assertThat(start).failsWithin(java.time.Duration.ofSeconds(20));
         PortFixture.await(other.close());
     }
+
+    @Test
+    void aClientsGarbageIsNoFailureOfTheServerAndNoLabel() {
+        HttpClientConnection connection = connect();
+        call(request(connection, PUT), Buffer.buffer(new byte[] {0, 0, 0, 0, 1, 10}));
+        call(request(connection, "/etcdserverpb.Cluster/MemberPromote").putHeader("grpc-timeout", "mine"), put());
+
+        assertThat(fixture.get("/metrics").text())
+                .doesNotContain("timeout: mine")
+                .doesNotContainPattern("grpc_server_handled_total.*} [1-9]");
+    }
 }

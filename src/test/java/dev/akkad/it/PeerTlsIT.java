@@ -121,7 +121,7 @@ final class PeerTlsIT {
             Eventually.holds(
                     "the stranger is refused and that is said",
                     LIMIT,
-                    () -> refusals(first).contains("unable to find valid certification path"));
+                    () -> refusals(first).contains("certificate signed by unknown authority"));
             Eventually.holds(
                     "nobody without a certificate either",
                     LIMIT,

@@ -158,11 +158,12 @@ final class ActorDeathsTest {
     /** Everything that a client may wait for. */
     private List<CompletableFuture<Outcome>> askForEverything(MemberNode node, String key) {
         List<CompletableFuture<Outcome>> answers = new ArrayList<>();
+        long revision = node.revision(); // before the put, or two rounds may compact at the same one
         answers.add(put(node, key, 0));
         answers.add(ask(node::linearize));
         answers.add(list(node));
         answers.add(list(node));
-        answers.add(ask(reply -> node.submit(new Request.Compact(node.revision(), true), reply)));
+        answers.add(ask(reply -> node.submit(new Request.Compact(revision, true), reply)));
         answers.add(ask(reply -> node.hashKv(0, reply)));
         answers.add(ask(node::defragment));
         answers.add(ask(reply -> node.changeMembers(MemberChange.Kind.UPDATE, MEMBER, List.of(url), reply)));

@@ -89,4 +89,14 @@ class HealthyPeersTest {
         assertThat(connections.isConnected(2, 2 * Connections.GAP_MILLIS_MAX + 1))
                 .isFalse();
     }
+
+    @Test
+    void aNewMemberIsConnectedSinceItsFirstMessage() {
+        Connections links = new Connections();
+        links.met(2, MemberContexts.STANDING);
+        links.heard(2, 2000);
+        links.heard(2, 4000);
+
+        assertThat(links.isConnectedFor(2, Duration.ofSeconds(5), 5000)).isTrue();
+    }
 }

@@ -186,4 +186,26 @@ final class PendingTest {
     private boolean register(long id, Pending.Kind kind, int bytes) {
         return pending.register(new Pending.Waiting(id, kind, 0, bytes, answers::add));
     }
+
+    @Test
+    void writesAloneAreProposalsAndFailOnceWhenTheirClientHasGone() {
+        Pending requests = new Pending(QueueLimits.forLog(1 << 24));
+        Reply<Outcome> gone = new Reply<>() {
+            @Override
+            public void complete(Outcome outcome) {}
+
+            @Override
+            public boolean isWanted() {
+                return false;
+            }
+        };
+        requests.register(new Pending.Waiting(1, Pending.Kind.PROPOSAL, 0, gone));
+        requests.register(new Pending.Waiting(2, Pending.Kind.PROPOSAL, 0, gone));
+        requests.register(new Pending.Waiting(3, Pending.Kind.READ, 0, gone));
+        assertThat(requests.proposals()).isEqualTo(2);
+
+        requests.complete(1, new Outcome.Done(new Response.Done(1)));
+        assertThat(requests.expire(1, waiting -> EtcdError.TIMEOUT)).isEmpty();
+        assertThat(List.of(requests.takeGivenUp(), requests.takeGivenUp())).containsExactly(2, 0);
+    }
 }

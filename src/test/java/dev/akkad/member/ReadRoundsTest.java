@@ -74,4 +74,17 @@ final class ReadRoundsTest {
         assertThat(rounds.drain()).containsExactly(FIRST);
         assertThat(rounds.size()).isZero();
     }
+
+    @Test
+    void aRoundIsSlowWhenItTimesOutAndNotWhenItIsRepeated() {
+        ReadMeters meters = new ReadMeters();
+        ReadRounds counted = new ReadRounds(meters, new AtomicLong()::incrementAndGet);
+        counted.begin(List.of(FIRST, FIRST), 0);
+        counted.begin(List.of(), 600);
+        counted.tick(2000, id -> true);
+        assertThat(meters.slowRounds.sum()).isZero();
+
+        counted.tick(7000, id -> false);
+        assertThat(meters.slowRounds.sum()).isOne();
+    }
 }

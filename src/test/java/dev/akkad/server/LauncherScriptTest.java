@@ -23,6 +23,7 @@ class LauncherScriptTest {
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         // A launcher that went on to Java after all would end here.
         builder.environment().put("JAVA_HOME", directory.toString());
+        builder.environment().remove("AKKAD_NO_BUILD");
         Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
@@ -56,5 +57,17 @@ class LauncherScriptTest {
     void aJavaHomeWithoutJavaIsRefusedInOneLine() throws Exception {
         assertThat(run(SCRIPT, 1, "--name", "n1"))
                 .isEqualTo("akkad: JAVA_HOME=" + directory + " is no JDK 17 or later\n");
+    }
+
+    @Test
+    void aCheckoutThatCannotBeBuiltSaysSoInOneLine() throws Exception {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/false"));
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Files.createFile(directory.resolve("target")); // root may write to any directory
+
+        assertThat(run(Files.copy(SCRIPT, bin.resolve("akkad")), 1, "local"))
+                .startsWith("akkad: cannot write to ")
+                .hasLineCount(1);
     }
 }

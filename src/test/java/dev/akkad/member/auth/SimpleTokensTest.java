@@ -3,6 +3,7 @@ package dev.akkad.member.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.AuthChange;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SimpleTokensTest {
@@ -60,5 +61,23 @@ final class SimpleTokensTest {
         now += 1_000_000_000;
 
         assertThat(lasting.use("t.1")).isEqualTo("alice");
+    }
+
+    @Test
+    void aSnapshotBringsTheTokensOfItsOwnIndexAndNoOthers() {
+        SimpleTokens leader = new SimpleTokens(300, () -> 0);
+        SimpleTokens follower = new SimpleTokens(300, () -> 0);
+        leader.apply(new AuthChange.TokenIssued("kept.5", "u"));
+        leader.apply(new AuthChange.TokenIssued("later.6", "u"));
+        follower.apply(new AuthChange.TokenIssued("revoked.1", "u"));
+
+        follower.cameWithSnapshot(5, leader.issuedUpTo(5));
+        follower.skipTo(5);
+        assertThat(Stream.of("kept.5", "later.6", "revoked.1").map(follower::use))
+                .containsExactly("u", null, null);
+
+        follower.cameWithSnapshot(7, leader.issuedUpTo(7));
+        follower.skipTo(9);
+        assertThat(follower.size()).isZero();
     }
 }
