@@ -569,9 +569,6 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- Leaves the processors to the members under test. -->
           <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
-          <systemPropertyVariables>
-            <akkad.it.fork>${surefire.forkNumber}</akkad.it.fork>
-          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>

@@ -121,7 +121,7 @@ groups:
         annotations:
           summary: "{{ $value }} requests took too long to apply on {{ $labels.instance }}; its log says why"
       - alert: SlowReads
-        expr: increase(etcd_server_slow_read_indexes_total{job="akkad"}[15m]) > 50
+        expr: increase(etcd_server_slow_read_indexes_total{job="akkad"}[15m]) > 5
         for: 5m
         labels:
           severity: warning

@@ -71,8 +71,11 @@ final class DataDirLayout {
     }
 
     /** Where it can be made: without it etcd would start here, empty, as if all were lost. */
-    void keepEtcdOut() {
-        boolean unused = root.resolve("proxy").toFile().mkdir();
+    void keepEtcdOut() throws IOException {
+        Path proxy = root.resolve("proxy");
+        if (proxy.toFile().mkdir()) {
+            Ownership.follow(member, proxy);
+        }
     }
 
     Path journalMark() {

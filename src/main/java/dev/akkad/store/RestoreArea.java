@@ -119,6 +119,7 @@ public final class RestoreArea implements Closeable {
         Ownership.follow(isTargetNew ? target.resolve("..") : target, isTargetNew ? target : made);
         Files.move(made, new DataDirLayout(target).member(), java.nio.file.StandardCopyOption.ATOMIC_MOVE);
         new DataDirLayout(target).keepEtcdOut();
+
         Directories.sync(target);
         Directories.delete(staging);
         Directories.sync(target);

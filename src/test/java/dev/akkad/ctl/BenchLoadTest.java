@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.it.Ports;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.ServerSettings;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ class BenchLoadTest {
 
     @BeforeAll
     static void startOneMember() throws Exception {
-        List<Integer> ports = freePorts();
+        List<Integer> ports = Ports.free(2);
         String client = "http://127.0.0.1:" + ports.get(0);
         String peer = "http://127.0.0.1:" + ports.get(1);
         endpoint = "127.0.0.1:" + ports.get(0);
@@ -52,13 +51,6 @@ class BenchLoadTest {
     static void stopIt() throws Exception {
         member.stop();
         member.termination().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    }
-
-    private static List<Integer> freePorts() throws IOException {
-        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return List.of(one.getLocalPort(), two.getLocalPort());
-        }
     }
 
     private static Ran run(String command) {

@@ -104,9 +104,9 @@ final class AkkadctlIT {
 
         assertThat(ended.exit()).isEqualTo(5);
         assertThat(ended.stderr()).isEqualTo("""
-                watch was canceled (etcdserver: mvcc: required revision has been compacted)
-                Error: watch is canceled by the server
-                """);
+            watch was canceled (etcdserver: mvcc: required revision has been compacted)
+            Error: watch is canceled by the server
+            """);
     }
 
     @ParameterizedTest
@@ -220,18 +220,20 @@ final class AkkadctlIT {
 
         assertThat(akkadctl.run("history", "h/a").ok().replaceAll("revision \\d+", "revision N"))
                 .isEqualTo("""
-                        revision N (version 2)
-                        - two
-                        + three
-                        revision N (version 1), created
-                        + one
-                        + two""");
+                    revision N (version 2)
+                    - two
+                    + three
+                    revision N (version 1), created
+                    + one
+                    + two\
+                    """);
         assertThat(akkadctl.run("diff", "h/", "--rev", begin).ok()).isEqualTo("""
-                        h/a (changed)
-                        - two
-                        + three
-                        h/b (added)
-                        + new""");
+            h/a (changed)
+            - two
+            + three
+            h/b (added)
+            + new\
+            """);
     }
 
     @ParameterizedTest
@@ -243,11 +245,13 @@ final class AkkadctlIT {
         akkadctl.run("put", "t/y", "3").ok();
 
         assertThat(akkadctl.run("tree", "t/").ok()).isEqualTo("""
-                        t/ (3 keys, 17 B)
-                        ├─ x/ (2 keys, 13 B)
-                        │  ├─ 1 (6 B)
-                        │  └─ 2 (7 B)
-                        └─ y (4 B)""");
+            t/ (3 keys, 17 B)
+            ├─ x/ (2 keys, 13 B)
+            │  ├─ 1 (6 B)
+            │  └─ 2 (7 B)
+            └─ y (4 B)
+            total (3 keys, 17 B)\
+            """);
     }
 
     @ParameterizedTest
@@ -307,9 +311,9 @@ final class AkkadctlIT {
 
         assertThat(ended.exit()).isEqualTo(1);
         assertThat(ended.stderr()).isEqualTo("""
-                        Error: context deadline exceeded
-                        akkadctl: no connection: 127.0.0.1:1: connection refused; 127.0.0.1:2: connection refused
-                        """);
+            Error: context deadline exceeded
+            akkadctl: no connection: 127.0.0.1:1: connection refused; 127.0.0.1:2: connection refused
+            """);
     }
 
     @Test

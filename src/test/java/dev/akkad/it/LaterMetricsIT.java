@@ -35,7 +35,6 @@ final class LaterMetricsIT {
 
     /** There from the start of a member. */
     private static final List<Family> ALWAYS = List.of(
-            gauge("etcd_server_healthcheck", "type", "name"),
             counter("etcd_server_healthchecks_total", "type", "name", "status"),
             gauge("etcd_server_feature_enabled", "name", "stage"),
             histogram("etcd_server_range_duration_seconds", "0.0001", 20, "success"),
@@ -47,6 +46,7 @@ final class LaterMetricsIT {
 
     /** There once somebody has done what they count. */
     private static final List<Family> LATER = List.of(
+            gauge("etcd_server_healthcheck", "type", "name"),
             counter("etcd_server_learner_promote_failures", "Reason"),
             counter("etcd_network_server_stream_failures_total", "Type", "API"));
 

@@ -143,7 +143,7 @@ final class ObserveIT {
 
     /** A leader whose process is held up, while a follower asks it for a read. */
     private void holdTheLeaderUp(ProcessCluster cluster) {
-        Eventually.holds("heartbeats are late, and reads not confirmed", LIMIT, () -> {
+        Eventually.holds("heartbeats are late", LIMIT, () -> {
             MemberProcess leader = cluster.member(cluster.leader());
             leader.pause();
             try (Etcdctl.Running read = cluster.etcdctl(
@@ -154,8 +154,7 @@ final class ObserveIT {
                 assertThat(read.output()).isNotNull();
             }
             look(cluster);
-            return moved.containsAll(
-                    List.of("etcd_server_heartbeat_send_failures_total", "etcd_server_slow_read_indexes_total"));
+            return moved.contains("etcd_server_heartbeat_send_failures_total");
         });
     }
 
@@ -174,10 +173,14 @@ final class ObserveIT {
         }
         Curl curl = new Curl(cluster.member(leader).clientUrl());
         Eventually.holds("proposals fail, and nodes are missed", LIMIT, () -> {
-            curl.post("/v3/lease/grant", "{\"TTL\":\"10\"}"); // times out after 9 s
+            try (Etcdctl.Running read = etcdctl.start("get", "a", "--command-timeout=60s")) {
+                curl.post("/v3/lease/grant", "{\"TTL\":\"10\"}"); // times out after 9 s, as the read does
+                assertThat(read.output()).doesNotContain("a\n1");
+            }
             look(cluster);
             return moved.containsAll(List.of(
                     "etcd_server_proposals_failed_total",
+                    "etcd_server_slow_read_indexes_total",
                     "etcd_network_peer_sent_failures_total",
                     "akkad_cluster_unreachable_members"));
         });

@@ -5,29 +5,29 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 
 /**
  * Hands out TCP ports that nothing listens on.
  *
  * <p>They lie below the range from which the kernel takes ports for outgoing connections: a member that is down for a
- * while must find its own port free when it comes back. Each is handed out once, and of two JVMs that test side by side
- * each has its half of them.
+ * while must find its own port free when it comes back. Each is handed out once, also among JVMs that test side by
+ * side: they reserve a port by locking its byte in a shared file.
  */
 public final class Ports {
     private static final int LOWEST = 10_000;
-    private static final int JVMS = 2;
-    /** From 0 on. */
-    private static final int JVM = Integer.getInteger("akkad.it.fork", 1) - 1;
-
+    private static final FileChannel RESERVATIONS = openReservations();
     private static final Random RANDOM = new Random();
-    private static final Set<Integer> TAKEN = new HashSet<>();
+    private static final Map<Integer, FileLock> RESERVED = new HashMap<>();
 
     private Ports() {}
 
@@ -39,7 +39,7 @@ public final class Ports {
                 throw new IllegalStateException("no free ports between " + LOWEST + " and " + bound);
             }
             int port = anyBelow(bound);
-            if (isFree(port) && TAKEN.add(port)) {
+            if (reserve(port) && isFree(port)) {
                 ports.add(port);
             }
         }
@@ -55,8 +55,7 @@ public final class Ports {
             for (int i = 0; i < count; i++) {
                 wanted.addAll(List.of(base + 10 * i, base + 10 * i + 1));
             }
-            if (wanted.stream().allMatch(port -> !TAKEN.contains(port) && isFree(port))) {
-                TAKEN.addAll(wanted);
+            if (wanted.stream().allMatch(port -> reserve(port) && isFree(port))) {
                 return base;
             }
         }
@@ -64,8 +63,29 @@ public final class Ports {
     }
 
     private static int anyBelow(int bound) {
-        int share = (bound - LOWEST) / JVMS;
-        return LOWEST + JVM % JVMS * share + RANDOM.nextInt(share);
+        return RANDOM.nextInt(LOWEST, bound);
+    }
+
+    private static FileChannel openReservations() {
+        Path file =
+                Path.of(System.getProperty("java.io.tmpdir"), "akkad-test-ports-" + System.getProperty("user.name"));
+        try {
+            return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean reserve(int port) {
+        try {
+            FileLock lock = RESERVED.containsKey(port) ? null : RESERVATIONS.tryLock(port, 1, false);
+            if (lock != null) {
+                RESERVED.put(port, lock);
+            }
+            return lock != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean isFree(int port) {
@@ -81,7 +101,7 @@ public final class Ports {
         Path range = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
         try {
             int first = Files.exists(range)
-                    ? Integer.parseInt(Files.readString(range).strip().split("\\s+", 2)[0])
+                    ? Integer.parseInt(Files.readAllLines(range).get(0).strip().split("\\s+", 2)[0])
                     : 32_768;
             return first > LOWEST + 1_000 ? first : 32_768;
         } catch (IOException e) {

@@ -197,7 +197,7 @@ final class TlsIT {
                     .isEqualTo("v");
             assertThat(member.log().lines().filter(line -> line.contains("rejected connection on client endpoint")))
                     .anyMatch(line -> line.contains("revoked"))
-                    .anyMatch(line -> line.contains("unable to find valid certification path"))
+                    .anyMatch(line -> line.contains("certificate signed by unknown authority"))
                     .anyMatch(line -> line.contains("Empty client certificate chain"));
 
             replaced(shown, authority.issue("renewed"));

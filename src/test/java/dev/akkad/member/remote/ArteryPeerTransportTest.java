@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
+import dev.akkad.it.Ports;
 import dev.akkad.member.Interception;
 import dev.akkad.member.PeerTransport.Lane;
 import dev.akkad.member.Supervision;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ArteryPeerTransportTest {
-    private final List<Integer> ports = Node.freePorts(3);
+    private final List<Integer> ports = Ports.free(3);
     private Node one = new Node(1, ports.get(0));
     private Node two = new Node(2, ports.get(1));
 

@@ -8,6 +8,7 @@ import akka.remote.RemoteActorRefProvider;
 import akka.remote.UniqueAddress;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import dev.akkad.base.Bytes;
+import dev.akkad.it.Ports;
 import dev.akkad.member.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import scala.Option;
 
 class ClusterJoinerTest {
-    private final List<Integer> ports = Node.freePorts(4);
+    private final List<Integer> ports = Ports.free(4);
     private final List<Node> nodes = new ArrayList<>();
 
     @AfterEach

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.GossipEnvelope;
 import com.typesafe.config.Config;
+import dev.akkad.it.Ports;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ final class ClusterStartTest {
     /** Akka reads gossip with settings of the extension, and waits for it on the thread that has read the socket. */
     @Test
     void gossipThatComesBeforeTheClusterIsMadeDoesNotHoldItUp() throws Exception {
-        String peerUrl = Node.peerUrl(Node.freePorts(1).get(0));
+        String peerUrl = Node.peerUrl(Ports.free(1).get(0));
         CompletableFuture<Object> gossip = new CompletableFuture<>();
         Config config =
                 GossipAtStart.config(gossip).withFallback(RemoteConfig.of(RemoteSettings.ofUrls(peerUrl, peerUrl)));

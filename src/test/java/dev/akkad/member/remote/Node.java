@@ -7,13 +7,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.it.Deaths;
 import dev.akkad.member.PeerTransport.Lane;
 import dev.akkad.member.Supervision;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -68,24 +62,6 @@ final class Node implements AutoCloseable {
 
     static String peerUrl(int port) {
         return "http://127.0.0.1:" + port;
-    }
-
-    static List<Integer> freePorts(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        List<Integer> ports = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                sockets.add(socket);
-                ports.add(socket.getLocalPort());
-            }
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return ports;
     }
 
     /** Sends until the other has it: what is lost while a connection is made is sent again, as Raft does. */

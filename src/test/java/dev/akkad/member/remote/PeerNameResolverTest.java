@@ -9,6 +9,7 @@ import akka.io.Dns;
 import akka.io.dns.DnsProtocol;
 import akka.pattern.Patterns;
 import akka.testkit.javadsl.TestKit;
+import dev.akkad.it.Ports;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ class PeerNameResolverTest {
 
     @BeforeAll
     static void start() {
-        String url = Node.peerUrl(Node.freePorts(1).get(0));
+        String url = Node.peerUrl(Ports.free(1).get(0));
         system = ActorSystem.create(
                 RemoteConfig.SYSTEM,
                 ActorSystemSetup.create(BootstrapSetup.create(RemoteConfig.of(RemoteSettings.ofUrls(url, url)))));

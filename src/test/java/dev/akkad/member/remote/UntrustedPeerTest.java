@@ -9,6 +9,7 @@ import akka.actor.PoisonPill;
 import akka.actor.typed.javadsl.Adapter;
 import dev.akkad.Quiet;
 import dev.akkad.base.Bytes;
+import dev.akkad.it.Ports;
 import dev.akkad.member.PeerTransport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class UntrustedPeerTest {
     @Test
     void aPeerStopsNoActor() throws InterruptedException {
-        List<Integer> ports = Node.freePorts(2);
+        List<Integer> ports = Ports.free(2);
         try (Node peer = new Node(1, ports.get(0));
                 Node member = new Node(2, ports.get(1))) {
             peer.transport.resolve(member.id, member.peerUrl);

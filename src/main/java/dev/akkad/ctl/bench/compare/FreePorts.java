@@ -48,9 +48,10 @@ final class FreePorts {
         }
     }
 
+    /** Not by readString: it reads one byte first, and such a file yields nothing after its first read. */
     private static int firstOutgoing() throws IOException {
         return Files.isReadable(RANGE)
-                ? Integer.parseInt(Files.readString(RANGE).trim().split("\\s+", 2)[0])
+                ? Integer.parseInt(Files.readAllLines(RANGE).get(0).trim().split("\\s+", 2)[0])
                 : USUAL_FIRST_OUTGOING;
     }
 }
