@@ -131,6 +131,8 @@ final class MeterMetrics {
     }
 
     private void watches(WatchMeters watches) {
+        families.gauge("akkad_watch_sessions", "Watch streams that the member serves.", watches.sessions::sum);
+        families.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", watches.sessions::sum);
         families.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", watches.watchers::sum);
         families.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that catch up.", watches.slowWatchers::sum);
         families.gauge(
@@ -166,6 +168,12 @@ final class MeterMetrics {
     }
 
     private void raft(RaftMeters raft) {
+        families.histogram(
+                "etcd_disk_wal_fsync_duration_seconds",
+                "Seconds one synced write of the journal took.",
+                SECONDS,
+                raft.journalSyncs);
+        families.counter("etcd_server_proposals_failed_total", "Proposals that failed.", raft.proposalsFailed);
         families.counter("etcd_server_heartbeat_send_failures_total", "Heartbeats sent too late.", raft.lateHeartbeats);
         families.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
@@ -190,6 +198,25 @@ final class MeterMetrics {
     }
 
     private void store(StoreMeters store) {
+        families.gauge(
+                "etcd_disk_defrag_inflight",
+                "Whether the store is being defragmented; it serves meanwhile.",
+                () -> store.isDefragmenting ? 1 : 0);
+        families.histogram(
+                "etcd_disk_backend_defrag_duration_seconds",
+                "Seconds one defragmentation took.",
+                SECONDS,
+                store.defragmentations);
+        families.histogram(
+                "etcd_disk_backend_commit_duration_seconds",
+                "Seconds one commit of the store took.",
+                SECONDS,
+                store.commits);
+        families.histogram(
+                "etcd_debugging_disk_backend_commit_write_duration_seconds",
+                "Seconds one commit of the store took: it is all writing.",
+                SECONDS,
+                store.commits);
         families.histogram(
                 "etcd_disk_backend_snapshot_duration_seconds",
                 "Seconds it took to send a snapshot of the store.",

@@ -1,7 +1,6 @@
 package dev.akkad.api;
 
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberMetrics;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Distribution;
@@ -30,10 +29,10 @@ import java.util.function.ToLongFunction;
 /**
  * Everything under /metrics, with etcd's names and buckets.
  *
- * <p>Made before the member, which reports into it through {@link MemberMetrics}; {@link #bind} then gives it the
- * member whose status and counts it shows. The JVM's own metrics join at the first scrape, to keep starting quick.
+ * <p>{@link #bind} gives it the member whose status and meters it shows.
+ * The JVM's own metrics join at the first scrape, to keep starting quick.
  */
-public final class Metrics implements MemberMetrics {
+public final class Metrics {
     private static final long FIRST_LATENCY_NANOS = 1_000_000;
     private static final int LATENCY_BUCKETS = 14;
     private static final int CLIENT_VERSIONS_MAX = 64;
@@ -44,9 +43,6 @@ public final class Metrics implements MemberMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Families families = new Families(registry);
     private final Options options;
-    private final Distribution journalFsync = latencies();
-    private final Distribution storeCommit = latencies();
-    private final LongAdder proposalsFailed = new LongAdder();
     private final Counter clientRequests;
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
@@ -56,7 +52,6 @@ public final class Metrics implements MemberMetrics {
     private final LongAdder scraping = new LongAdder();
     private final CheckMetrics checks = new CheckMetrics(registry);
     private final SpaceMetrics space = new SpaceMetrics(registry);
-    private final LongAdder watchSessions = new LongAdder();
     private final MethodMetrics.Families methods;
     private final RuntimeMetrics runtime;
     private final Gauge features;
@@ -78,30 +73,12 @@ public final class Metrics implements MemberMetrics {
 
     public Metrics(ApiSettings.Version version, Options options) {
         this.options = options;
-        families.histogram(
-                "etcd_disk_wal_fsync_duration_seconds",
-                "Seconds one synced write of the journal took.",
-                Families.SECONDS,
-                journalFsync);
-        families.histogram(
-                "etcd_disk_backend_commit_duration_seconds",
-                "Seconds one commit of the store took.",
-                Families.SECONDS,
-                storeCommit);
-        families.histogram(
-                "etcd_debugging_disk_backend_commit_write_duration_seconds",
-                "Seconds one commit of the store took: it is all writing.",
-                Families.SECONDS,
-                storeCommit);
-        families.counter("etcd_server_proposals_failed_total", "Proposals that failed.", proposalsFailed);
         clientRequests =
                 families.counter("etcd_server_client_requests_total", "Client requests.", "type", "client_api_version");
         families.counter("etcd_network_client_grpc_received_bytes_total", "Bytes of calls received.", received);
         families.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of calls sent.", sent);
         families.counter("etcd_server_health_success", "Health checks that succeeded.", healthSuccesses);
         families.counter("etcd_server_health_failures", "Health checks that failed.", healthFailures);
-        families.gauge("akkad_watch_sessions", "Watch streams that the member serves.", watchSessions::sum);
-        families.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", watchSessions::sum);
         methods = methods();
         families.fact("etcd_server_version", "Version of this server.", "server_version", version.server());
         families.fact(
@@ -303,36 +280,6 @@ public final class Metrics implements MemberMetrics {
                 "etcd_server_leader_changes_seen_total",
                 "Leaders seen.",
                 () -> member.status().raft().leaderChanges());
-    }
-
-    @Override
-    public void journalFsynced(double seconds) {
-        journalFsync.add(Math.round(seconds / Families.SECONDS));
-    }
-
-    @Override
-    public void storeCommitted(double seconds) {
-        storeCommit.add(Math.round(seconds / Families.SECONDS));
-    }
-
-    @Override
-    public void watchSessions(int change) {
-        watchSessions.add(change);
-    }
-
-    @Override
-    public void proposalFailed() {
-        proposalsFailed.increment();
-    }
-
-    @Override
-    public void defragmentBegan() {
-        space.defragmentBegan();
-    }
-
-    @Override
-    public void defragmentEnded(double seconds) {
-        space.defragmentEnded(seconds);
     }
 
     MethodMetrics method(String type, String service, String method) {

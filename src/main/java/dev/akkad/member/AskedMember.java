@@ -10,6 +10,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.meter.MemberMeters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -200,5 +201,10 @@ final class AskedMember implements Member {
     @Override
     public List<MemberInfo> members() {
         return node.members();
+    }
+
+    @Override
+    public MemberMeters meters() {
+        return node.meters();
     }
 }

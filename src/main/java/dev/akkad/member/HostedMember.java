@@ -36,13 +36,8 @@ public final class HostedMember {
      * @param ids request ids that no other member and no earlier life of this one has used
      */
     public HostedMember(
-            MemberSettings settings,
-            BooleanSupplier spaceLow,
-            MemberMetrics metrics,
-            Clock clock,
-            LongSupplier ids,
-            RandomGenerator random) {
-        this.context = new MemberContext(settings, spaceLow, metrics, clock, ids, random);
+            MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
+        this.context = new MemberContext(settings, spaceLow, clock, ids, random);
         this.node = new MemberNode(context);
     }
 

@@ -35,7 +35,7 @@ final class JournalMeter implements JournalLogs.WriteListener {
         }
         meters.journalBytes.add(payloadBytes);
         meters.journalWrites.add(encodingNanos + nanos);
-        member.metrics().journalFsynced(nanos / 1e9);
+        meters.journalSyncs.add(nanos);
         member.meters.pauses().note("journal write", member.clock().monotonicNanos(), nanos);
     }
 }

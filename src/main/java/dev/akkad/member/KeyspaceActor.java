@@ -198,7 +198,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         this.guardian = parts.guardian();
         this.timers = timers;
         this.store = store;
-        this.batches = new WriteBehind(store, member.clock(), member.metrics(), member.meters.pauses());
+        this.batches = new WriteBehind(store, member.clock(), member.meters);
         this.readers = parts.readers();
         this.meter = new ApplyMeter(member);
         MemberSettings settings = member.settings();

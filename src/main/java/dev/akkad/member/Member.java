@@ -85,9 +85,7 @@ public interface Member {
     AnswerMemory answers();
 
     /** What the member has counted so far. */
-    default MemberMeters meters() {
-        return new MemberMeters();
-    }
+    MemberMeters meters();
 
     /** A recent picture of the member; cheap, never blocks. */
     MemberStatus status();

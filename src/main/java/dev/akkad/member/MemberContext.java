@@ -15,7 +15,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -71,7 +70,6 @@ final class MemberContext {
 
     private final MemberSettings settings;
     private final BooleanSupplier spaceLow;
-    private final MemberMetrics metrics;
     private final Clock clock;
     private final LongSupplier ids;
     private final RandomGenerator random;
@@ -112,7 +110,6 @@ final class MemberContext {
     /** Size of the log in memory. */
     volatile long logBytes;
 
-    final AtomicLong proposalsFailed = new AtomicLong();
     volatile boolean stopping;
     /** Whether it has heard that it was removed from the cluster. */
     volatile boolean isRemoved;
@@ -130,17 +127,11 @@ final class MemberContext {
     private volatile @Nullable PeerTransport transport;
 
     MemberContext(
-            MemberSettings settings,
-            BooleanSupplier spaceLow,
-            MemberMetrics metrics,
-            Clock clock,
-            LongSupplier ids,
-            RandomGenerator random) {
+            MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
         this.settings = settings;
         this.pending = new Pending(settings.limits().queues());
         this.isForcedAlone = settings.reconfiguration().alone();
         this.spaceLow = spaceLow;
-        this.metrics = metrics;
         this.clock = clock;
         this.ids = ids;
         this.random = random;
@@ -197,10 +188,6 @@ final class MemberContext {
     /** Whether the disk has so little space left that nothing may grow. */
     boolean spaceLow() {
         return spaceLow.getAsBoolean();
-    }
-
-    MemberMetrics metrics() {
-        return metrics;
     }
 
     Clock clock() {

@@ -146,7 +146,6 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
                 new MachineHistory(member, readers),
                 watchSettings,
                 member.random()::nextDouble,
-                member.metrics(),
                 member.meters.watches(),
                 supervision));
         this.raft = supervision.spawn(

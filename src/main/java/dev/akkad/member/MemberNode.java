@@ -459,7 +459,7 @@ public final class MemberNode implements Member {
                 member.appliedIndex,
                 view.leaderChanges(),
                 member.pending.size(),
-                member.proposalsFailed.get());
+                member.meters.raft().proposalsFailed.sum());
         CheckpointStore disk = member.store();
         MemberStatus.Store store = new MemberStatus.Store(
                 member.revision(),

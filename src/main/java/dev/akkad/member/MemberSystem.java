@@ -116,7 +116,6 @@ public final class MemberSystem {
             RemoteSettings remote,
             boolean isAddressNamed,
             DataDir directory,
-            MemberMetrics metrics,
             Surroundings surroundings,
             BiConsumer<Ending, String> fatal)
             throws IOException {
@@ -127,7 +126,6 @@ public final class MemberSystem {
         HostedMember hosted = new HostedMember(
                 settings,
                 directory.space()::low,
-                metrics,
                 clock,
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());

@@ -112,7 +112,7 @@ final class Reclaimer {
 
     private Outcome defragmented() {
         long started = member.clock().monotonicNanos();
-        member.metrics().defragmentBegan();
+        member.meters.store().isDefragmenting = true;
         try {
             LOG.info("starting to defragment the store: {}", sizes());
             work.defragment();
@@ -125,7 +125,8 @@ final class Reclaimer {
             LOG.error("the store is not defragmented", e);
             return new Outcome.Refused(EtcdError.NOT_DEFRAGMENTED);
         } finally {
-            member.metrics().defragmentEnded((member.clock().monotonicNanos() - started) / 1e9);
+            member.meters.store().isDefragmenting = false;
+            member.meters.store().defragmentations.add(member.clock().monotonicNanos() - started);
         }
     }
 

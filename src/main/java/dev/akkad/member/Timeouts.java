@@ -39,8 +39,7 @@ final class Timeouts {
         for (int failed = Collections.frequency(expired, Pending.Kind.PROPOSAL) + pending.takeGivenUp();
                 failed > 0;
                 failed--) {
-            member.proposalsFailed.incrementAndGet();
-            member.metrics().proposalFailed();
+            member.meters.raft().proposalsFailed.increment();
         }
         // Without a leader nobody takes from these queues.
         if (!Defect.EXPIRED_STAY_QUEUED.isOn()) {

@@ -1,5 +1,7 @@
 package dev.akkad.member;
 
+import dev.akkad.member.meter.Distribution;
+import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.Pauses;
 import dev.akkad.store.CheckpointStore;
 import java.io.IOException;
@@ -13,15 +15,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class WriteBehind {
     private final CheckpointStore store;
     private final Clock clock;
-    private final MemberMetrics metrics;
+    private final Distribution commits;
     private final Pauses pauses;
     private final Queue<CheckpointStore.Sealed> batches = new ConcurrentLinkedQueue<>();
 
-    WriteBehind(CheckpointStore store, Clock clock, MemberMetrics metrics, Pauses pauses) {
-        this.pauses = pauses;
+    WriteBehind(CheckpointStore store, Clock clock, MemberMeters meters) {
+        this.pauses = meters.pauses();
         this.store = store;
         this.clock = clock;
-        this.metrics = metrics;
+        this.commits = meters.store().commits;
     }
 
     /** Called by the machine's one writer. */
@@ -39,7 +41,7 @@ final class WriteBehind {
             long started = clock.monotonicNanos();
             store.write(batch);
             long ended = clock.monotonicNanos();
-            metrics.storeCommitted((ended - started) / 1e9);
+            commits.add(ended - started);
             pauses.note("store write", ended, ended - started);
         }
         return store.durableIndex();

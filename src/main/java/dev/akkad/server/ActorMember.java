@@ -83,7 +83,6 @@ public final class ActorMember implements RunningMember {
                         joins ? remote.withGreeted(Joining.others(settings)) : remote,
                         settings.peer().isAddressNamed(),
                         directory,
-                        metrics,
                         lab.surroundings(),
                         (ending, reason) -> {
                             boolean isKnown = ending == Ending.FORGOTTEN;

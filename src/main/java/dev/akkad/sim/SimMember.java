@@ -6,7 +6,6 @@ import dev.akkad.member.Ending;
 import dev.akkad.member.HostedMember;
 import dev.akkad.member.MemberGuardian;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.MemberMetrics;
 import dev.akkad.member.MemberNode;
 import dev.akkad.member.MemberPorts;
 import dev.akkad.member.MemberSettings;
@@ -248,12 +247,7 @@ final class SimMember {
         long mean = TimeUnit.MICROSECONDS.toNanos(world.options().of(Setting.DISK_MICROS));
         host.diskNanos(begins -> trouble.accessNanos(begins, mean));
         HostedMember hosted = new HostedMember(
-                settings(),
-                trouble::isLow,
-                MemberMetrics.NONE,
-                clock,
-                new RequestIds(id, clock.wallMillis()),
-                random.split());
+                settings(), trouble::isLow, clock, new RequestIds(id, clock.wallMillis()), random.split());
         hosted.node().answers().bytesMax(Bounds.ANSWER_BYTES_MAX);
         DataDirectory directory = disk.open();
         Process started =

@@ -203,8 +203,8 @@ final class HttpPagesTest {
 
     @Test
     void metricsCarryEtcdsNamesAndBuckets() {
-        fixture.metrics.journalFsynced(0.003);
-        fixture.metrics.storeCommitted(0.1);
+        fixture.member.meters().raft().journalSyncs.add(3_000_000);
+        fixture.member.meters().store().commits.add(100_000_000);
         PortFixture.Page page = fixture.get("/metrics");
 
         assertThat(page.contentType()).startsWith("text/plain; version=0.0.4");

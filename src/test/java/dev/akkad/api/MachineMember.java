@@ -22,6 +22,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
+import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.mvcc.Event;
 import dev.akkad.wire.EntryCodec;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A member without peers: the real machine over a store in memory, on one thread, and simple watches of it. */
 final class MachineMember implements Member, AutoCloseable {
+    private final MemberMeters meters = new MemberMeters();
     private static final long FIRST_LEASE_ID = 0x1000;
 
     final Set<MachineWatch> watches = ConcurrentHashMap.newKeySet();
@@ -308,5 +310,10 @@ final class MachineMember implements Member, AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    @Override
+    public MemberMeters meters() {
+        return meters;
     }
 }

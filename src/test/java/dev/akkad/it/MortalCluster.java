@@ -8,7 +8,6 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.member.Clock;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.MemberMetrics;
 import dev.akkad.member.MemberPorts;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberSystem;
@@ -226,7 +225,6 @@ final class MortalCluster implements Members, AutoCloseable {
                         RemoteSettings.ofUrls(url, url),
                         true,
                         data,
-                        MemberMetrics.NONE,
                         this,
                         (ending, reason) -> end.complete(ending + ": " + reason));
             } catch (IOException e) {

@@ -128,7 +128,6 @@ final class ActorDeathsTest {
                 RemoteSettings.ofUrls(url, url),
                 true,
                 data,
-                MemberMetrics.NONE,
                 surroundings,
                 (ending, reason) -> ended.accept(ending + ": " + reason));
         within(system.whenReady());

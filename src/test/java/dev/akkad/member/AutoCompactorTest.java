@@ -64,8 +64,7 @@ final class AutoCompactorTest {
                 return nowMillis.get();
             }
         };
-        MemberContext member = new MemberContext(
-                settings, () -> false, MemberMetrics.NONE, clock, () -> ++index, new SplittableRandom(1));
+        MemberContext member = new MemberContext(settings, () -> false, clock, () -> ++index, new SplittableRandom(1));
         member.machine = machine;
         lead(member, true);
         // Each look is over when the time at which it comes has passed.

@@ -75,13 +75,7 @@ final class DefragmentTest {
         DataDir data = DataDir.open(directory);
         data.found(new Identity(CLUSTER, MEMBER, "m1"));
         return MemberSystem.start(
-                settings,
-                RemoteSettings.ofUrls(url, url),
-                true,
-                data,
-                MemberMetrics.NONE,
-                surroundings,
-                (ending, reason) -> {});
+                settings, RemoteSettings.ofUrls(url, url), true, data, surroundings, (ending, reason) -> {});
     }
 
     private static <T> T within(CompletableFuture<T> future) throws Exception {

@@ -113,8 +113,8 @@ final class MemberContexts {
 
     private static MemberContext of(MemberSettings settings, List<PeerMessage> sent, Clock clock) {
         AtomicLong ids = new AtomicLong();
-        MemberContext made = new MemberContext(
-                settings, () -> false, MemberMetrics.NONE, clock, ids::incrementAndGet, new SplittableRandom(1));
+        MemberContext made =
+                new MemberContext(settings, () -> false, clock, ids::incrementAndGet, new SplittableRandom(1));
         made.transport(new PeerTransport() {
             @Override
             public void send(long to, Lane lane, Bytes payload) {

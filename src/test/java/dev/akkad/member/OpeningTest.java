@@ -135,7 +135,6 @@ final class OpeningTest {
                         (request, reply) -> {},
                         WatchSettings.of(Duration.ofMinutes(10), 1 << 20),
                         () -> 0,
-                        MemberMetrics.NONE,
                         member.meters.watches(),
                         new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {}));
                 return Behaviors.empty();

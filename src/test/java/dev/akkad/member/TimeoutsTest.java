@@ -40,7 +40,7 @@ final class TimeoutsTest {
         assertThat(member.proposals.size()).isOne();
         assertThat(member.reads.size()).isZero();
         assertThat(member.pending.bytes()).isEqualTo(10);
-        assertThat(member.proposalsFailed).hasValue(1);
+        assertThat(member.meters.raft().proposalsFailed).hasValue(1);
     }
 
     @Test

@@ -24,4 +24,10 @@ public final class RaftMeters {
 
     /** Writes of this member's clients that are not answered yet. */
     public volatile LongSupplier proposalsPending = () -> 0;
+
+    /** Synced journal writes, without the time for encoding. */
+    public final Distribution journalSyncs = Distribution.doubling(1_000_000, 14);
+
+    /** Proposals that timed out, or whose client gave up. */
+    public final LongAdder proposalsFailed = new LongAdder();
 }

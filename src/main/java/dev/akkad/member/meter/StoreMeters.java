@@ -9,4 +9,10 @@ public final class StoreMeters {
     public final Distribution snapshotsReceived = Distribution.doubling(100_000_000, 10);
 
     public final Distribution snapshotSyncs = Distribution.doubling(1_000_000, 14);
+
+    /** Synced writes of one batch each. */
+    public final Distribution commits = Distribution.doubling(1_000_000, 14);
+
+    public final Distribution defragmentations = Distribution.doubling(100_000_000, 13);
+    public volatile boolean isDefragmenting;
 }

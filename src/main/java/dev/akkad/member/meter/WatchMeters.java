@@ -4,6 +4,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The watchers of this member's clients. Durations in nanoseconds. */
 public final class WatchMeters {
+    /** Open watch streams. */
+    public final LongAdder sessions = new LongAdder();
+
     private static final long FIRST_NANOS = 1_000_000;
     private static final int BUCKETS = 14;
 

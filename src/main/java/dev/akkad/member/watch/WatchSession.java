@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.MemberMetrics;
 import dev.akkad.member.Supervision;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchResponse;
@@ -34,16 +33,16 @@ public final class WatchSession extends AbstractBehavior<SessionCommand> {
             HistoryReader history,
             WatchSettings settings,
             Duration progressInterval,
-            MemberMetrics metrics,
+
             WatchMeters meters) {}
 
     private final SessionState state;
-    private final MemberMetrics metrics;
+    private final WatchMeters meters;
 
-    private WatchSession(ActorContext<SessionCommand> context, SessionState state, MemberMetrics metrics) {
+    private WatchSession(ActorContext<SessionCommand> context, SessionState state, WatchMeters meters) {
         super(context);
         this.state = state;
-        this.metrics = metrics;
+        this.meters = meters;
     }
 
     static Behavior<SessionCommand> create(Parts parts, Supervision supervision) {
@@ -66,12 +65,12 @@ public final class WatchSession extends AbstractBehavior<SessionCommand> {
             Outbox outbox = new Outbox(parts.settings().fragmentBytesMax(), Outbox.EVENTS_MAX);
             state = new SessionState(context.getSelf()::tell, outbox, ports);
             survivor.set(state);
-            parts.metrics().watchSessions(1);
+            parts.meters().sessions.add(1);
         } else if (state.restarted(ports) == SessionState.Next.STOP) {
-            parts.metrics().watchSessions(-1);
+            parts.meters().sessions.add(-1);
             return Behaviors.stopped();
         }
-        return new WatchSession(context, state, parts.metrics());
+        return new WatchSession(context, state, parts.meters());
     }
 
     @Override
@@ -88,7 +87,7 @@ public final class WatchSession extends AbstractBehavior<SessionCommand> {
 
     private Behavior<SessionCommand> onPostStop(PostStop signal) {
         state.stopped();
-        metrics.watchSessions(-1);
+        meters.sessions.add(-1);
         return this;
     }
 

@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.MemberGuardian.Victim;
-import dev.akkad.member.MemberMetrics;
 import dev.akkad.member.Supervision;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.meter.WatchMeters;
@@ -66,7 +65,6 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     private final HistoryReader history;
     private final WatchSettings settings;
     private final DoubleSupplier random;
-    private final MemberMetrics metrics;
     private final WatchMeters meters;
     private final Supervision supervision;
     private final AtomicReference<@Nullable HubStarted> hub;
@@ -77,7 +75,6 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
-            MemberMetrics metrics,
             WatchMeters meters,
             Supervision supervision,
             AtomicReference<@Nullable HubStarted> hub) {
@@ -86,7 +83,6 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         this.history = history;
         this.settings = settings;
         this.random = random;
-        this.metrics = metrics;
         this.meters = meters;
         this.supervision = supervision;
         this.hub = hub;
@@ -103,11 +99,10 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
-            MemberMetrics metrics,
             WatchMeters meters,
             Supervision supervision) {
         ActorRef<Next> sessions =
-                context.spawn(create(lane.work(), history, settings, random, metrics, meters, supervision), "watches");
+                context.spawn(create(lane.work(), history, settings, random, meters, supervision), "watches");
         lane.servedBy(sessions);
         return sessions;
     }
@@ -117,12 +112,11 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
-            MemberMetrics metrics,
             WatchMeters meters,
             Supervision supervision) {
         AtomicReference<@Nullable HubStarted> hub = new AtomicReference<>();
-        Behavior<Next> sessions = Behaviors.setup(context ->
-                new WatchSessions(context, work, history, settings, random, metrics, meters, supervision, hub));
+        Behavior<Next> sessions = Behaviors.setup(
+                context -> new WatchSessions(context, work, history, settings, random, meters, supervision, hub));
         return supervision.permanent("watches", sessions, Supervisor.Children.KEEP);
     }
 
@@ -147,8 +141,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
                         .around(
                                 Victim.WATCH_SESSIONS,
                                 WatchSession.create(
-                                        new WatchSession.Parts(
-                                                open.listener(), history, settings, interval, metrics, meters),
+                                        new WatchSession.Parts(open.listener(), history, settings, interval, meters),
                                         supervision)));
         HubStarted started = hub.get();
         if (started != null) {

@@ -15,7 +15,6 @@ import com.typesafe.config.ConfigFactory;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.Interception;
 import dev.akkad.member.MemberGuardian.Victim;
-import dev.akkad.member.MemberMetrics;
 import dev.akkad.member.Supervision;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.meter.WatchMeters;
@@ -58,7 +57,6 @@ class WatchSessionActorTest {
                 (request, reply) -> owner.tell(new HubOwner.Read(request, reply)),
                 WatchSettings.of(Duration.ofMinutes(10), 1_572_864),
                 () -> 0.5,
-                MemberMetrics.NONE,
                 new WatchMeters(),
                 new Supervision(new Doom(), () -> hours.incrementAndGet() * 3_600_000, (ending, reason) -> {})));
         sessions.servedBy(serving);
