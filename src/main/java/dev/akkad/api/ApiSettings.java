@@ -2,7 +2,6 @@ package dev.akkad.api;
 
 import static dev.akkad.base.Checks.require;
 
-import dev.akkad.base.EtcdVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +20,7 @@ public record ApiSettings(
         List<ListenAddress> metricsListen,
         int eventLoops,
         Duration electionTimeout,
-        Version version,
+        ServerVersion version,
         Limits limits,
         Http http,
         List<String> notices) {
@@ -41,7 +40,7 @@ public record ApiSettings(
                 List.of(),
                 Runtime.getRuntime().availableProcessors(),
                 Duration.ofSeconds(1),
-                Version.DEFAULT,
+                ServerVersion.DEFAULT,
                 Limits.DEFAULT,
                 Http.DEFAULT,
                 List.of());
@@ -81,11 +80,6 @@ public record ApiSettings(
             corsOrigins = Set.copyOf(corsOrigins);
             hosts = Set.copyOf(hosts);
         }
-    }
-
-    /** @param server the release of etcd that the program stands for, e.g. 3.7.4 */
-    public record Version(String server) {
-        public static final Version DEFAULT = new Version(EtcdVersion.RELEASE);
     }
 
     /**

@@ -24,8 +24,8 @@ final class CheckMetrics {
                 .help("Checks run.")
                 .labelNames("type", "name", "status")
                 .register(registry);
-        start("livez", HealthChecks.LIVEZ);
-        start("readyz", HealthChecks.READYZ);
+        start("livez", HealthCheckNames.LIVEZ);
+        start("readyz", HealthCheckNames.READYZ);
     }
 
     private void start(String type, List<String> names) {

@@ -9,19 +9,11 @@ import dev.akkad.member.Caller;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.mvcc.KeyRange;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** The checks behind /health, /livez and /readyz. Results come on the loop that asked. */
 final class HealthChecks {
-    static final String DATA_CORRUPTION = "data_corruption";
-    static final String SERIALIZABLE_READ = "serializable_read";
-    static final String LINEARIZABLE_READ = "linearizable_read";
-    static final String NON_LEARNER = "non_learner";
-
-    static final List<String> LIVEZ = List.of(SERIALIZABLE_READ);
-    static final List<String> READYZ = List.of(DATA_CORRUPTION, SERIALIZABLE_READ, LINEARIZABLE_READ, NON_LEARNER);
 
     private static final Request.RangeOptions ONE_KEY = new Request.RangeOptions(
             1, Request.SortOrder.NONE, Request.SortTarget.KEY, true, false, Request.RevisionFilter.NONE);
@@ -37,11 +29,11 @@ final class HealthChecks {
     void run(String name, Consumer<String> onResult) {
         Member member = loop.member();
         switch (name) {
-            case DATA_CORRUPTION ->
+            case HealthCheckNames.DATA_CORRUPTION ->
                 onResult.accept(isRaised(member.status(), Request.AlarmType.CORRUPT) ? "alarm activated: CORRUPT" : "");
-            case SERIALIZABLE_READ -> read(true, onResult);
-            case LINEARIZABLE_READ -> read(false, onResult);
-            case NON_LEARNER ->
+            case HealthCheckNames.SERIALIZABLE_READ -> read(true, onResult);
+            case HealthCheckNames.LINEARIZABLE_READ -> read(false, onResult);
+            case HealthCheckNames.NON_LEARNER ->
                 onResult.accept(member.status().learner() ? EtcdError.LEARNER_RPC_NOT_SUPPORTED.text() : "");
             default -> throw new AssertionError("no check " + name);
         }

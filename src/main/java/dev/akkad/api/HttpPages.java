@@ -100,8 +100,8 @@ final class HttpPages implements Handler<HttpServerRequest> {
             onGet(request, this::health);
         } else if (path.equals("/metrics")) {
             metrics(request); // whatever the method, as in etcd
-        } else if (!routeChecks(request, path, "/livez", HealthChecks.LIVEZ)
-                && !routeChecks(request, path, "/readyz", HealthChecks.READYZ)) {
+        } else if (!routeChecks(request, path, "/livez", HealthCheckNames.LIVEZ)
+                && !routeChecks(request, path, "/readyz", HealthCheckNames.READYZ)) {
             notFound(request);
         }
     }
@@ -168,7 +168,7 @@ final class HttpPages implements Handler<HttpServerRequest> {
     }
 
     private void version(HttpServerRequest request) {
-        ApiSettings.Version version = loop.settings().version();
+        ServerVersion version = loop.settings().version();
         String cluster = loop.member().status().version().cluster();
         json(
                 request,

@@ -26,7 +26,7 @@ final class MaintenanceCalls {
 
     private static void status(GrpcCall call) {
         MemberStatus status = call.loop().member().status();
-        ApiSettings.Version version = call.loop().settings().version();
+        ServerVersion version = call.loop().settings().version();
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(Origins.of(status).header(status.store().revision()))
                 .setVersion(version.server())

@@ -67,11 +67,11 @@ public final class Metrics {
         public static final Options DEFAULT = new Options(false, Duration.ofMillis(300));
     }
 
-    public Metrics(ApiSettings.Version version) {
+    public Metrics(ServerVersion version) {
         this(version, Options.DEFAULT);
     }
 
-    public Metrics(ApiSettings.Version version, Options options) {
+    public Metrics(ServerVersion version, Options options) {
         this.options = options;
         clientRequests =
                 families.counter("etcd_server_client_requests_total", "Client requests.", "type", "client_api_version");

@@ -1,12 +1,12 @@
 package dev.akkad.lab;
 
 import dev.akkad.member.Clock;
-import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberNode;
 import dev.akkad.member.MemberPorts;
 import dev.akkad.member.PeerTransport;
 import dev.akkad.member.Surroundings;
+import dev.akkad.member.Victim;
 import dev.akkad.store.JournalLog;
 import java.io.Closeable;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.akkad.lab;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.member.MemberInfo;
+import dev.akkad.member.Victim;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 

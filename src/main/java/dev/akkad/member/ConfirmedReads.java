@@ -12,16 +12,16 @@ import java.util.function.LongPredicate;
  * mailbox, so that whichever incarnation reaches the index answers them.
  */
 final class ConfirmedReads {
-    private final Queue<ReadRounds.Ready> rounds = new ConcurrentLinkedQueue<>();
+    private final Queue<ConfirmedRound> rounds = new ConcurrentLinkedQueue<>();
 
-    void add(ReadRounds.Ready round) {
+    void add(ConfirmedRound round) {
         rounds.add(round);
     }
 
     /** Hands out the reads whose index is applied, in the order in which they were confirmed. */
-    void release(long appliedIndex, Consumer<List<MemberContext.Read>> read) {
-        for (Iterator<ReadRounds.Ready> waiting = rounds.iterator(); waiting.hasNext(); ) {
-            ReadRounds.Ready round = waiting.next();
+    void release(long appliedIndex, Consumer<List<PendingRead>> read) {
+        for (Iterator<ConfirmedRound> waiting = rounds.iterator(); waiting.hasNext(); ) {
+            ConfirmedRound round = waiting.next();
             if (round.index() > appliedIndex) {
                 return;
             }

@@ -13,6 +13,9 @@ import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.machine.StateHash;
+import dev.akkad.member.CheckCommand.Answered;
+import dev.akkad.member.CheckCommand.Asked;
+import dev.akkad.member.CheckCommand.CompareFirst;
 import dev.akkad.member.PeerMessage.HashAnswer;
 import dev.akkad.member.PeerMessage.HashQuestion;
 import dev.akkad.member.PeerMessage.HashState;
@@ -24,6 +27,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,28 +40,19 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One comparison at a time; the next one comes soon enough.
  */
-final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> {
-    sealed interface Command {}
+final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
-    /** This machine may be served only if it does not differ; then KeyspaceActor is told. It asks until then. */
-    record CompareFirst(Machine machine, ActorRef<KeyspaceActor.Command> keyspace) implements Command {}
-
-    /** A peer wants to know. */
-    record Asked(long from, HashQuestion question) implements Command {}
-
-    record Answered(long from, HashAnswer answer) implements Command {}
-
-    enum Timer implements Command {
+    enum Timer implements CheckCommand.Internal {
         COMPARE,
         COMPARE_COMPACTIONS,
         REPEAT
     }
 
-    private record OwnHash(Comparison comparison, Outcome outcome) implements Command {}
+    private record OwnHash(Comparison comparison, Outcome outcome) implements CheckCommand.Internal {}
 
-    private record Confirmed(Comparison comparison, Outcome outcome) implements Command {}
+    private record Confirmed(Comparison comparison, Outcome outcome) implements CheckCommand.Internal {}
 
-    private record HashedForPeer(long peer, HashQuestion question, Outcome outcome) implements Command {}
+    private record HashedForPeer(long peer, HashQuestion question, Outcome outcome) implements CheckCommand.Internal {}
 
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
 
@@ -79,7 +75,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
     private static final class Comparison {
         private final Kind kind;
         private final Machine machine;
-        private final @Nullable ActorRef<KeyspaceActor.Command> keyspace;
+        private final @Nullable ActorRef<KeyspaceCommand> keyspace;
         private final Iterator<KeyspaceHash> compactions;
         private @Nullable KeyspaceHash own;
         private @Nullable HashRound round;
@@ -87,7 +83,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         Comparison(
                 Kind kind,
                 Machine machine,
-                @Nullable ActorRef<KeyspaceActor.Command> keyspace,
+                @Nullable ActorRef<KeyspaceCommand> keyspace,
                 List<KeyspaceHash> compactions) {
             this.kind = kind;
             this.machine = machine;
@@ -104,33 +100,40 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
     }
 
     private final MemberContext member;
-    private final ActorRef<MemberGuardian.Command> guardian;
+    private final ActorRef<GuardianCommand> guardian;
     private final Readers readers;
-    private final MemberNode node;
-    private final TimerScheduler<Command> timers;
+    private final Consumer<Reply<Outcome>> readBarrier;
+    private final LongConsumer raiseCorrupt;
+    private final TimerScheduler<CheckCommand> timers;
     private final long self;
     private final SortedMap<Long, Question> questions = new TreeMap<>();
     private @Nullable Comparison comparison;
     private long compactionChecked;
 
-    static Behavior<Command> create(
-            MemberContext member, ActorRef<MemberGuardian.Command> guardian, Readers readers, MemberNode node) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new CorruptionChecks(context, timers, member, guardian, readers, node)));
+    static Behavior<CheckCommand> create(
+            MemberContext member,
+            ActorRef<GuardianCommand> guardian,
+            Readers readers,
+            Consumer<Reply<Outcome>> readBarrier,
+            LongConsumer raiseCorrupt) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new CorruptionChecks(context, timers, member, guardian, readers, readBarrier, raiseCorrupt)));
     }
 
     private CorruptionChecks(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<CheckCommand> context,
+            TimerScheduler<CheckCommand> timers,
             MemberContext member,
-            ActorRef<MemberGuardian.Command> guardian,
+            ActorRef<GuardianCommand> guardian,
             Readers readers,
-            MemberNode node) {
+            Consumer<Reply<Outcome>> readBarrier,
+            LongConsumer raiseCorrupt) {
         super(context);
         this.member = member;
         this.guardian = guardian;
         this.readers = readers;
-        this.node = node;
+        this.readBarrier = readBarrier;
+        this.raiseCorrupt = raiseCorrupt;
         this.timers = timers;
         this.self = member.settings().memberId();
         MemberSettings.Upkeep upkeep = member.settings().upkeep();
@@ -145,7 +148,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<CheckCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(CompareFirst.class, this::onCompareFirst)
                 .onMessageEquals(Timer.COMPARE, this::onCompare)
@@ -161,7 +164,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
 
     // Beginnings.
 
-    private Behavior<Command> onCompareFirst(CompareFirst first) {
+    private Behavior<CheckCommand> onCompareFirst(CompareFirst first) {
         if (comparison != null && comparison.machine == first.machine()) {
             return this; // at it
         }
@@ -176,7 +179,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         return this;
     }
 
-    private Behavior<Command> onCompare() {
+    private Behavior<CheckCommand> onCompare() {
         Machine machine = member.machine;
         if (machine != null && member.leads() && isFreeFor(Timer.COMPARE)) {
             begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
@@ -184,7 +187,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         return this;
     }
 
-    private Behavior<Command> onCompareCompactions() {
+    private Behavior<CheckCommand> onCompareCompactions() {
         Machine machine = member.machine;
         if (machine == null || !member.leads() || !isFreeFor(Timer.COMPARE_COMPACTIONS)) {
             return this;
@@ -214,8 +217,8 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
     }
 
     private void hashOwn(Comparison of) {
-        ActorRef<Command> me = getContext().getSelf();
-        readers.hash(new Reader.HashToCompare(0, 0, outcome -> me.tell(new OwnHash(of, outcome))));
+        ActorRef<CheckCommand> me = getContext().getSelf();
+        readers.hash(new ReadWork.HashToCompare(0, 0, outcome -> me.tell(new OwnHash(of, outcome))));
     }
 
     private void nextCompaction(Comparison of) {
@@ -226,7 +229,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
 
     // Asking.
 
-    private Behavior<Command> onOwnHash(OwnHash hash) {
+    private Behavior<CheckCommand> onOwnHash(OwnHash hash) {
         Comparison of = hash.comparison();
         if (of != comparison) {
             return this;
@@ -278,7 +281,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
                 kind == Kind.FIRST ? timing.electionTimeout().toMillis() : silent);
     }
 
-    private Behavior<Command> onRepeat() {
+    private Behavior<CheckCommand> onRepeat() {
         Comparison of = comparison;
         if (of == null || of.round == null) {
             timers.cancel(Timer.REPEAT);
@@ -295,7 +298,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         return this;
     }
 
-    private Behavior<Command> onAnswered(Answered answered) {
+    private Behavior<CheckCommand> onAnswered(Answered answered) {
         Comparison of = comparison;
         if (of != null && of.round != null && of.round.unanswered().contains(answered.from())) {
             long now = member.clock().monotonicMillis();
@@ -316,14 +319,14 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         switch (of.kind) {
             case FIRST -> judgeFirst(of, round);
             case PERIODIC -> {
-                ActorRef<Command> me = getContext().getSelf();
-                node.linearize(outcome -> me.tell(new Confirmed(of, outcome)));
+                ActorRef<CheckCommand> me = getContext().getSelf();
+                readBarrier.accept(outcome -> me.tell(new Confirmed(of, outcome)));
             }
             case COMPACTIONS -> judgeCompaction(of, round);
         }
     }
 
-    private Behavior<Command> onConfirmed(Confirmed confirmed) {
+    private Behavior<CheckCommand> onConfirmed(Confirmed confirmed) {
         if (confirmed.comparison() == comparison) {
             if (confirmed.outcome() instanceof Outcome.Refused refused) {
                 LOG.warn("members are not compared: {}", refused.error().text());
@@ -341,7 +344,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         comparison = null;
         HashVerdict verdict = verdict(of, round);
         if (verdict.isSuspect(self)) {
-            guardian.tell(new MemberGuardian.Fatal(
+            guardian.tell(new GuardianCommand.Fatal(
                     Ending.REFUSED, Long.toHexString(self) + " found data inconsistency with peers", null));
             return;
         }
@@ -351,7 +354,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
     private void passed(Comparison of, int compared) {
         if (of.keyspace != null) {
             LOG.info("initial corruption checking passed; no corruption, {} peers checked", compared);
-            of.keyspace.tell(new KeyspaceActor.Compared(of.machine));
+            of.keyspace.tell(new KeyspaceCommand.Compared(of.machine));
         }
     }
 
@@ -366,7 +369,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
                 && before.compactRevision() == after.compactRevision()
                 && before.hash() != after.hash()) {
             LOG.warn("found hash mismatch: two hashes of the own keys at {}", before.revision());
-            node.raiseCorrupt(self);
+            raiseCorrupt.accept(self);
             return;
         }
         for (var answer : round.answers().entrySet()) {
@@ -376,12 +379,12 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
                         Long.toHexString(answer.getKey()),
                         answer.getValue(),
                         after);
-                node.raiseCorrupt(answer.getKey());
+                raiseCorrupt.accept(answer.getKey());
                 return;
             }
         }
         HashVerdict verdict = verdict(of, round);
-        verdict.blamed().forEach(node::raiseCorrupt);
+        verdict.blamed().forEach(raiseCorrupt::accept);
         LOG.info("finished peer corruption check at {}: {} peers checked", before.revision(), verdict.compared());
     }
 
@@ -392,7 +395,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
 
     private void judgeCompaction(Comparison of, HashRound round) {
         HashVerdict verdict = verdict(of, round);
-        verdict.blamed().forEach(node::raiseCorrupt);
+        verdict.blamed().forEach(raiseCorrupt::accept);
         if (verdict.isComplete(round.members())) {
             compactionChecked = Math.max(compactionChecked, round.revision());
         }
@@ -427,7 +430,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
 
     // Answering.
 
-    private Behavior<Command> onAsked(Asked asked) {
+    private Behavior<CheckCommand> onAsked(Asked asked) {
         HashQuestion question = asked.question();
         Question known = questions.get(asked.from());
         if (known != null && known.isAnswered(question)) {
@@ -439,8 +442,8 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
                 questions.clear();
             }
             questions.put(asked.from(), new Question(question, null, 0));
-            ActorRef<Command> me = getContext().getSelf();
-            readers.hash(new Reader.HashToCompare(
+            ActorRef<CheckCommand> me = getContext().getSelf();
+            readers.hash(new ReadWork.HashToCompare(
                     question.revision(),
                     question.compactRevision(),
                     outcome -> me.tell(new HashedForPeer(asked.from(), question, outcome))));
@@ -450,7 +453,7 @@ final class CorruptionChecks extends AbstractBehavior<CorruptionChecks.Command> 
         return this;
     }
 
-    private Behavior<Command> onHashedForPeer(HashedForPeer hashed) {
+    private Behavior<CheckCommand> onHashedForPeer(HashedForPeer hashed) {
         HashAnswer answer = answer(hashed.question().correlation(), hashed.outcome());
         Question question =
                 new Question(hashed.question(), answer, member.clock().monotonicMillis());

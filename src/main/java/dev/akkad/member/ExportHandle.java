@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class ExportHandle implements Export {
     private final ExportListener listener;
     private final Consumer<ExportHandle> whenClosed;
-    private final AtomicReference<@Nullable ActorRef<ExportSession.Command>> session = new AtomicReference<>();
+    private final AtomicReference<@Nullable ActorRef<ExportCommand>> session = new AtomicReference<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** @param whenClosed told once, when nobody waits for the copy any more */
@@ -29,10 +29,10 @@ final class ExportHandle implements Export {
     }
 
     /** From the session itself, before it does anything: who asks for a piece of a copy that is open is heard. */
-    void connect(ActorRef<ExportSession.Command> started) {
+    void connect(ActorRef<ExportCommand> started) {
         session.set(started);
         if (closed.get()) {
-            started.tell(ExportSession.Close.INSTANCE);
+            started.tell(ExportCommand.Close.INSTANCE);
         }
     }
 
@@ -45,9 +45,9 @@ final class ExportHandle implements Export {
 
     @Override
     public void next() {
-        ActorRef<ExportSession.Command> reader = session.get();
+        ActorRef<ExportCommand> reader = session.get();
         if (reader != null) {
-            reader.tell(ExportSession.Next.INSTANCE);
+            reader.tell(ExportCommand.Next.INSTANCE);
         }
     }
 
@@ -56,9 +56,9 @@ final class ExportHandle implements Export {
         if (!closed.getAndSet(true)) {
             whenClosed.accept(this);
         }
-        ActorRef<ExportSession.Command> reader = session.get();
+        ActorRef<ExportCommand> reader = session.get();
         if (reader != null) {
-            reader.tell(ExportSession.Close.INSTANCE);
+            reader.tell(ExportCommand.Close.INSTANCE);
         }
     }
 }

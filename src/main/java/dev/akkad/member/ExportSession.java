@@ -9,6 +9,8 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.member.ExportCommand.Close;
+import dev.akkad.member.ExportCommand.Next;
 import dev.akkad.store.CheckpointStore;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -18,34 +20,22 @@ import org.jspecify.annotations.Nullable;
  * Copies the store for one client: waits until what was applied is on disk, takes a picture, counts what it will be,
  * and reads it piece by piece as the client asks. A failure ends the copy, never the member.
  */
-final class ExportSession extends AbstractBehavior<ExportSession.Command> {
+final class ExportSession extends AbstractBehavior<ExportCommand> {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
     private static final int RECORDS_AT_ONCE = 4096;
     private static final int PIECE_BYTES = 256 * 1024;
 
-    sealed interface Command {}
-
-    /** The client wants the next piece. */
-    enum Next implements Command {
+    private enum Look implements ExportCommand.Internal {
         INSTANCE
     }
 
-    /** The client is done, or gone. */
-    enum Close implements Command {
-        INSTANCE
-    }
-
-    private enum Look implements Command {
-        INSTANCE
-    }
-
-    private enum Measure implements Command {
+    private enum Measure implements ExportCommand.Internal {
         INSTANCE
     }
 
     private final MemberContext member;
     private final ExportHandle handle;
-    private final TimerScheduler<Command> timers;
+    private final TimerScheduler<ExportCommand> timers;
     private final Runnable onStop;
     private final long wantedIndex;
     private final long patienceEndsMillis;
@@ -54,14 +44,14 @@ final class ExportSession extends AbstractBehavior<ExportSession.Command> {
     private long openedNanos;
 
     /** @param onStop runs once when the session is over, however it ends */
-    static Behavior<Command> create(MemberContext member, ExportHandle handle, Runnable onStop) {
+    static Behavior<ExportCommand> create(MemberContext member, ExportHandle handle, Runnable onStop) {
         return Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new ExportSession(context, timers, member, handle, onStop)));
     }
 
     private ExportSession(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<ExportCommand> context,
+            TimerScheduler<ExportCommand> timers,
             MemberContext member,
             ExportHandle handle,
             Runnable onStop) {
@@ -79,7 +69,7 @@ final class ExportSession extends AbstractBehavior<ExportSession.Command> {
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<ExportCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Look.INSTANCE, this::onLook)
                 .onMessageEquals(Measure.INSTANCE, this::onMeasure)
@@ -90,7 +80,7 @@ final class ExportSession extends AbstractBehavior<ExportSession.Command> {
     }
 
     /** What clients were told is applied must be in the copy, and the disk follows a little behind. */
-    private Behavior<Command> onLook() {
+    private Behavior<ExportCommand> onLook() {
         CheckpointStore store = member.store();
         if (store == null || store.durableIndex() < wantedIndex) {
             if (member.clock().monotonicMillis() > patienceEndsMillis) {
@@ -109,7 +99,7 @@ final class ExportSession extends AbstractBehavior<ExportSession.Command> {
         return this;
     }
 
-    private Behavior<Command> onMeasure() {
+    private Behavior<ExportCommand> onMeasure() {
         CheckpointStore.EtcdFile open = file;
         if (open == null || measured) {
             return this;
@@ -127,7 +117,7 @@ final class ExportSession extends AbstractBehavior<ExportSession.Command> {
         return this;
     }
 
-    private Behavior<Command> onNext() {
+    private Behavior<ExportCommand> onNext() {
         CheckpointStore.EtcdFile open = file;
         if (open == null || !measured) {
             return this;
@@ -144,17 +134,17 @@ final class ExportSession extends AbstractBehavior<ExportSession.Command> {
         }
     }
 
-    private Behavior<Command> fail(RuntimeException e) {
+    private Behavior<ExportCommand> fail(RuntimeException e) {
         getContext().getLog().warn("cannot copy the store: {}", e.toString());
         return end(EtcdError.COPY_FAILED);
     }
 
-    private Behavior<Command> end(EtcdError error) {
+    private Behavior<ExportCommand> end(EtcdError error) {
         handle.fail(error);
         return Behaviors.stopped();
     }
 
-    private Behavior<Command> onStopped() {
+    private Behavior<ExportCommand> onStopped() {
         CheckpointStore.EtcdFile open = file;
         file = null;
         if (open != null) {

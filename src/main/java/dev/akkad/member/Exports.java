@@ -10,14 +10,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Exports {
     static final int SESSIONS_MAX = 4;
 
-    private final ActorContext<MemberGuardian.Command> context;
+    private final ActorContext<GuardianCommand> context;
     private final MemberContext member;
     private final Supervision supervision;
     private final DispatcherSelector dispatcher;
     private final AtomicInteger running = new AtomicInteger();
 
     Exports(
-            ActorContext<MemberGuardian.Command> context,
+            ActorContext<GuardianCommand> context,
             MemberContext member,
             Supervision supervision,
             DispatcherSelector dispatcher) {

@@ -25,33 +25,31 @@ import org.slf4j.LoggerFactory;
  * without limit until a majority of the founders, itself included, is there: no leader could exist without them, and
  * who starts slowly may be the one that knows it.
  */
-final class FoundingCheck extends AbstractBehavior<RaftMember.Command> {
+final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(FoundingCheck.class);
     private static final Duration REPEAT = Duration.ofMillis(50);
 
     private final MemberContext member;
-    private final ActorRef<MemberGuardian.Command> guardian;
-    private final TimerScheduler<RaftMember.Command> timers;
-    private final Supplier<Behavior<RaftMember.Command>> next;
+    private final ActorRef<GuardianCommand> guardian;
+    private final TimerScheduler<RaftCommand> timers;
+    private final Supplier<Behavior<RaftCommand>> next;
     private final Set<Long> silent = new TreeSet<>();
     private final int silentMax;
     private long asksLeft;
 
     /** @param next what to become when nobody objects */
-    static Behavior<RaftMember.Command> create(
-            MemberContext member,
-            ActorRef<MemberGuardian.Command> guardian,
-            Supplier<Behavior<RaftMember.Command>> next) {
+    static Behavior<RaftCommand> create(
+            MemberContext member, ActorRef<GuardianCommand> guardian, Supplier<Behavior<RaftCommand>> next) {
         return Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new FoundingCheck(context, timers, member, guardian, next).ask()));
     }
 
     private FoundingCheck(
-            ActorContext<RaftMember.Command> context,
-            TimerScheduler<RaftMember.Command> timers,
+            ActorContext<RaftCommand> context,
+            TimerScheduler<RaftCommand> timers,
             MemberContext member,
-            ActorRef<MemberGuardian.Command> guardian,
-            Supplier<Behavior<RaftMember.Command>> next) {
+            ActorRef<GuardianCommand> guardian,
+            Supplier<Behavior<RaftCommand>> next) {
         super(context);
         this.member = member;
         this.guardian = guardian;
@@ -69,15 +67,15 @@ final class FoundingCheck extends AbstractBehavior<RaftMember.Command> {
     }
 
     @Override
-    public Receive<RaftMember.Command> createReceive() {
+    public Receive<RaftCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(RaftMember.AskAgain.INSTANCE, this::ask)
-                .onMessage(RaftMember.PeerKnows.class, this::onPeerKnows)
-                .onMessage(RaftMember.HandOver.class, request -> {
+                .onMessage(RaftCommand.PeerKnows.class, this::onPeerKnows)
+                .onMessage(RaftCommand.HandOver.class, request -> {
                     request.done().run(); // it leads nobody
                     return this;
                 })
-                .onMessage(RaftMember.Crash.class, crash -> {
+                .onMessage(RaftCommand.Crash.class, crash -> {
                     throw new IllegalStateException("crash injected: " + crash.reason());
                 })
                 .onAnyMessage(any -> this) // nothing is promised yet; peers and clients repeat themselves
@@ -85,7 +83,7 @@ final class FoundingCheck extends AbstractBehavior<RaftMember.Command> {
                 .build();
     }
 
-    private Behavior<RaftMember.Command> ask() {
+    private Behavior<RaftCommand> ask() {
         if (isAnswered()) {
             timers.cancelAll();
             return next.get();
@@ -109,10 +107,10 @@ final class FoundingCheck extends AbstractBehavior<RaftMember.Command> {
         return silent.isEmpty() || asksLeft <= 0 && (silent.size() <= silentMax || Defect.FOUNDS_UNANSWERED.isOn());
     }
 
-    private Behavior<RaftMember.Command> onPeerKnows(RaftMember.PeerKnows answer) {
+    private Behavior<RaftCommand> onPeerKnows(RaftCommand.PeerKnows answer) {
         if (answer.started()) {
             String id = Long.toHexString(member.settings().memberId());
-            guardian.tell(new MemberGuardian.Fatal(
+            guardian.tell(new GuardianCommand.Fatal(
                     Ending.FORGOTTEN, "member " + id + " has already been bootstrapped", null));
             return Behaviors.empty(); // the guardian ends the member
         }

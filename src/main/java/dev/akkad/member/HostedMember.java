@@ -42,8 +42,8 @@ public final class HostedMember {
     }
 
     /** The guardian needs what can only be made with the ActorSystem: it begins when {@link #start} tells it to. */
-    public static Behavior<MemberGuardian.Command> root() {
-        return Behaviors.receive(MemberGuardian.Command.class)
+    public static Behavior<GuardianCommand> root() {
+        return Behaviors.receive(GuardianCommand.class)
                 .onMessage(
                         MemberGuardian.Start.class,
                         start ->
@@ -57,7 +57,7 @@ public final class HostedMember {
      * @param secrets chance that nobody can predict
      */
     public void start(
-            ActorSystem<MemberGuardian.Command> system,
+            ActorSystem<GuardianCommand> system,
             JournalLog journal,
             PeerTransport transport,
             MemberPorts ports,
@@ -67,7 +67,7 @@ public final class HostedMember {
 
     /** @param supervision shared with actors that the host has started itself */
     void start(
-            ActorSystem<MemberGuardian.Command> system,
+            ActorSystem<GuardianCommand> system,
             JournalLog journal,
             PeerTransport transport,
             MemberPorts ports,
@@ -95,9 +95,9 @@ public final class HostedMember {
     }
 
     /** Has a system end for which another one is to come: requests wait for it, watch streams are resumed there. */
-    public void retire(ActorSystem<MemberGuardian.Command> system) {
+    public void retire(ActorSystem<GuardianCommand> system) {
         node.endWatches(EtcdError.LEADER_CHANGED);
-        system.tell(MemberGuardian.Retire.INSTANCE);
+        system.tell(GuardianCommand.Retire.INSTANCE);
     }
 
     public MemberNode node() {

@@ -6,13 +6,13 @@ import akka.actor.typed.Behavior;
 public interface Interception {
     Interception NONE = new Interception() {
         @Override
-        public <T> Behavior<T> around(MemberGuardian.Victim kind, Behavior<T> behavior) {
+        public <T> Behavior<T> around(Victim kind, Behavior<T> behavior) {
             return behavior;
         }
     };
 
     /** @param behavior with its supervision: what comes back is outside of that, and outlives restarts */
-    <T> Behavior<T> around(MemberGuardian.Victim kind, Behavior<T> behavior);
+    <T> Behavior<T> around(Victim kind, Behavior<T> behavior);
 
     /**
      * For every actor that is restarted when it fails.

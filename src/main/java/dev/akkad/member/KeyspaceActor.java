@@ -20,11 +20,21 @@ import dev.akkad.machine.NewerProtocolException;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.watch.HubCommand;
+import dev.akkad.member.KeyspaceCommand.Apply;
+import dev.akkad.member.KeyspaceCommand.CompactionHashed;
+import dev.akkad.member.KeyspaceCommand.Compared;
+import dev.akkad.member.KeyspaceCommand.Crash;
+import dev.akkad.member.KeyspaceCommand.Defragment;
+import dev.akkad.member.KeyspaceCommand.Defragmented;
+import dev.akkad.member.KeyspaceCommand.ReadsConfirmed;
+import dev.akkad.member.KeyspaceCommand.ReportLeases;
+import dev.akkad.member.KeyspaceCommand.ReportTo;
+import dev.akkad.member.KeyspaceCommand.StoreWritten;
+import dev.akkad.member.KeyspaceCommand.ToHub;
 import dev.akkad.member.watch.HubStarted;
+import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchHub;
 import dev.akkad.member.watch.WatchLane;
-import dev.akkad.member.watch.WatchSessions;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.store.CheckpointStore;
@@ -43,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * behind. A restarted KeyspaceActor opens the store at its durable state and asks RaftMember for what was committed
  * after it; until it stands where its former life stood, the old machine answers reads.
  */
-public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command> {
+public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     /** Applied effects gather this long before they go to disk: one synced write for many entries. */
     private static final Duration STORE_INTERVAL = Duration.ofMillis(50);
 
@@ -52,61 +62,21 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     /** Who asks for the store to be rewritten hears so long after, that it is under way. */
     private static final Duration DEFRAGMENT_ANSWER = Duration.ofSeconds(2);
 
-    /** What this actor understands. */
-    public sealed interface Command {}
-
-    /** Committed entries in order; those already applied are skipped. */
-    record Apply(List<Entry> entries) implements Command {}
-
-    /** Reads wait in {@link ConfirmedReads}. */
-    enum ReadsConfirmed implements Command {
+    private enum CompareFirst implements KeyspaceCommand.Internal {
         INSTANCE
     }
 
-    /** RaftMember started (again) and must know where to go on. */
-    record ReportTo(ActorRef<RaftMember.Command> raft) implements Command {}
+    private record DefragmentGoesOn(long id) implements KeyspaceCommand.Internal {}
 
-    /** A watch session speaks to the hub. */
-    record ToHub(HubCommand command) implements Command {}
-
-    /** LeaseManager started again and must know all leases. */
-    enum ReportLeases implements Command {
+    private enum HubTurn implements KeyspaceCommand.Internal {
         INSTANCE
     }
 
-    record StoreWritten(long durableIndex) implements Command {}
-
-    /** The hash of a compaction of this machine is computed, or lost: what it made invisible may go. */
-    record CompactionHashed(Machine machine) implements Command {}
-
-    /** A client wants the store rewritten; answered through {@link Pending} under {@code id}. */
-    record Defragment(long id) implements Command {}
-
-    enum Defragmented implements Command {
+    private enum Seal implements KeyspaceCommand.Internal {
         INSTANCE
     }
 
-    private enum CompareFirst implements Command {
-        INSTANCE
-    }
-
-    /** This machine does not differ from those of the others. */
-    record Compared(Machine machine) implements Command {}
-
-    private record DefragmentGoesOn(long id) implements Command {}
-
-    /** Fault injection: dies as if a bug had struck. */
-    record Crash(String reason) implements Command {}
-
-    private enum HubTurn implements Command {
-        INSTANCE
-    }
-
-    private enum Seal implements Command {
-        INSTANCE
-    }
-
-    private enum CompactSome implements Command {
+    private enum CompactSome implements KeyspaceCommand.Internal {
         INSTANCE
     }
 
@@ -122,13 +92,13 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
      */
     record Parts(
             MemberContext member,
-            ActorRef<MemberGuardian.Command> guardian,
+            ActorRef<GuardianCommand> guardian,
             MemberPorts.StoreSource stores,
             Readers readers,
             WatchLane watches,
-            ActorRef<LeaseManager.Command> leases,
-            ActorRef<Reclaimer.Command> reclaimer,
-            ActorRef<CorruptionChecks.Command> checks,
+            ActorRef<LeaseCommand> leases,
+            ActorRef<ReclaimCommand> reclaimer,
+            ActorRef<CheckCommand> checks,
             Supervision supervision) {}
 
     private record Answer(long id, Outcome outcome) {}
@@ -138,8 +108,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
 
     private final MemberContext member;
     private final Parts parts;
-    private final ActorRef<MemberGuardian.Command> guardian;
-    private final TimerScheduler<Command> timers;
+    private final ActorRef<GuardianCommand> guardian;
+    private final TimerScheduler<KeyspaceCommand> timers;
     private final CheckpointStore store;
     private final WriteBehind batches;
     private final ActorRef<StoreWriter.Write> writer;
@@ -148,19 +118,19 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     private final Machine machine;
     private final Upkeeper upkeep;
     private @Nullable WatchHub hub;
-    private ActorRef<RaftMember.Command> raft;
+    private ActorRef<RaftCommand> raft;
     private boolean serving;
     private boolean writing;
     private int unconfirmed;
 
     /** @param parts what one life is given by the guardian and the next finds again */
-    static Behavior<Command> create(Parts parts) {
+    static Behavior<KeyspaceCommand> create(Parts parts) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             try {
                 return new KeyspaceActor(context, timers, parts, openStore(parts));
             } catch (IOException | UncheckedIOException e) {
                 parts.guardian()
-                        .tell(new MemberGuardian.Fatal(Ending.DISK, "cannot open the store: " + e.getMessage(), e));
+                        .tell(new GuardianCommand.Fatal(Ending.DISK, "cannot open the store: " + e.getMessage(), e));
                 return Behaviors.empty();
             } catch (NewerProtocolException e) {
                 return endedBy(e, parts);
@@ -169,9 +139,9 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     }
 
     /** It would differ from the others if it left out what it cannot read, and fail for ever if it tried again. */
-    private static Behavior<Command> endedBy(NewerProtocolException unknown, Parts parts) {
+    private static Behavior<KeyspaceCommand> endedBy(NewerProtocolException unknown, Parts parts) {
         parts.guardian()
-                .tell(new MemberGuardian.Fatal(Ending.REFUSED, "cannot read the log: " + unknown.getMessage(), null));
+                .tell(new GuardianCommand.Fatal(Ending.REFUSED, "cannot read the log: " + unknown.getMessage(), null));
         return Behaviors.empty();
     }
 
@@ -191,7 +161,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     }
 
     private KeyspaceActor(
-            ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts, CheckpointStore store) {
+            ActorContext<KeyspaceCommand> context,
+            TimerScheduler<KeyspaceCommand> timers,
+            Parts parts,
+            CheckpointStore store) {
         super(context);
         this.member = parts.member();
         this.parts = parts;
@@ -240,7 +213,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
     private void serve() {
         serving = true;
         defragmentIfWorthIt();
-        guardian.tell(new MemberGuardian.KeyspaceStarted(getContext().getSelf()));
+        guardian.tell(new GuardianCommand.KeyspaceStarted(getContext().getSelf()));
         publish();
     }
 
@@ -267,17 +240,17 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         member.meters.keys().live = machine::liveKeys;
         member.meters.keys().authRevision = () -> machine.accounts().revision();
         // Before the index: a lease that an entry up to there has ended is not renewed any more.
-        parts.leases().tell(new LeaseManager.Facts(machine.leases()));
+        parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
         member.appliedIndex = machine.appliedIndex();
         hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
-        ActorRef<Command> self = getContext().getSelf();
+        ActorRef<KeyspaceCommand> self = getContext().getSelf();
         parts.watches().tell(new HubStarted(command -> self.tell(new ToHub(command)), hub.token()));
-        guardian.tell(MemberGuardian.MembersChanged.INSTANCE);
+        guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         member.opening.opened();
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<KeyspaceCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Apply.class, this::onApply)
                 .onMessageEquals(ReadsConfirmed.INSTANCE, this::releaseReads)
@@ -298,7 +271,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
                 .build();
     }
 
-    private Behavior<Command> onApply(Apply batch) {
+    private Behavior<KeyspaceCommand> onApply(Apply batch) {
         try (AnswerBatch answers = new AnswerBatch(member, batch.entries().size())) {
             return apply(batch, answers);
         } catch (NewerProtocolException e) {
@@ -306,7 +279,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         }
     }
 
-    private Behavior<Command> apply(Apply batch, AnswerBatch answers) {
+    private Behavior<KeyspaceCommand> apply(Apply batch, AnswerBatch answers) {
         if (batch.entries().get(0).index() > machine.appliedIndex() + 1) {
             return this; // fed to a former life; RaftMember has been told where this one stands
         }
@@ -344,10 +317,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         }
         hub.flush();
         if (!leaseChanges.isEmpty()) {
-            parts.leases().tell(new LeaseManager.Changed(leaseChanges));
+            parts.leases().tell(new LeaseCommand.Changed(leaseChanges));
         }
         if (membersChanged) {
-            guardian.tell(MemberGuardian.MembersChanged.INSTANCE);
+            guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         }
         member.appliedIndex = machine.appliedIndex();
     }
@@ -393,7 +366,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
             changes.forEach(member.identities.tokens()::apply);
         }
         if (hub != null && changes.contains(new AuthChange.RightsChanged())) {
-            parts.watches().tell(WatchSessions.Recheck.INSTANCE);
+            parts.watches().tell(SessionsCommand.Recheck.INSTANCE);
         }
     }
 
@@ -422,28 +395,28 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         };
     }
 
-    private Behavior<Command> releaseReads() {
+    private Behavior<KeyspaceCommand> releaseReads() {
         if (hub != null) { // before that, readers are not shown this machine
             member.confirmedReads.release(machine.appliedIndex(), readers::read);
         }
         return this;
     }
 
-    private Behavior<Command> onToHub(ToHub message) {
+    private Behavior<KeyspaceCommand> onToHub(ToHub message) {
         if (hub != null && hub.handle(message.command())) {
             getContext().getSelf().tell(HubTurn.INSTANCE);
         }
         return this;
     }
 
-    private Behavior<Command> onHubTurn() {
+    private Behavior<KeyspaceCommand> onHubTurn() {
         if (hub != null && hub.takeTurn()) {
             getContext().getSelf().tell(HubTurn.INSTANCE);
         }
         return this;
     }
 
-    private Behavior<Command> onSeal() {
+    private Behavior<KeyspaceCommand> onSeal() {
         if (!writing) {
             CheckpointStore.Sealed sealed = store.seal();
             if (sealed != null) {
@@ -457,10 +430,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         return this;
     }
 
-    private Behavior<Command> onStoreWritten(StoreWritten written) {
+    private Behavior<KeyspaceCommand> onStoreWritten(StoreWritten written) {
         writing = false;
         upkeep.written();
-        raft.tell(new RaftMember.StoreDurable(written.durableIndex()));
+        raft.tell(new RaftCommand.StoreDurable(written.durableIndex()));
         advanceDefragment();
         confirm();
         return this;
@@ -473,11 +446,11 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
             return;
         }
         for (; unconfirmed > 0; unconfirmed--) {
-            raft.tell(new RaftMember.Applied(machine.appliedIndex(), store.durableIndex()));
+            raft.tell(new RaftCommand.Applied(machine.appliedIndex(), store.durableIndex()));
         }
     }
 
-    private Behavior<Command> onCompactSome() {
+    private Behavior<KeyspaceCommand> onCompactSome() {
         if (upkeep.isHashing()) {
             return this; // the hash tells when it is there
         }
@@ -511,12 +484,12 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         });
     }
 
-    private Behavior<Command> onCompactionHashed(CompactionHashed hashed) {
+    private Behavior<KeyspaceCommand> onCompactionHashed(CompactionHashed hashed) {
         upkeep.hashed(hashed.machine());
         return onCompactSome();
     }
 
-    private Behavior<Command> onDefragment(Defragment defragment) {
+    private Behavior<KeyspaceCommand> onDefragment(Defragment defragment) {
         if (!member.pending.isWaiting(defragment.id())) {
             return this;
         }
@@ -526,7 +499,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         return this;
     }
 
-    private Behavior<Command> onDefragmentGoesOn(DefragmentGoesOn defragment) {
+    private Behavior<KeyspaceCommand> onDefragmentGoesOn(DefragmentGoesOn defragment) {
         boolean isStuck = member.spaceLow() && !batches.isEmpty();
         member.pending.complete(
                 defragment.id(),
@@ -536,7 +509,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         return this;
     }
 
-    private Behavior<Command> onDefragmented() {
+    private Behavior<KeyspaceCommand> onDefragmented() {
         upkeep.defragmented();
         advanceDefragment();
         return this;
@@ -549,13 +522,12 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         }
     }
 
-    private Behavior<Command> onCompareFirst() {
-        parts.checks()
-                .tell(new CorruptionChecks.CompareFirst(machine, getContext().getSelf()));
+    private Behavior<KeyspaceCommand> onCompareFirst() {
+        parts.checks().tell(new CheckCommand.CompareFirst(machine, getContext().getSelf()));
         return this;
     }
 
-    private Behavior<Command> onCompared(Compared compared) {
+    private Behavior<KeyspaceCommand> onCompared(Compared compared) {
         if (compared.machine() == machine && !serving) {
             timers.cancel(CompareFirst.INSTANCE);
             serve();
@@ -563,25 +535,25 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceActor.Command>
         return this;
     }
 
-    private Behavior<Command> onReportTo(ReportTo report) {
+    private Behavior<KeyspaceCommand> onReportTo(ReportTo report) {
         raft = report.raft();
         unconfirmed = 0;
         if (!serving) {
             return this; // asked again when this machine may serve
         }
-        raft.tell(new RaftMember.ApplyFrom(machine.appliedIndex(), getContext().getSelf()));
+        raft.tell(new RaftCommand.ApplyFrom(machine.appliedIndex(), getContext().getSelf()));
         return this;
     }
 
     /** Through the guardian, as every change: so that facts and changes arrive in order. */
-    private Behavior<Command> onReportLeases() {
+    private Behavior<KeyspaceCommand> onReportLeases() {
         if (hub != null) { // before that, this machine may stand behind the one before it
-            parts.leases().tell(new LeaseManager.Facts(machine.leases()));
+            parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
         }
         return this;
     }
 
-    private Behavior<Command> onCrash(Crash crash) {
+    private Behavior<KeyspaceCommand> onCrash(Crash crash) {
         throw new IllegalStateException("crash injected: " + crash.reason());
     }
 }

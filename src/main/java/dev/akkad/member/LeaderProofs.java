@@ -31,10 +31,10 @@ final class LeaderProofs {
      * @param ready reads of a round that the leader has answered
      * @return those that wait for the machine
      */
-    List<MemberContext.Read> answer(MemberContext member, Raft raft, ReadRounds.Ready ready) {
-        List<MemberContext.Read> others = new ArrayList<>(ready.reads().size());
-        for (MemberContext.Read read : ready.reads()) {
-            MemberContext.LeaderProof proof = read.proof();
+    List<PendingRead> answer(MemberContext member, Raft raft, ConfirmedRound ready) {
+        List<PendingRead> others = new ArrayList<>(ready.reads().size());
+        for (PendingRead read : ready.reads()) {
+            LeaderProof proof = read.proof();
             if (proof == null) {
                 others.add(read);
             } else if (raft.leader() != raft.id()) {

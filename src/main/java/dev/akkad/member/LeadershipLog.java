@@ -12,7 +12,7 @@ final class LeadershipLog {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLog.class);
 
     private final MemberContext member;
-    private final ActorRef<MemberGuardian.Command> guardian;
+    private final ActorRef<GuardianCommand> guardian;
     private boolean established;
     private long lastTickMillis;
     private long leaderlessSinceMillis;
@@ -20,7 +20,7 @@ final class LeadershipLog {
     private long changeTerm;
     private long changeIndex;
 
-    LeadershipLog(MemberContext member, ActorRef<MemberGuardian.Command> guardian) {
+    LeadershipLog(MemberContext member, ActorRef<GuardianCommand> guardian) {
         this.member = member;
         this.guardian = guardian;
     }
@@ -78,7 +78,7 @@ final class LeadershipLog {
         boolean isConfirmed = raft.isChangeConfirmed() || Defect.REMOVED_LEAVES_EARLY.isOn();
         if (member.changeConfirmed != isConfirmed) {
             member.changeConfirmed = isConfirmed;
-            guardian.tell(MemberGuardian.MembersChanged.INSTANCE);
+            guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         }
     }
 
@@ -95,19 +95,19 @@ final class LeadershipLog {
 
     /** Publishes what changed. @return whether a leader was found that was not known before */
     boolean observe(Raft raft) {
-        MemberContext.RaftView old = member.raftView;
+        RaftView old = member.raftView;
         boolean learner = raft.membership().learners().contains(raft.id());
         boolean changed = old.leader() != raft.leader();
         boolean wasEstablished = established;
         established = isEstablished(raft);
         if (established != wasEstablished && !changed) {
-            guardian.tell(new MemberGuardian.LeadershipChanged(raft.term(), raft.leader(), established));
+            guardian.tell(new GuardianCommand.LeadershipChanged(raft.term(), raft.leader(), established));
         }
         if (!changed && old.term() == raft.term() && old.committed() == raft.committed() && old.learner() == learner) {
             return false;
         }
         boolean found = changed && raft.leader() != 0;
-        member.raftView = new MemberContext.RaftView(
+        member.raftView = new RaftView(
                 raft.term(),
                 raft.leader(),
                 raft.committed(),
@@ -115,7 +115,7 @@ final class LeadershipLog {
                 found ? member.clock().monotonicMillis() : old.leaderSinceMillis(),
                 learner);
         if (changed || old.term() != raft.term()) {
-            guardian.tell(new MemberGuardian.LeadershipChanged(raft.term(), raft.leader(), established));
+            guardian.tell(new GuardianCommand.LeadershipChanged(raft.term(), raft.leader(), established));
         }
         if (changed) {
             noteLeader(raft.leader());

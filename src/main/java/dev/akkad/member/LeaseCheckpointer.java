@@ -35,8 +35,8 @@ final class LeaseCheckpointer {
 
     private final MemberContext member;
     private final Kept kept;
-    private final ActorRef<LeaseManager.Command> manager;
-    private final ActorRef<RaftMember.Command> raft;
+    private final ActorRef<LeaseCommand> manager;
+    private final ActorRef<RaftCommand> raft;
     private final long intervalMillis;
     /** By lease. Lost with the actor; unanswered renewals are asked for again. */
     private final SortedMap<Long, Set<LeaseManager.Renewal>> held = new TreeMap<>();
@@ -44,11 +44,7 @@ final class LeaseCheckpointer {
     /** Null unless this member leads and uses checkpoints. */
     private @Nullable CheckpointPlan plan;
 
-    LeaseCheckpointer(
-            MemberContext member,
-            Kept kept,
-            ActorRef<LeaseManager.Command> manager,
-            ActorRef<RaftMember.Command> raft) {
+    LeaseCheckpointer(MemberContext member, Kept kept, ActorRef<LeaseCommand> manager, ActorRef<RaftCommand> raft) {
         this.member = member;
         this.kept = kept;
         this.manager = manager;
@@ -166,6 +162,6 @@ final class LeaseCheckpointer {
     }
 
     private void propose(long id, Request request) {
-        raft.tell(new RaftMember.ProposeInTerm(kept.term, List.of(EntryCodec.encode(id, Asker.SELF, request))));
+        raft.tell(new RaftCommand.ProposeInTerm(kept.term, List.of(EntryCodec.encode(id, Asker.SELF, request))));
     }
 }

@@ -19,6 +19,14 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.LeaseCommand.Changed;
+import dev.akkad.member.LeaseCommand.Crash;
+import dev.akkad.member.LeaseCommand.Facts;
+import dev.akkad.member.LeaseCommand.FromPeer;
+import dev.akkad.member.LeaseCommand.KeepAlive;
+import dev.akkad.member.LeaseCommand.LeadershipChanged;
+import dev.akkad.member.LeaseCommand.ListLeases;
+import dev.akkad.member.LeaseCommand.TimeToLive;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.wire.EntryCodec;
 import java.time.Duration;
@@ -45,43 +53,13 @@ import org.jspecify.annotations.Nullable;
  * ({@link LeaderProofs}), none is revoked while a renewal that came in time is under way, and time in which the whole
  * member stood still does not count ({@link HeardTime}).
  */
-public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
+public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     /** etcd's pace: twice a second, at most 500 leases a round (semantics 8.4). */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     private static final int REVOKES_MAX = 500;
 
-    /** What this actor understands. */
-    public sealed interface Command {}
-
-    /** All facts, after the machine was (re)opened. */
-    record Facts(List<Lease> leases) implements Command {}
-
-    /** Facts that changed, in order. */
-    record Changed(List<LeaseChange> changes) implements Command {}
-
-    /** @param established whether an entry of this term is applied here, if this member leads */
-    record LeadershipChanged(long term, boolean leads, boolean established) implements Command {}
-
-    /**
-     * A client's keep-alive; answered through {@link Pending} under {@code id}.
-     *
-     * @param revision of this member when it came: at a later one the lease may have ended
-     */
-    record KeepAlive(long id, long leaseId, long revision) implements Command {}
-
-    record TimeToLive(long id, long leaseId, boolean keys) implements Command {}
-
-    /** All leases known here, soonest to expire first. */
-    record ListLeases(long id) implements Command {}
-
-    /** A lease message of a peer. */
-    record FromPeer(long from, PeerMessage message) implements Command {}
-
-    /** Fault injection: dies as if a bug had struck. */
-    record Crash(String reason) implements Command {}
-
-    enum Check implements Command {
+    enum Check implements LeaseCommand.Internal {
         INSTANCE
     }
 
@@ -92,26 +70,26 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
      * @param from 0 = a client of this member
      * @param inTime whether it is a keep-alive that came before its lease ran out
      */
-    private record Confirmed(long barrier, long from, Command command, long term, boolean inTime, boolean leads)
-            implements Command {}
+    private record Confirmed(long barrier, long from, LeaseCommand command, long term, boolean inTime, boolean leads)
+            implements LeaseCommand.Internal {}
 
     /** @param from 0 = a client of this member */
     record Renewal(long from, KeepAlive keepAlive) {}
 
     /** Every change of leases up to {@code seenIndex} was told before this. */
-    record CheckpointsDue(long seenIndex) implements Command {}
+    record CheckpointsDue(long seenIndex) implements LeaseCommand.Internal {}
 
     /** An entry is applied that clears what was checkpointed of these leases up to that round of that term. */
-    record Cleared(long term, long round, List<Long> ids) implements Command {}
+    record Cleared(long term, long round, List<Long> ids) implements LeaseCommand.Internal {}
 
     /** What this actor has begun and not ended. It outlives the actor; one life uses it at a time. */
     static final class Unfinished {
         /** What clients of this member ask for, by request id, until a while after it is answered. */
-        private final SortedMap<Long, Command> asked = new ConcurrentSkipListMap<>();
+        private final SortedMap<Long, LeaseCommand> asked = new ConcurrentSkipListMap<>();
 
-        private volatile @Nullable ActorRef<Command> manager;
+        private volatile @Nullable ActorRef<LeaseCommand> manager;
 
-        private final SortedMap<Long, Command> forwarded = new TreeMap<>();
+        private final SortedMap<Long, LeaseCommand> forwarded = new TreeMap<>();
         private final LeaseCheckpointer.Kept checkpoints = new LeaseCheckpointer.Kept();
         /** Keep-alives that came after their lease ran out, and are answered when that is revoked. */
         private final SortedMap<Long, List<Renewal>> late = new TreeMap<>();
@@ -123,16 +101,16 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         private long revokingTerm;
 
         /** On any thread. Who is told may be gone with its actor system: then the next one is. */
-        void ask(Command command) {
+        void ask(LeaseCommand command) {
             asked.put(idOf(command), command);
-            ActorRef<Command> serving = manager;
+            ActorRef<LeaseCommand> serving = manager;
             if (serving != null) {
                 serving.tell(command);
             }
         }
 
         /** From now on this one is asked, and first for what is not answered; twice does no harm. */
-        void servedBy(ActorRef<Command> next) {
+        void servedBy(ActorRef<LeaseCommand> next) {
             manager = next;
             asked.values().forEach(next::tell);
         }
@@ -152,7 +130,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     }
 
     private final MemberContext member;
-    private final ActorRef<RaftMember.Command> raft;
+    private final ActorRef<RaftCommand> raft;
     private final Unfinished unfinished;
     private final HeardTime time;
     private final LeaseCheckpointer checkpoints;
@@ -167,19 +145,19 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     private boolean leads;
     private boolean established;
 
-    static Behavior<Command> create(
-            MemberContext member, ActorRef<MemberGuardian.Command> guardian, ActorRef<RaftMember.Command> raft) {
+    static Behavior<LeaseCommand> create(
+            MemberContext member, ActorRef<GuardianCommand> guardian, ActorRef<RaftCommand> raft) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            guardian.tell(new MemberGuardian.LeasesStarted(context.getSelf()));
+            guardian.tell(new GuardianCommand.LeasesStarted(context.getSelf()));
             return new LeaseManager(context, timers, member, raft);
         }));
     }
 
     private LeaseManager(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<LeaseCommand> context,
+            TimerScheduler<LeaseCommand> timers,
             MemberContext member,
-            ActorRef<RaftMember.Command> raft) {
+            ActorRef<RaftCommand> raft) {
         super(context);
         this.member = member;
         this.raft = raft;
@@ -190,7 +168,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<LeaseCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(KeepAlive.class, this::onOwnClient)
                 .onMessage(TimeToLive.class, this::onOwnClient)
@@ -211,7 +189,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         return time.at(member.clock().monotonicMillis());
     }
 
-    private Behavior<Command> onFacts(Facts all) {
+    private Behavior<LeaseCommand> onFacts(Facts all) {
         long now = now();
         clock = new LeaseClock();
         informed = true;
@@ -237,7 +215,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         }
     }
 
-    private Behavior<Command> onChanged(Changed changed) {
+    private Behavior<LeaseCommand> onChanged(Changed changed) {
         for (LeaseChange change : changed.changes()) {
             unfinished.revoking.remove(change.id());
         }
@@ -258,7 +236,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         return this;
     }
 
-    private Behavior<Command> onLeadershipChanged(LeadershipChanged change) {
+    private Behavior<LeaseCommand> onLeadershipChanged(LeadershipChanged change) {
         boolean isSame = leads && change.leads() && term == change.term();
         boolean promoted = change.leads() && change.established() && !(isSame && established);
         established = change.established() || isSame && established;
@@ -292,7 +270,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         }
     }
 
-    private Behavior<Command> onOwnClient(Command command) {
+    private Behavior<LeaseCommand> onOwnClient(LeaseCommand command) {
         if (command instanceof KeepAlive keepAlive && Defect.LEASE_RENEWED_BY_FOLLOWER.isOn()) {
             Lease known = clock.find(keepAlive.leaseId());
             completeKeepAlive(keepAlive, known == null ? 0 : known.ttlSeconds());
@@ -305,14 +283,14 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         return this;
     }
 
-    private static long idOf(Command command) {
+    private static long idOf(LeaseCommand command) {
         if (command instanceof ListLeases list) {
             return list.id();
         }
         return command instanceof KeepAlive keepAlive ? keepAlive.id() : ((TimeToLive) command).id();
     }
 
-    private void forward(Command command) {
+    private void forward(LeaseCommand command) {
         long leader = member.raftView.leader();
         if (leader == 0 || leader == member.settings().memberId()) {
             return; // asked again by the next check, until the client's time-out
@@ -326,8 +304,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
     }
 
     /** One quorum round for everything that waits: a leader that was deposed without knowing must not answer. */
-    private void confirm(long from, Command command) {
-        ActorRef<Command> self = getContext().getSelf();
+    private void confirm(long from, LeaseCommand command) {
+        ActorRef<LeaseCommand> self = getContext().getSelf();
         long barrier = member.nextId();
         long asked = term;
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
@@ -341,10 +319,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         barriers.add(barrier);
         if (member.pending.register(
                 new Pending.Waiting(barrier, Pending.Kind.LEASE, member.clock().monotonicMillis(), reply))) {
-            MemberContext.LeaderProof proof = new MemberContext.LeaderProof(renewed, isKnown);
+            LeaderProof proof = new LeaderProof(renewed, isKnown);
             member.reads.offer(
-                    new MemberContext.Read(barrier, null, Caller.NOBODY, proof),
-                    () -> raft.tell(RaftMember.DrainReads.INSTANCE));
+                    new PendingRead(barrier, null, Caller.NOBODY, proof),
+                    () -> raft.tell(RaftCommand.DrainReads.INSTANCE));
         }
     }
 
@@ -352,7 +330,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         return !unfinished.revokingIn(term).contains(leaseId) && clock.isAlive(leaseId, now());
     }
 
-    private Behavior<Command> onConfirmed(Confirmed confirmed) {
+    private Behavior<LeaseCommand> onConfirmed(Confirmed confirmed) {
         barriers.remove(confirmed.barrier());
         // Without the facts every lease would seem to be gone: asked again by the next check, like by a follower.
         boolean answers = informed && confirmed.leads() && leadsIn(confirmed.term());
@@ -372,14 +350,14 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         return leads && asked == term && member.leads() && member.raftView.term() == term;
     }
 
-    private Behavior<Command> onCheckpointsDue(CheckpointsDue due) {
+    private Behavior<LeaseCommand> onCheckpointsDue(CheckpointsDue due) {
         if (informed) {
             checkpoints.proposeDue(due.seenIndex(), clock, now());
         }
         return this;
     }
 
-    private Behavior<Command> onCleared(Cleared cleared) {
+    private Behavior<LeaseCommand> onCleared(Cleared cleared) {
         for (Renewal held : checkpoints.cleared(cleared)) {
             renew(held.from(), held.keepAlive(), true, leadsIn(cleared.term()));
         }
@@ -411,7 +389,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         }
     }
 
-    private void notLeading(long from, Command command) {
+    private void notLeading(long from, LeaseCommand command) {
         if (from == 0) {
             unfinished.forwarded.put(idOf(command), command);
         } else if (command instanceof KeepAlive keepAlive) {
@@ -461,7 +439,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
                         new Response.LeaseTimeToLive(member.revision(), query.leaseId(), remaining, granted, keys)));
     }
 
-    private Behavior<Command> onFromPeer(FromPeer peer) {
+    private Behavior<LeaseCommand> onFromPeer(FromPeer peer) {
         if (peer.message() instanceof PeerMessage.KeepAliveRequest request) {
             confirm(peer.from(), new KeepAlive(request.correlation(), request.leaseId(), 0));
         } else if (peer.message() instanceof PeerMessage.TimeToLiveRequest request) {
@@ -479,7 +457,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         return this;
     }
 
-    private Behavior<Command> onListLeases(ListLeases query) {
+    private Behavior<LeaseCommand> onListLeases(ListLeases query) {
         if (informed) {
             answerList(query);
         } else {
@@ -493,7 +471,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
                 query.id(), new Outcome.Done(new Response.LeaseLeases(member.revision(), clock.byExpiry())));
     }
 
-    private Behavior<Command> onCheck() {
+    private Behavior<LeaseCommand> onCheck() {
         now();
         unfinished.asked.keySet().removeIf(id -> !member.pending.isWaiting(id));
         askAgain();
@@ -510,7 +488,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
             }
             if (!revokes.isEmpty()) {
                 member.meters.leases().expired.add(revokes.size());
-                raft.tell(new RaftMember.ProposeInTerm(term, revokes));
+                raft.tell(new RaftCommand.ProposeInTerm(term, revokes));
             }
         }
         return this;
@@ -523,14 +501,13 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
             Bytes revoke = EntryCodec.encode(request, Asker.SELF, new Request.LeaseRevoke(id));
             member.pending.register(new Pending.Waiting(
                     request, Pending.Kind.PROPOSAL, member.clock().monotonicMillis(), outcome -> {}));
-            member.proposals.offer(
-                    new MemberContext.Proposal(request, revoke), () -> raft.tell(RaftMember.Drain.INSTANCE));
+            member.proposals.offer(new Proposal(request, revoke), () -> raft.tell(RaftCommand.Drain.INSTANCE));
         }
     }
 
     private void askAgain() {
-        List<Command> open = new ArrayList<>();
-        for (Map.Entry<Long, Command> entry : unfinished.forwarded.entrySet()) {
+        List<LeaseCommand> open = new ArrayList<>();
+        for (Map.Entry<Long, LeaseCommand> entry : unfinished.forwarded.entrySet()) {
             if (member.pending.isWaiting(entry.getKey())) {
                 open.add(entry.getValue());
             }
@@ -539,7 +516,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseManager.Command> {
         open.forEach(this::onOwnClient);
     }
 
-    private Behavior<Command> onCrash(Crash crash) {
+    private Behavior<LeaseCommand> onCrash(Crash crash) {
         throw new IllegalStateException("crash injected: " + crash.reason());
     }
 

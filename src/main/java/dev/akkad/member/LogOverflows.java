@@ -25,17 +25,17 @@ final class LogOverflows {
     /** @param atMillis when it was asked for: what is lost on the way is read again */
     private record Asked(long after, long atMillis) {}
 
-    private final Supplier<ActorRef<OverflowKeeper.Command>> spawn;
+    private final Supplier<ActorRef<OverflowCommand>> spawn;
     private final long repeatMillis;
     private final long runBytes;
     private final Map<Long, Asked> asked = new TreeMap<>();
-    private @Nullable ActorRef<OverflowKeeper.Command> keeper;
+    private @Nullable ActorRef<OverflowCommand> keeper;
     private long keptAfter;
     private long keptTo;
     private int unwritten;
 
     /** @param runBytes of the entries in one append */
-    LogOverflows(Supplier<ActorRef<OverflowKeeper.Command>> spawn, long repeatMillis, long runBytes) {
+    LogOverflows(Supplier<ActorRef<OverflowCommand>> spawn, long repeatMillis, long runBytes) {
         this.runBytes = runBytes;
         this.spawn = spawn;
         this.repeatMillis = repeatMillis;
@@ -64,7 +64,7 @@ final class LogOverflows {
         }
         while (keptTo < upTo) {
             List<Entry> run = raft.slice(keptTo + 1, upTo, runBytes);
-            keeper.tell(new OverflowKeeper.Keep(raft.termAt(keptTo), run));
+            keeper.tell(new OverflowCommand.Keep(raft.termAt(keptTo), run));
             unwritten++;
             keptTo += run.size();
         }
@@ -82,7 +82,7 @@ final class LogOverflows {
      * @return whether that was asked for now: it may take a while, for what was dropped last is written before
      */
     boolean advance(Raft raft, long to, long match, long nowMillis) {
-        ActorRef<OverflowKeeper.Command> reading = keeper;
+        ActorRef<OverflowCommand> reading = keeper;
         if (reading == null || match >= raft.firstIndex() - 1 || !isWholeAfter(match, raft)) {
             return false;
         }
@@ -91,17 +91,17 @@ final class LogOverflows {
             return false;
         }
         asked.put(to, new Asked(match, nowMillis));
-        reading.tell(new OverflowKeeper.Read(to, match));
+        reading.tell(new OverflowCommand.Read(to, match));
         return true;
     }
 
     /** @return entries from disk for a follower, as if they came from the log; null = none */
-    Message.@Nullable AppendRequest heard(OverflowKeeper.Reply reply, Raft raft) {
-        if (reply == OverflowKeeper.Plain.KEPT) {
+    Message.@Nullable AppendRequest heard(OverflowReply reply, Raft raft) {
+        if (reply == OverflowReply.Plain.KEPT) {
             unwritten = Math.max(0, unwritten - 1);
-        } else if (reply == OverflowKeeper.Plain.LOST) {
+        } else if (reply == OverflowReply.Plain.LOST) {
             stop();
-        } else if (reply instanceof OverflowKeeper.Found found && raft.leader() == raft.id()) {
+        } else if (reply instanceof OverflowReply.Found found && raft.leader() == raft.id()) {
             LogOverflow.Part part = found.part();
             return new Message.AppendRequest(
                     raft.term(),
@@ -118,7 +118,7 @@ final class LogOverflows {
     /** Nobody needs it, or it cannot be kept: who lacks it is given another snapshot. */
     void stop() {
         if (keeper != null) {
-            keeper.tell(OverflowKeeper.Stop.INSTANCE);
+            keeper.tell(OverflowCommand.Stop.INSTANCE);
             keeper = null;
         }
         unwritten = 0;

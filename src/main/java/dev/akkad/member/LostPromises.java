@@ -7,10 +7,10 @@ import dev.akkad.raft.Step;
 
 /** Notices that a disk has lost what its member had promised, and ends this one: nothing more could be trusted. */
 final class LostPromises {
-    private final ActorRef<MemberGuardian.Command> guardian;
+    private final ActorRef<GuardianCommand> guardian;
     private boolean found;
 
-    LostPromises(ActorRef<MemberGuardian.Command> guardian) {
+    LostPromises(ActorRef<GuardianCommand> guardian) {
         this.guardian = guardian;
     }
 
@@ -35,7 +35,7 @@ final class LostPromises {
 
     private boolean end(String reason) {
         found = true;
-        guardian.tell(new MemberGuardian.Fatal(Ending.DISK, reason, null));
+        guardian.tell(new GuardianCommand.Fatal(Ending.DISK, reason, null));
         return true;
     }
 }

@@ -61,7 +61,7 @@ final class LostProposals {
     }
 
     private void putBack(long id) {
-        MemberContext.Proposal proposal = member.pending.takeBack(id);
+        Proposal proposal = member.pending.takeBack(id);
         if (proposal != null) {
             member.proposals.putBack(proposal);
         }

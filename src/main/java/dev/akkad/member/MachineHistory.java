@@ -28,7 +28,7 @@ final class MachineHistory implements HistoryReader {
 
     @Override
     public void read(Request request, Consumer<Result> reply) {
-        readers.list(new Reader.History(() -> reply.accept(read(request))));
+        readers.list(new ReadWork.History(() -> reply.accept(read(request))));
     }
 
     private Result read(Request request) {

@@ -28,11 +28,11 @@ final class MemberChanges {
     private record Waiting(long from, PeerMessage.ChangeAsked asked) {}
 
     private final MemberContext member;
-    private final ActorRef<MemberGuardian.Command> guardian;
+    private final ActorRef<GuardianCommand> guardian;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long underWay;
 
-    MemberChanges(MemberContext member, ActorRef<MemberGuardian.Command> guardian) {
+    MemberChanges(MemberContext member, ActorRef<GuardianCommand> guardian) {
         this.member = member;
         this.guardian = guardian;
     }
@@ -138,7 +138,7 @@ final class MemberChanges {
         PeerMessage.ChangeRefused refusal =
                 new PeerMessage.ChangeRefused(refused.asked().id(), error, appliedIndex);
         if (refused.from() == member.settings().memberId()) {
-            guardian.tell(new MemberGuardian.FromPeer(refused.from(), refusal));
+            guardian.tell(new GuardianCommand.FromPeer(refused.from(), refusal));
         } else {
             member.transport().send(refused.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(refusal));
         }

@@ -1,11 +1,9 @@
 package dev.akkad.member;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Protocol;
-import dev.akkad.machine.Request;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.watch.WatchLane;
@@ -27,44 +25,6 @@ import org.jspecify.annotations.Nullable;
  * {@code machine}) have one writer each.
  */
 final class MemberContext {
-    /** A command for the log, already encoded. */
-    record Proposal(long id, Bytes payload) {}
-
-    /**
-     * A linearizable read.
-     *
-     * @param request null: only the barrier is wanted
-     * @param proof null: it does not matter who leads
-     */
-    record Read(
-            long id,
-            @Nullable Request request,
-            Caller caller,
-            @Nullable LeaderProof proof) {
-        Read(long id, @Nullable Request request, Caller caller) {
-            this(id, request, caller, null);
-        }
-
-        /** For nobody in particular. */
-        Read(long id, @Nullable Request request) {
-            this(id, request, Caller.NOBODY);
-        }
-    }
-
-    /**
-     * Who asks about a lease must know that this member leads, and what was committed before about the lease.
-     *
-     * @param isLeaseKnown whether the machine has it here: then only its end matters, and nothing else need be applied
-     */
-    record LeaderProof(long leaseId, boolean isLeaseKnown) {}
-
-    /**
-     * Raft's positions as last published.
-     *
-     * @param leaderSinceMillis when the present leader was first seen, for the text of time-outs
-     */
-    record RaftView(
-            long term, long leader, long committed, long leaderChanges, long leaderSinceMillis, boolean learner) {}
 
     private static final long MILLIS_PER_SECOND = 1000;
 
@@ -86,7 +46,7 @@ final class MemberContext {
 
     final AnswerMemory answers = new AnswerMemory();
     final Intake<Proposal> proposals = new Intake<>();
-    final Intake<Read> reads = new Intake<>();
+    final Intake<PendingRead> reads = new Intake<>();
     final ConfirmedReads confirmedReads = new ConfirmedReads();
     final WatchLane watches = new WatchLane();
     /** By name. */
@@ -97,7 +57,7 @@ final class MemberContext {
     /** Requests to have the store rewritten; those that are answered leave with the next one. */
     final Queue<Long> defragments = new ConcurrentLinkedQueue<>();
     /** Rewritings that Reclaimer has not begun. */
-    final Queue<Reclaimer.Defragment> rewritings = new ConcurrentLinkedQueue<>();
+    final Queue<ReclaimCommand.Defragment> rewritings = new ConcurrentLinkedQueue<>();
 
     final LeaseManager.Unfinished leaseWork = new LeaseManager.Unfinished();
 

@@ -9,14 +9,27 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import dev.akkad.member.GuardianCommand.AdoptSnapshot;
+import dev.akkad.member.GuardianCommand.Defragment;
+import dev.akkad.member.GuardianCommand.DiscardSnapshots;
+import dev.akkad.member.GuardianCommand.Fatal;
+import dev.akkad.member.GuardianCommand.FromPeer;
+import dev.akkad.member.GuardianCommand.KeyspaceStarted;
+import dev.akkad.member.GuardianCommand.Kill;
+import dev.akkad.member.GuardianCommand.LeadershipChanged;
+import dev.akkad.member.GuardianCommand.LeasesStarted;
+import dev.akkad.member.GuardianCommand.MembersChanged;
+import dev.akkad.member.GuardianCommand.OpenExport;
+import dev.akkad.member.GuardianCommand.RaftStarted;
+import dev.akkad.member.GuardianCommand.Retire;
 import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchSessions;
 import dev.akkad.member.watch.WatchSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The root of one member: spawns and supervises the others, owns the store, and tells each what the others became.
@@ -35,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>What follows when one of them fails, {@link Supervision} says. An unwritable disk ends the member.
  */
-public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Command> {
+public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private static final DispatcherSelector CONSENSUS = DispatcherSelector.fromConfig("akkad.raft-dispatcher");
     private static final DispatcherSelector STATE = DispatcherSelector.fromConfig("akkad.keyspace-dispatcher");
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
@@ -43,90 +56,39 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
     private static final int FAREWELLS_MAX = 9;
     private static final Duration FAREWELL_MIN = Duration.ofSeconds(1);
 
-    /** What this actor understands. */
-    public sealed interface Command {}
-
     /** First message: begin. */
     record Start(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision)
-            implements Command {}
-
-    record RaftStarted(ActorRef<RaftMember.Command> raft) implements Command {}
-
-    record KeyspaceStarted(ActorRef<KeyspaceActor.Command> keyspace) implements Command {}
-
-    record LeasesStarted(ActorRef<LeaseManager.Command> leases) implements Command {}
-
-    /** @param established the leader is this member, and an entry of its term is applied here */
-    record LeadershipChanged(long term, long leader, boolean established) implements Command {}
-
-    /** The membership in the machine changed. */
-    enum MembersChanged implements Command {
-        INSTANCE
-    }
-
-    /** The log begins after {@code index}: the machine must go on from the snapshot received there. */
-    record AdoptSnapshot(long index) implements Command {}
-
-    /** No snapshot is to be adopted, and of those received only the one at {@code wanted} may still be, 0 = none. */
-    record DiscardSnapshots(long wanted) implements Command {}
-
-    /** The member cannot go on. */
-    public record Fatal(
-            Ending ending, String reason, @Nullable Throwable cause) implements Command {}
-
-    record FromPeer(long from, PeerMessage message) implements Command {}
+            implements GuardianCommand.Internal {}
 
     /** The member was removed: time to go, or to wait again. */
-    private record Leave(int left) implements Command {}
-
-    /** Another actor system is to take this one's place. */
-    enum Retire implements Command {
-        INSTANCE
-    }
-
-    /** A client wants the store rewritten. */
-    record Defragment(long id) implements Command {}
-
-    /** A client wants a copy of the store. */
-    record OpenExport(ExportHandle handle) implements Command {}
-
-    /** Fault injection. */
-    record Kill(Victim victim) implements Command {}
-
-    /** Actors that fault injection can kill. */
-    public enum Victim {
-        RAFT_MEMBER,
-        RAFT_JOURNAL,
-        KEYSPACE,
-        LEASE_MANAGER,
-        WATCH_SESSIONS
-    }
+    private record Leave(int left) implements GuardianCommand.Internal {}
 
     private final MemberContext member;
     private final MemberPorts ports;
     private final Member requests;
     private final Supervision supervision;
     private final Readers readers;
-    private final ActorRef<RaftMember.Command> raft;
-    private final ActorRef<LeaseManager.Command> leases;
-    private final ActorRef<SnapshotReceiver.Command> snapshots;
-    private final ActorRef<Reclaimer.Command> reclaimer;
-    private final ActorRef<CorruptionChecks.Command> checks;
-    private final ActorRef<MembershipDesk.Command> desk;
+    private final ActorRef<RaftCommand> raft;
+    private final ActorRef<LeaseCommand> leases;
+    private final ActorRef<SnapshotReceiverCommand> snapshots;
+    private final ActorRef<ReclaimCommand> reclaimer;
+    private final ActorRef<CheckCommand> checks;
+    private final ActorRef<ForwarderCommand> desk;
     private final Exports exports;
-    private ActorRef<KeyspaceActor.Command> keyspace;
+    private ActorRef<KeyspaceCommand> keyspace;
     private Optional<Long> adopting = Optional.empty();
     private boolean isEstablished;
     private boolean isLeaving;
     private boolean othersKnow;
 
-    static Behavior<Command> create(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision) {
+    static Behavior<GuardianCommand> create(
+            MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision) {
         return supervision.root(
                 Behaviors.setup(context -> new MemberGuardian(context, member, ports, node, supervision)));
     }
 
     private MemberGuardian(
-            ActorContext<Command> context,
+            ActorContext<GuardianCommand> context,
             MemberContext member,
             MemberPorts ports,
             MemberNode node,
@@ -157,7 +119,10 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
         this.reclaimer = supervision.spawn(
                 context, "reclaimer", Reclaimer.create(member, ports.reclaim(), node::raiseNoSpace), BLOCKING);
         this.checks = supervision.spawn(
-                context, "checks", CorruptionChecks.create(member, context.getSelf(), readers, node), DEFAULT);
+                context,
+                "checks",
+                CorruptionChecks.create(member, context.getSelf(), readers, node::linearize, node::raiseCorrupt),
+                DEFAULT);
         this.leases = supervision.spawn(
                 context, Victim.LEASE_MANAGER, "leases", LeaseManager.create(member, context.getSelf(), raft), DEFAULT);
         this.keyspace = spawnKeyspace();
@@ -183,7 +148,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
         resolvePeers(member.settings().founding());
     }
 
-    private ActorRef<KeyspaceActor.Command> spawnKeyspace() {
+    private ActorRef<KeyspaceCommand> spawnKeyspace() {
         return supervision.spawn(
                 getContext(),
                 Victim.KEYSPACE,
@@ -202,7 +167,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<GuardianCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(RaftStarted.class, this::onRaftStarted)
                 .onMessage(KeyspaceStarted.class, this::onKeyspaceStarted)
@@ -222,36 +187,36 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
                 .build();
     }
 
-    private Behavior<Command> onRaftStarted(RaftStarted started) {
+    private Behavior<GuardianCommand> onRaftStarted(RaftStarted started) {
         member.meters.raft().lives.of("raft").increment();
-        keyspace.tell(new KeyspaceActor.ReportTo(started.raft()));
+        keyspace.tell(new KeyspaceCommand.ReportTo(started.raft()));
         return this;
     }
 
-    private Behavior<Command> onKeyspaceStarted(KeyspaceStarted started) {
+    private Behavior<GuardianCommand> onKeyspaceStarted(KeyspaceStarted started) {
         member.meters.raft().lives.of("keyspace").increment();
-        started.keyspace().tell(new KeyspaceActor.ReportTo(raft));
+        started.keyspace().tell(new KeyspaceCommand.ReportTo(raft));
         return this;
     }
 
-    private Behavior<Command> onLeasesStarted(LeasesStarted started) {
+    private Behavior<GuardianCommand> onLeasesStarted(LeasesStarted started) {
         member.meters.raft().lives.of("leases").increment();
-        keyspace.tell(KeyspaceActor.ReportLeases.INSTANCE);
+        keyspace.tell(KeyspaceCommand.ReportLeases.INSTANCE);
         member.leaseWork.servedBy(started.leases());
         started.leases()
-                .tell(new LeaseManager.LeadershipChanged(member.raftView.term(), member.leads(), isEstablished));
+                .tell(new LeaseCommand.LeadershipChanged(member.raftView.term(), member.leads(), isEstablished));
         return this;
     }
 
-    private Behavior<Command> onLeadershipChanged(LeadershipChanged change) {
+    private Behavior<GuardianCommand> onLeadershipChanged(LeadershipChanged change) {
         boolean leads = change.leader() == member.settings().memberId();
         isEstablished = leads && change.established();
-        leases.tell(new LeaseManager.LeadershipChanged(change.term(), leads, isEstablished));
+        leases.tell(new LeaseCommand.LeadershipChanged(change.term(), leads, isEstablished));
         ports.cluster().leaderChanged(change.leader(), leads && change.established());
         return this;
     }
 
-    private Behavior<Command> onMembersChanged() {
+    private Behavior<GuardianCommand> onMembersChanged() {
         var machine = member.machine;
         if (machine != null) {
             resolvePeers(MemberRecords.infos(machine.members()));
@@ -282,7 +247,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
      * Whoever is removed may be the only one who knows that its vote is not needed any more: it stays until a majority
      * of the others knows, and once more as long.
      */
-    private Behavior<Command> onLeave(Leave leave) {
+    private Behavior<GuardianCommand> onLeave(Leave leave) {
         boolean isNeeded = member.leads() || !othersKnow;
         othersKnow = othersKnow || member.changeConfirmed;
         if (isNeeded && leave.left() > 0) {
@@ -307,7 +272,7 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
         ports.cluster().membersChanged(members);
     }
 
-    private Behavior<Command> onAdoptSnapshot(AdoptSnapshot adopt) {
+    private Behavior<GuardianCommand> onAdoptSnapshot(AdoptSnapshot adopt) {
         if (adopting.isEmpty() && member.store() != null && member.durableIndex() < adopt.index()) {
             adopting = Optional.of(adopt.index());
             member.meters.raft().adopting.increment();
@@ -317,14 +282,14 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
         return this;
     }
 
-    private Behavior<Command> onDiscardSnapshots(DiscardSnapshots discard) {
+    private Behavior<GuardianCommand> onDiscardSnapshots(DiscardSnapshots discard) {
         if (adopting.isEmpty()) {
-            snapshots.tell(new SnapshotReceiver.Discard(discard.wanted()));
+            snapshots.tell(new SnapshotReceiverCommand.Discard(discard.wanted()));
         }
         return this;
     }
 
-    private Behavior<Command> onTerminated(Terminated child) {
+    private Behavior<GuardianCommand> onTerminated(Terminated child) {
         if (child.getRef().path().equals(keyspace.path()) && adopting.isPresent()) {
             long index = adopting.get();
             adopting = Optional.empty();
@@ -344,51 +309,51 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
                 new Fatal(Ending.INVARIANT, "actor " + child.getRef().path().name() + " stopped", null));
     }
 
-    private Behavior<Command> onFatal(Fatal fatal) {
+    private Behavior<GuardianCommand> onFatal(Fatal fatal) {
         supervision.end(fatal.ending(), fatal.reason(), fatal.cause());
         return this;
     }
 
-    private Behavior<Command> onFromPeer(FromPeer peer) {
+    private Behavior<GuardianCommand> onFromPeer(FromPeer peer) {
         if (peer.message() instanceof PeerMessage.SnapshotChunk chunk) {
-            snapshots.tell(new SnapshotReceiver.Chunk(peer.from(), chunk));
+            snapshots.tell(new SnapshotReceiverCommand.Chunk(peer.from(), chunk));
         } else if (peer.message() instanceof PeerMessage.SnapshotAck ack) {
-            raft.tell(new RaftMember.SnapshotAcked(peer.from(), ack));
+            raft.tell(new RaftCommand.SnapshotAcked(peer.from(), ack));
         } else if (peer.message() instanceof PeerMessage.AmIKnown) {
             tellWhetherKnown(peer.from());
         } else if (peer.message() instanceof PeerMessage.YouAreKnown known) {
-            raft.tell(new RaftMember.PeerKnows(peer.from(), known.started()));
+            raft.tell(new RaftCommand.PeerKnows(peer.from(), known.started()));
         } else if (peer.message() instanceof PeerMessage.YouAreRemoved) {
             leave(true);
         } else if (peer.message() instanceof PeerMessage.ChangeAsked asked) {
-            raft.tell(new RaftMember.AskChange(peer.from(), asked));
+            raft.tell(new RaftCommand.AskChange(peer.from(), asked));
         } else if (peer.message() instanceof PeerMessage.ChangeRefused refusal) {
-            desk.tell(new MembershipDesk.Refused(refusal));
+            desk.tell(new ForwarderCommand.Refused(refusal));
         } else if (peer.message() instanceof PeerMessage.HashQuestion question) {
-            checks.tell(new CorruptionChecks.Asked(peer.from(), question));
+            checks.tell(new CheckCommand.Asked(peer.from(), question));
         } else if (peer.message() instanceof PeerMessage.HashAnswer answer) {
-            checks.tell(new CorruptionChecks.Answered(peer.from(), answer));
+            checks.tell(new CheckCommand.Answered(peer.from(), answer));
         } else {
-            leases.tell(new LeaseManager.FromPeer(peer.from(), peer.message()));
+            leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
         }
         return this;
     }
 
     /** Akka lets go of whom it watches in an order that chance decides; by name, a run can be repeated. */
-    private Behavior<Command> onRetire() {
+    private Behavior<GuardianCommand> onRetire() {
         getContext().getChildren().forEach(getContext()::unwatch);
         getContext().getSystem().terminate();
         return this;
     }
 
-    private Behavior<Command> onDefragment(Defragment defragment) {
+    private Behavior<GuardianCommand> onDefragment(Defragment defragment) {
         member.defragments.removeIf(id -> !member.pending.isWaiting(id));
         member.defragments.add(defragment.id());
-        keyspace.tell(new KeyspaceActor.Defragment(defragment.id()));
+        keyspace.tell(new KeyspaceCommand.Defragment(defragment.id()));
         return this;
     }
 
-    private Behavior<Command> onOpenExport(OpenExport open) {
+    private Behavior<GuardianCommand> onOpenExport(OpenExport open) {
         exports.open(open.handle());
         return this;
     }
@@ -410,14 +375,14 @@ public final class MemberGuardian extends AbstractBehavior<MemberGuardian.Comman
         }
     }
 
-    private Behavior<Command> onKill(Kill kill) {
+    private Behavior<GuardianCommand> onKill(Kill kill) {
         String reason = "kill " + kill.victim();
         switch (kill.victim()) {
-            case RAFT_MEMBER -> raft.tell(new RaftMember.Crash(reason));
-            case RAFT_JOURNAL -> raft.tell(new RaftMember.CrashJournal(reason));
-            case KEYSPACE -> keyspace.tell(new KeyspaceActor.Crash(reason));
-            case LEASE_MANAGER -> leases.tell(new LeaseManager.Crash(reason));
-            case WATCH_SESSIONS -> member.watches.tell(new WatchSessions.CrashSessions(reason));
+            case RAFT_MEMBER -> raft.tell(new RaftCommand.Crash(reason));
+            case RAFT_JOURNAL -> raft.tell(new RaftCommand.CrashJournal(reason));
+            case KEYSPACE -> keyspace.tell(new KeyspaceCommand.Crash(reason));
+            case LEASE_MANAGER -> leases.tell(new LeaseCommand.Crash(reason));
+            case WATCH_SESSIONS -> member.watches.tell(new SessionsCommand.CrashSessions(reason));
         }
         return this;
     }

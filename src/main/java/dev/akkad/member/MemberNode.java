@@ -17,7 +17,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.meter.MemberMeters;
-import dev.akkad.member.watch.WatchSessions;
+import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchStreamHandle;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.wire.EntryCodec;
@@ -45,9 +45,9 @@ public final class MemberNode implements Member {
     private final MembershipCalls membership;
     private final AlarmsUnderWay alarms = new AlarmsUnderWay();
     private final Set<ExportHandle> exports = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable ActorRef<RaftMember.Command> raft;
+    private volatile @Nullable ActorRef<RaftCommand> raft;
     private volatile @Nullable Readers readers;
-    private volatile @Nullable ActorRef<MemberGuardian.Command> guardian;
+    private volatile @Nullable ActorRef<GuardianCommand> guardian;
     private volatile @Nullable Authenticator authenticator;
 
     MemberNode(MemberContext member) {
@@ -61,13 +61,13 @@ public final class MemberNode implements Member {
     }
 
     /** Called by the guardian once its children exist. */
-    void connect(ActorRef<RaftMember.Command> raftMember, Readers reads) {
+    void connect(ActorRef<RaftCommand> raftMember, Readers reads) {
         readers = reads;
         raft = raftMember;
     }
 
     /** @param secrets chance that nobody can predict */
-    void attach(ActorSystem<MemberGuardian.Command> system, RandomGenerator secrets) {
+    void attach(ActorSystem<GuardianCommand> system, RandomGenerator secrets) {
         Executor hashing = system.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.password-dispatcher"));
         authenticator = new Authenticator(this, member, secrets, hashing);
         guardian = system;
@@ -90,24 +90,24 @@ public final class MemberNode implements Member {
 
     /** Ends every watch stream: the actor system that serves them goes away. */
     void endWatches(EtcdError error) {
-        member.watches.tell(new WatchSessions.EndAll(error));
+        member.watches.tell(new SessionsCommand.EndAll(error));
     }
 
     /** Gives leadership away if it is here; completes when it is gone. */
     public CompletableFuture<Void> handOver() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        ActorRef<RaftMember.Command> target = raft;
+        ActorRef<RaftCommand> target = raft;
         if (target == null || !member.leads()) {
             done.complete(null);
         } else {
-            target.tell(new RaftMember.HandOver(() -> done.complete(null)));
+            target.tell(new RaftCommand.HandOver(() -> done.complete(null)));
         }
         return done;
     }
 
     /** Fault injection: kills one kind of actor as a bug would. */
-    public void kill(MemberGuardian.Victim victim) {
-        tellGuardian(new MemberGuardian.Kill(victim));
+    public void kill(Victim victim) {
+        tellGuardian(new GuardianCommand.Kill(victim));
     }
 
     @Override
@@ -243,7 +243,7 @@ public final class MemberNode implements Member {
         if (id == 0) {
             return;
         }
-        MemberContext.Read read = new MemberContext.Read(id, request, caller);
+        PendingRead read = new PendingRead(id, request, caller);
         boolean isLocal = Machine.isSerializable(request) || Defect.READ_LOCAL.isOn();
         if (isLocal && !isAhead(caller)) {
             withReaders(id, pool -> pool.read(List.of(read)));
@@ -298,7 +298,7 @@ public final class MemberNode implements Member {
     private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
         if (member.pending.register(new Pending.Waiting(
                 id, Pending.Kind.PROPOSAL, member.clock().monotonicMillis(), payload.length(), reply))) {
-            member.proposals.offer(new MemberContext.Proposal(id, payload), this::wakeProposals);
+            member.proposals.offer(new Proposal(id, payload), this::wakeProposals);
         }
     }
 
@@ -342,7 +342,7 @@ public final class MemberNode implements Member {
     public void linearize(Reply<Outcome> reply) {
         long id = register(Pending.Kind.READ, reply);
         if (id != 0) {
-            member.reads.offer(new MemberContext.Read(id, null), this::wakeReads);
+            member.reads.offer(new PendingRead(id, null), this::wakeReads);
         }
     }
 
@@ -350,7 +350,7 @@ public final class MemberNode implements Member {
     public void keepAlive(long leaseId, Reply<Outcome> reply) {
         long id = register(Pending.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork.ask(new LeaseManager.KeepAlive(id, leaseId, member.revision()));
+            member.leaseWork.ask(new LeaseCommand.KeepAlive(id, leaseId, member.revision()));
         }
     }
 
@@ -358,7 +358,7 @@ public final class MemberNode implements Member {
     public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
         long id = register(Pending.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork.ask(new LeaseManager.TimeToLive(id, leaseId, keys));
+            member.leaseWork.ask(new LeaseCommand.TimeToLive(id, leaseId, keys));
         }
     }
 
@@ -366,7 +366,7 @@ public final class MemberNode implements Member {
     public void leases(Reply<Outcome> reply) {
         long id = register(Pending.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork.ask(new LeaseManager.ListLeases(id));
+            member.leaseWork.ask(new LeaseCommand.ListLeases(id));
         }
     }
 
@@ -374,7 +374,7 @@ public final class MemberNode implements Member {
     public void hashKv(long revision, Reply<Outcome> reply) {
         long id = register(Pending.Kind.READ, reply);
         if (id != 0) {
-            withReaders(id, pool -> pool.hash(new Reader.HashKv(id, revision)));
+            withReaders(id, pool -> pool.hash(new ReadWork.HashKv(id, revision)));
         }
     }
 
@@ -382,7 +382,7 @@ public final class MemberNode implements Member {
     public void hash(Reply<Outcome> reply) {
         long id = register(Pending.Kind.READ, reply);
         if (id != 0) {
-            withReaders(id, pool -> pool.hash(new Reader.Hash(id)));
+            withReaders(id, pool -> pool.hash(new ReadWork.Hash(id)));
         }
     }
 
@@ -390,7 +390,7 @@ public final class MemberNode implements Member {
     public void defragment(Reply<Outcome> reply) {
         long id = register(Pending.Kind.READ, reply);
         if (id != 0) {
-            tellGuardian(new MemberGuardian.Defragment(id));
+            tellGuardian(new GuardianCommand.Defragment(id));
         }
     }
 
@@ -440,18 +440,18 @@ public final class MemberNode implements Member {
             exports.remove(handle);
             return;
         }
-        ActorRef<MemberGuardian.Command> target = guardian;
+        ActorRef<GuardianCommand> target = guardian;
         if (target == null || member.stopping) {
             handle.fail(EtcdError.STOPPED);
         } else {
-            target.tell(new MemberGuardian.OpenExport(handle));
+            target.tell(new GuardianCommand.OpenExport(handle));
         }
     }
 
     @Override
     public MemberStatus status() {
         MemberSettings settings = member.settings();
-        MemberContext.RaftView view = member.raftView;
+        RaftView view = member.raftView;
         Machine machine = member.machine;
         MemberStatus.Raft positions = new MemberStatus.Raft(
                 view.term(),
@@ -508,21 +508,21 @@ public final class MemberNode implements Member {
     }
 
     private void wakeProposals() {
-        ActorRef<RaftMember.Command> target = raft;
+        ActorRef<RaftCommand> target = raft;
         if (target != null) {
-            target.tell(RaftMember.Drain.INSTANCE);
+            target.tell(RaftCommand.Drain.INSTANCE);
         }
     }
 
     private void wakeReads() {
-        ActorRef<RaftMember.Command> target = raft;
+        ActorRef<RaftCommand> target = raft;
         if (target != null) {
-            target.tell(RaftMember.DrainReads.INSTANCE);
+            target.tell(RaftCommand.DrainReads.INSTANCE);
         }
     }
 
-    private void tellGuardian(MemberGuardian.Command command) {
-        ActorRef<MemberGuardian.Command> target = guardian;
+    private void tellGuardian(GuardianCommand command) {
+        ActorRef<GuardianCommand> target = guardian;
         if (target != null) {
             target.tell(command);
         }

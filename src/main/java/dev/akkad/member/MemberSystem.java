@@ -8,6 +8,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.member.remote.ArteryPeerTransport;
 import dev.akkad.member.remote.ClusterJoiner;
 import dev.akkad.member.remote.ClusterNode;
+import dev.akkad.member.remote.JoinerCommand;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.QuarantineWatch;
@@ -75,9 +76,9 @@ public final class MemberSystem {
 
     private final OwnAddress ownAddress;
 
-    private volatile ActorSystem<MemberGuardian.Command> system;
+    private volatile ActorSystem<GuardianCommand> system;
     /** Ends, and another one comes after it. */
-    private volatile @Nullable ActorSystem<MemberGuardian.Command> replaced;
+    private volatile @Nullable ActorSystem<GuardianCommand> replaced;
 
     private MemberSystem(
             HostedMember hosted,
@@ -144,13 +145,13 @@ public final class MemberSystem {
         return 2 * member.pending.bytes() + (store == null ? 0 : store.pendingBytes());
     }
 
-    private ActorSystem<MemberGuardian.Command> boot() {
-        ActorSystem<MemberGuardian.Command> booted =
+    private ActorSystem<GuardianCommand> boot() {
+        ActorSystem<GuardianCommand> booted =
                 ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, RemoteConfig.setup(remote));
         MemberSettings settings = member.settings();
         RemoteListener listener = rebuildOnce();
         // Set before the guardian starts, which alone tells it anything.
-        AtomicReference<ActorRef<ClusterJoiner.Command>> joiner = new AtomicReference<>(booted.deadLetters());
+        AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
         MemberPorts ports = surroundings.ports(
                 new MemberPorts(incoming(), stores(), reclaim(), view(joiner::get, listener), fatal));
         Supervision supervision = hosted.supervision(ports);
@@ -221,7 +222,7 @@ public final class MemberSystem {
     }
 
     /** For tests. */
-    ActorSystem<MemberGuardian.Command> actors() {
+    ActorSystem<GuardianCommand> actors() {
         return system;
     }
 
@@ -303,7 +304,7 @@ public final class MemberSystem {
 
     private void rebuild(String reason) {
         LOG.warn("rebuilding the actor system: {}", reason);
-        ActorSystem<MemberGuardian.Command> old = system;
+        ActorSystem<GuardianCommand> old = system;
         member.proposals.pause();
         retireWhenSettled(old, member.clock().monotonicMillis() + SETTLE_MILLIS_MAX);
     }
@@ -312,7 +313,7 @@ public final class MemberSystem {
      * A proposal that is still queued for the leader ends with the actor system. Within one term nobody can tell it
      * from one that arrived, so it cannot be proposed again, and its client would wait for the time-out.
      */
-    private void retireWhenSettled(ActorSystem<MemberGuardian.Command> old, long deadlineMillis) {
+    private void retireWhenSettled(ActorSystem<GuardianCommand> old, long deadlineMillis) {
         if (member.stopping) {
             return;
         }
@@ -328,7 +329,7 @@ public final class MemberSystem {
     }
 
     /** The old system ends only when its last access to the disk has: meanwhile no actor looks after time-outs. */
-    private void bootAfter(ActorSystem<MemberGuardian.Command> old) {
+    private void bootAfter(ActorSystem<GuardianCommand> old) {
         CountDownLatch ended = new CountDownLatch(1);
         var unused = old.getWhenTerminated().thenRun(ended::countDown);
         try {
@@ -369,11 +370,11 @@ public final class MemberSystem {
                 });
     }
 
-    private MemberPorts.ClusterView view(Supplier<ActorRef<ClusterJoiner.Command>> joiner, RemoteListener listener) {
+    private MemberPorts.ClusterView view(Supplier<ActorRef<JoinerCommand>> joiner, RemoteListener listener) {
         return new MemberPorts.ClusterView() {
             @Override
             public void leaderChanged(long leader, boolean selfLeads) {
-                joiner.get().tell(new ClusterJoiner.LeaderChanged(leader, selfLeads));
+                joiner.get().tell(new JoinerCommand.LeaderChanged(leader, selfLeads));
             }
 
             @Override
@@ -382,7 +383,7 @@ public final class MemberSystem {
                 SortedMap<Long, String> urls = new TreeMap<>();
                 members.forEach(
                         info -> info.peerUrls().stream().findFirst().ifPresent(url -> urls.put(info.id(), url)));
-                joiner.get().tell(new ClusterJoiner.MembersChanged(urls));
+                joiner.get().tell(new JoinerCommand.MembersChanged(urls));
             }
         };
     }

@@ -14,14 +14,14 @@ final class MembershipCalls {
     private static final long MILLIS_PER_SECOND = 1000;
 
     private final MemberContext member;
-    private volatile @Nullable ActorRef<MembershipDesk.Command> desk;
-    private volatile @Nullable ActorRef<RaftMember.Command> raft;
+    private volatile @Nullable ActorRef<ForwarderCommand> desk;
+    private volatile @Nullable ActorRef<RaftCommand> raft;
 
     MembershipCalls(MemberContext member) {
         this.member = member;
     }
 
-    void connect(ActorRef<MembershipDesk.Command> membershipDesk, ActorRef<RaftMember.Command> raftMember) {
+    void connect(ActorRef<ForwarderCommand> membershipDesk, ActorRef<RaftCommand> raftMember) {
         desk = membershipDesk;
         raft = raftMember;
     }
@@ -29,7 +29,7 @@ final class MembershipCalls {
     void change(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
         boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
         Machine machine = member.machine;
-        ActorRef<MembershipDesk.Command> target = desk;
+        ActorRef<ForwarderCommand> target = desk;
         if (machine == null || target == null || member.stopping) {
             refuse(reply, EtcdError.STOPPED);
         } else if (hasUrls && !PeerUrls.areValid(peerUrls)) {
@@ -42,8 +42,7 @@ final class MembershipCalls {
         }
     }
 
-    private void bring(
-            Machine machine, ActorRef<MembershipDesk.Command> target, MemberChange change, Reply<Outcome> reply) {
+    private void bring(Machine machine, ActorRef<ForwarderCommand> target, MemberChange change, Reply<Outcome> reply) {
         boolean strict = member.settings().reconfiguration().strict();
         EtcdError refusal = strict ? strictRefusal(machine, change) : null;
         if (refusal != null) {
@@ -53,7 +52,7 @@ final class MembershipCalls {
         long after = Math.max(1, member.raftView.committed()); // the first entry is a leader's own
         member.changes.register(new ChangeRequests.Waiting(
                 member.nextId(), change, strict, after, member.clock().monotonicMillis(), reply));
-        target.tell(MembershipDesk.Look.NOW);
+        target.tell(ForwarderCommand.Look.NOW);
     }
 
     /** By what this member sees; the leader looks at the members again, when it is the change's turn. */
@@ -75,7 +74,7 @@ final class MembershipCalls {
 
     void moveLeader(long to, Reply<Outcome> reply) {
         Machine machine = member.machine;
-        ActorRef<RaftMember.Command> target = raft;
+        ActorRef<RaftCommand> target = raft;
         if (machine == null || target == null || member.stopping) {
             refuse(reply, EtcdError.STOPPED);
         } else if (!member.leads()) {
@@ -89,12 +88,12 @@ final class MembershipCalls {
         }
     }
 
-    private void transfer(ActorRef<RaftMember.Command> target, long to, Reply<Outcome> reply) {
+    private void transfer(ActorRef<RaftCommand> target, long to, Reply<Outcome> reply) {
         long id = member.nextId();
         Pending.Waiting waiting =
                 new Pending.Waiting(id, Pending.Kind.TRANSFER, member.clock().monotonicMillis(), reply);
         if (member.pending.register(waiting)) {
-            target.tell(new RaftMember.MoveLeader(to, id));
+            target.tell(new RaftCommand.MoveLeader(to, id));
         }
     }
 

@@ -10,6 +10,8 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
+import dev.akkad.member.ForwarderCommand.Look;
+import dev.akkad.member.ForwarderCommand.Refused;
 import dev.akkad.member.codec.PeerCodec;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -22,33 +24,23 @@ import java.util.TreeMap;
  * <p>A change that was asked for twice may be refused because the first took effect. So a refusal counts only when
  * everything is applied here that the leader had applied when it refused.
  */
-final class MembershipDesk extends AbstractBehavior<MembershipDesk.Command> {
+final class MembershipDesk extends AbstractBehavior<ForwarderCommand> {
     private static final Duration LOOK = Duration.ofMillis(250);
 
-    sealed interface Command {}
-
-    /** There is a new request, or time has passed. */
-    enum Look implements Command {
-        NOW
-    }
-
-    /** The leader will not have it. */
-    record Refused(PeerMessage.ChangeRefused refusal) implements Command {}
-
     private final MemberContext member;
-    private final ActorRef<RaftMember.Command> raft;
+    private final ActorRef<RaftCommand> raft;
     private final SortedMap<Long, PeerMessage.ChangeRefused> refusals = new TreeMap<>();
 
-    static Behavior<Command> create(MemberContext member, ActorRef<RaftMember.Command> raft) {
+    static Behavior<ForwarderCommand> create(MemberContext member, ActorRef<RaftCommand> raft) {
         return Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new MembershipDesk(context, timers, member, raft)));
     }
 
     private MembershipDesk(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<ForwarderCommand> context,
+            TimerScheduler<ForwarderCommand> timers,
             MemberContext member,
-            ActorRef<RaftMember.Command> raft) {
+            ActorRef<RaftCommand> raft) {
         super(context);
         this.member = member;
         this.raft = raft;
@@ -56,14 +48,14 @@ final class MembershipDesk extends AbstractBehavior<MembershipDesk.Command> {
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<ForwarderCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Look.NOW, this::onLook)
                 .onMessage(Refused.class, this::onRefused)
                 .build();
     }
 
-    private Behavior<Command> onLook() {
+    private Behavior<ForwarderCommand> onLook() {
         member.changes.wanted().forEach(this::bring);
         refusals.keySet()
                 .retainAll(member.changes.wanted().stream()
@@ -72,7 +64,7 @@ final class MembershipDesk extends AbstractBehavior<MembershipDesk.Command> {
         return this;
     }
 
-    private Behavior<Command> onRefused(Refused refused) {
+    private Behavior<ForwarderCommand> onRefused(Refused refused) {
         refusals.put(refused.refusal().id(), refused.refusal());
         return onLook();
     }
@@ -111,7 +103,7 @@ final class MembershipDesk extends AbstractBehavior<MembershipDesk.Command> {
                 waiting.strict(),
                 waiting.after());
         if (leader == member.settings().memberId()) {
-            raft.tell(new RaftMember.AskChange(leader, asked));
+            raft.tell(new RaftCommand.AskChange(leader, asked));
         } else if (leader != 0) {
             member.transport().send(leader, PeerTransport.Lane.RAFT, PeerCodec.encode(asked));
         }

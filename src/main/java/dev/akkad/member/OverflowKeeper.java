@@ -7,45 +7,25 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import dev.akkad.raft.Entry;
+import dev.akkad.member.OverflowCommand.Keep;
+import dev.akkad.member.OverflowCommand.Read;
+import dev.akkad.member.OverflowCommand.Stop;
+import dev.akkad.member.OverflowReply.Found;
+import dev.akkad.member.OverflowReply.Plain;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.LogOverflow;
 import java.io.IOException;
-import java.util.List;
 
 /**
  * Writes to disk what a leader must drop from its log while a follower that was given a snapshot still needs it, and
  * reads it for that follower. When the disk refuses it stops, and the follower is given another snapshot.
  */
-final class OverflowKeeper extends AbstractBehavior<OverflowKeeper.Command> {
-    sealed interface Command {}
+final class OverflowKeeper extends AbstractBehavior<OverflowCommand> {
 
-    /** @param termBefore term of the entry before the first of {@code entries} */
-    record Keep(long termBefore, List<Entry> entries) implements Command {}
-
-    /** What follows {@code after} is to go to {@code to}. */
-    record Read(long to, long after) implements Command {}
-
-    sealed interface Reply {}
-
-    enum Plain implements Reply {
-        /** One {@link Keep} is on disk. */
-        KEPT,
-        /** All is gone. */
-        LOST
-    }
-
-    record Found(long to, long after, LogOverflow.Part part) implements Reply {}
-
-    /** Nobody needs it any more. */
-    enum Stop implements Command {
-        INSTANCE
-    }
-
-    private final ActorRef<RaftMember.Command> owner;
+    private final ActorRef<RaftCommand> owner;
     private final LogOverflow overflow;
 
-    static Behavior<Command> create(MemberContext member, ActorRef<RaftMember.Command> owner) {
+    static Behavior<OverflowCommand> create(MemberContext member, ActorRef<RaftCommand> owner) {
         return Behaviors.setup(context -> {
             CheckpointStore store = member.store();
             if (store == null) {
@@ -60,14 +40,14 @@ final class OverflowKeeper extends AbstractBehavior<OverflowKeeper.Command> {
         });
     }
 
-    private OverflowKeeper(ActorContext<Command> context, ActorRef<RaftMember.Command> owner, LogOverflow overflow) {
+    private OverflowKeeper(ActorContext<OverflowCommand> context, ActorRef<RaftCommand> owner, LogOverflow overflow) {
         super(context);
         this.owner = owner;
         this.overflow = overflow;
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<OverflowCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Keep.class, this::onKeep)
                 .onMessage(Read.class, this::onRead)
@@ -79,7 +59,7 @@ final class OverflowKeeper extends AbstractBehavior<OverflowKeeper.Command> {
                 .build();
     }
 
-    private Behavior<Command> onKeep(Keep keep) {
+    private Behavior<OverflowCommand> onKeep(Keep keep) {
         try {
             overflow.append(keep.termBefore(), keep.entries());
             owner.tell(new RaftMember.FromOverflow(Plain.KEPT));
@@ -89,7 +69,7 @@ final class OverflowKeeper extends AbstractBehavior<OverflowKeeper.Command> {
         }
     }
 
-    private Behavior<Command> onRead(Read read) {
+    private Behavior<OverflowCommand> onRead(Read read) {
         try {
             Found found = new Found(read.to(), read.after(), overflow.after(read.after()));
             owner.tell(new RaftMember.FromOverflow(found));
@@ -99,8 +79,8 @@ final class OverflowKeeper extends AbstractBehavior<OverflowKeeper.Command> {
         }
     }
 
-    private static Behavior<Command> lost(
-            ActorContext<Command> context, ActorRef<RaftMember.Command> owner, IOException failure) {
+    private static Behavior<OverflowCommand> lost(
+            ActorContext<OverflowCommand> context, ActorRef<RaftCommand> owner, IOException failure) {
         context.getLog().warn("cannot keep the log on disk for a member that is behind: {}", failure.getMessage());
         owner.tell(new RaftMember.FromOverflow(Plain.LOST));
         return Behaviors.stopped();

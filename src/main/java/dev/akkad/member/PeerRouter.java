@@ -30,15 +30,15 @@ final class PeerRouter implements PeerTransport.Receiver {
     private final Set<Long> outvotedBy = ConcurrentHashMap.newKeySet();
 
     private final long self;
-    private final ActorRef<RaftMember.Command> raft;
-    private final ActorRef<MemberGuardian.Command> guardian;
+    private final ActorRef<RaftCommand> raft;
+    private final ActorRef<GuardianCommand> guardian;
     private final MemberContext member;
     private final ActorRef<PeerProbe.Command> probe;
 
     PeerRouter(
             MemberContext member,
-            ActorRef<RaftMember.Command> raft,
-            ActorRef<MemberGuardian.Command> guardian,
+            ActorRef<RaftCommand> raft,
+            ActorRef<GuardianCommand> guardian,
             ActorRef<PeerProbe.Command> probe) {
         this.self = member.settings().memberId();
         this.raft = raft;
@@ -63,12 +63,12 @@ final class PeerRouter implements PeerTransport.Receiver {
                     .filter(m -> m.from() == from && m.to() == self)
                     .toList();
             if (member.source == 0 || sharesSource(from, genuine)) {
-                raft.tell(new RaftMember.FromPeer(genuine));
+                raft.tell(new RaftCommand.FromPeer(genuine));
             }
         } else if (message instanceof PeerMessage.RoundTrip trip) {
             onRoundTrip(from, trip);
         } else {
-            guardian.tell(new MemberGuardian.FromPeer(from, message));
+            guardian.tell(new GuardianCommand.FromPeer(from, message));
         }
     }
 
@@ -88,7 +88,7 @@ final class PeerRouter implements PeerTransport.Receiver {
                     Long.toHexString(from));
         }
         if (outvotedBy.remove(from) && differs(trip.source())) {
-            guardian.tell(new MemberGuardian.Fatal(
+            guardian.tell(new GuardianCommand.Fatal(
                     Ending.REFUSED,
                     "this member was restored from another snapshot than the majority, or only one side was;"
                             + " restore all members from one file",

@@ -98,7 +98,7 @@ final class Pending {
      * @param term in which it was proposed: an entry can have no other
      * @param after index that was known to be committed then: an entry can only stand after it
      */
-    record Handed(MemberContext.Proposal proposal, long term, long after) {}
+    record Handed(Proposal proposal, long term, long after) {}
 
     private final ConcurrentHashMap<Long, Waiting> byId = new ConcurrentHashMap<>();
     private final Queue<Waiting> byAge = new ConcurrentLinkedQueue<>();
@@ -185,7 +185,8 @@ final class Pending {
     }
 
     /** Raft has not taken it, or has lost it. @return the proposal, null when nobody waits for it any more */
-    MemberContext.@Nullable Proposal takeBack(long id) {
+    @Nullable
+    Proposal takeBack(long id) {
         Waiting waiting = byId.get(id);
         Handed handed = waiting == null ? null : waiting.handed;
         if (waiting == null || handed == null) {

@@ -11,12 +11,29 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Bytes;
 import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
+import dev.akkad.member.RaftCommand.Applied;
+import dev.akkad.member.RaftCommand.ApplyFrom;
+import dev.akkad.member.RaftCommand.AskChange;
+import dev.akkad.member.RaftCommand.Crash;
+import dev.akkad.member.RaftCommand.CrashJournal;
+import dev.akkad.member.RaftCommand.Drain;
+import dev.akkad.member.RaftCommand.DrainReads;
+import dev.akkad.member.RaftCommand.FromPeer;
+import dev.akkad.member.RaftCommand.HandOver;
+import dev.akkad.member.RaftCommand.MoveLeader;
+import dev.akkad.member.RaftCommand.ProposeInTerm;
+import dev.akkad.member.RaftCommand.SnapshotAcked;
+import dev.akkad.member.RaftCommand.SnapshotDelivered;
+import dev.akkad.member.RaftCommand.SnapshotOpened;
+import dev.akkad.member.RaftCommand.SnapshotReceived;
+import dev.akkad.member.RaftCommand.StoreDurable;
 import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.journal.JournalCommand;
+import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
@@ -38,81 +55,25 @@ import org.jspecify.annotations.Nullable;
  * <p>It falls together with its {@link RaftJournal}: whichever dies, both are rebuilt from the journal. What clients
  * wait for survives in {@link MemberContext}.
  */
-public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
-    /** What this actor understands. */
-    public sealed interface Command {}
+public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
-    private enum Tick implements Command {
+    private enum Tick implements RaftCommand.Internal {
         INSTANCE
     }
 
     /** News of commits has waited long enough for company. */
-    private enum SendNews implements Command {
+    private enum SendNews implements RaftCommand.Internal {
         INSTANCE
     }
 
     /** Time to ask the silent ones again. */
-    enum AskAgain implements Command {
+    enum AskAgain implements RaftCommand.Internal {
         INSTANCE
     }
 
-    /** An answer to {@link PeerMessage.AmIKnown}. */
-    record PeerKnows(long from, boolean started) implements Command {}
+    record FromOverflow(OverflowReply reply) implements RaftCommand.Internal {}
 
-    /** Proposals wait in the intake. */
-    enum Drain implements Command {
-        INSTANCE
-    }
-
-    /** Reads wait in the intake. */
-    enum DrainReads implements Command {
-        INSTANCE
-    }
-
-    /** Messages of one peer, in order. */
-    record FromPeer(List<Message> messages) implements Command {}
-
-    /** The machine says where it stands; feed it from there. */
-    record ApplyFrom(long applied, ActorRef<KeyspaceActor.Command> keyspace) implements Command {}
-
-    /** A batch was applied up to {@code applied}; the store on disk stands at {@code durable}. */
-    record Applied(long applied, long durable) implements Command {}
-
-    /** The store on disk stands at {@code durable} now. */
-    record StoreDurable(long durable) implements Command {}
-
-    /** A command that only the leader of {@code term} may propose; dropped in any other case. */
-    record ProposeInTerm(long term, List<Bytes> payloads) implements Command {}
-
-    /** A member, this one or another, wants the membership changed. */
-    record AskChange(long from, PeerMessage.ChangeAsked asked) implements Command {}
-
-    /** A client wants {@code to} to lead; answered through {@link Pending} under {@code id}. */
-    record MoveLeader(long to, long id) implements Command {}
-
-    /** Hand leadership over to the member that is most up to date; answers when there is nothing (more) to do. */
-    record HandOver(Runnable done) implements Command {}
-
-    /** A snapshot transfer begins. */
-    record SnapshotOpened(long to, long index) implements Command {}
-
-    /** A snapshot transfer ended. {@code index} 0 = it failed. */
-    record SnapshotDelivered(long to, long index, long term) implements Command {}
-
-    /** The snapshot at {@code index} lies here, whole and synced. */
-    record SnapshotReceived(long index) implements Command {}
-
-    record FromOverflow(OverflowKeeper.Reply reply) implements Command {}
-
-    record SnapshotAcked(long from, PeerMessage.SnapshotAck ack) implements Command {}
-
-    /** Fault injection: dies as if a bug had struck. */
-    record Crash(String reason) implements Command {}
-
-    /** Fault injection: the journal dies. */
-    record CrashJournal(String reason) implements Command {}
-
-    record FromJournal(RaftJournal.Reply reply) implements Command {}
+    record FromJournal(JournalReply reply) implements RaftCommand.Internal {}
 
     private static final Dispatch<RaftMember, Step.Signal, Boolean> SIGNALS =
             Dispatch.<RaftMember, Step.Signal, Boolean>over(Step.Signal.class)
@@ -126,10 +87,10 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
                     .build();
 
     private final MemberContext member;
-    private final ActorRef<MemberGuardian.Command> guardian;
-    private final ActorRef<RaftJournal.Command> journal;
-    private final ActorRef<RaftJournal.Reply> journalReplies;
-    private final TimerScheduler<Command> timers;
+    private final ActorRef<GuardianCommand> guardian;
+    private final ActorRef<JournalCommand> journal;
+    private final ActorRef<JournalReply> journalReplies;
+    private final TimerScheduler<RaftCommand> timers;
     private final Raft raft;
     private final WriteQueue writes;
     private final ReadRounds rounds;
@@ -148,15 +109,15 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
 
     private boolean hasTicked;
     private boolean isNewsTimed;
-    private Optional<ActorRef<KeyspaceActor.Command>> keyspace = Optional.empty();
+    private Optional<ActorRef<KeyspaceCommand>> keyspace = Optional.empty();
     private long received;
 
     /** Rebuilds from the journal, then runs. Supervise with restart: children die with it. */
-    static Behavior<Command> create(
-            MemberContext member, ActorRef<MemberGuardian.Command> guardian, Supervision supervision) {
+    static Behavior<RaftCommand> create(
+            MemberContext member, ActorRef<GuardianCommand> guardian, Supervision supervision) {
         return Behaviors.setup(context -> {
-            ActorRef<RaftJournal.Reply> replies = context.messageAdapter(RaftJournal.Reply.class, FromJournal::new);
-            ActorRef<RaftJournal.Command> journal = context.spawn(
+            ActorRef<JournalReply> replies = context.messageAdapter(JournalReply.class, FromJournal::new);
+            ActorRef<JournalCommand> journal = context.spawn(
                     supervision.escalating(
                             "journal", RaftJournal.create(member.settings().journalId(), replies)),
                     "journal",
@@ -165,20 +126,20 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
             return RaftRecovery.create(
                     member,
                     guardian,
-                    events -> journal.tell(new RaftJournal.Persist(0, events, replies)),
+                    events -> journal.tell(new JournalCommand.Persist(0, events, replies)),
                     log -> Behaviors.setup(running -> Behaviors.withTimers(timers ->
                             new RaftMember(running, timers, member, guardian, supervision, journal, replies, log))));
         });
     }
 
     private RaftMember(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<RaftCommand> context,
+            TimerScheduler<RaftCommand> timers,
             MemberContext member,
-            ActorRef<MemberGuardian.Command> guardian,
+            ActorRef<GuardianCommand> guardian,
             Supervision supervision,
-            ActorRef<RaftJournal.Command> journal,
-            ActorRef<RaftJournal.Reply> journalReplies,
+            ActorRef<JournalCommand> journal,
+            ActorRef<JournalReply> journalReplies,
             RaftLog log) {
         super(context);
         context.setLoggerName(RaftMember.class); // Akka guesses wrong when another behavior became this one
@@ -196,7 +157,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
             RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
                     settings.founding().stream().map(MemberInfo::id).toList()));
             log.apply(founded);
-            journal.tell(new RaftJournal.Persist(0, List.of(founded), journalReplies));
+            journal.tell(new JournalCommand.Persist(0, List.of(founded), journalReplies));
         }
         long stored = Math.max(member.appliedIndex, member.durableIndex());
         long applied = Math.max(stored, log.baseIndex());
@@ -215,9 +176,9 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         // Fixed delay: after a long pause a burst of ticks would look like a lost leader.
         timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.timing().tick());
         if (stored < log.baseIndex()) {
-            guardian.tell(new MemberGuardian.AdoptSnapshot(log.baseIndex()));
+            guardian.tell(new GuardianCommand.AdoptSnapshot(log.baseIndex()));
         }
-        guardian.tell(new MemberGuardian.RaftStarted(getContext().getSelf()));
+        guardian.tell(new GuardianCommand.RaftStarted(getContext().getSelf()));
         getContext().getSelf().tell(Drain.INSTANCE);
         if (!Defect.READS_WAKE_NOBODY.isOn()) {
             getContext().getSelf().tell(DrainReads.INSTANCE);
@@ -233,7 +194,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<RaftCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(FromPeer.class, this::onFromPeer)
                 .onMessageEquals(Drain.INSTANCE, this::onDrain)
@@ -261,7 +222,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
                 .onMessage(FromOverflow.class, this::onFromOverflow)
                 .onMessage(Crash.class, RaftMember::crash)
                 .onMessage(CrashJournal.class, crash -> {
-                    journal.tell(new RaftJournal.Crash(crash.reason()));
+                    journal.tell(new JournalCommand.Crash(crash.reason()));
                     return this;
                 })
                 .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
@@ -271,12 +232,12 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     }
 
     /** The next life asks for them again. */
-    private Behavior<Command> returnReads() {
+    private Behavior<RaftCommand> returnReads() {
         rounds.drain().forEach(member.reads::putBack);
         return this;
     }
 
-    private Behavior<Command> onFromPeer(FromPeer batch) {
+    private Behavior<RaftCommand> onFromPeer(FromPeer batch) {
         for (Message message : batch.messages()) {
             if (message instanceof Message.InstallSnapshot install && !isInstallable(install)) {
                 continue; // told to a former life: without an answer the leader sends the snapshot again
@@ -297,7 +258,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return install.index() == received || install.index() <= raft.committed();
     }
 
-    private Behavior<Command> onSnapshotReceived(SnapshotReceived snapshot) {
+    private Behavior<RaftCommand> onSnapshotReceived(SnapshotReceived snapshot) {
         received = snapshot.index();
         discardSnapshots();
         return this;
@@ -306,11 +267,11 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
     /** Those that will not be adopted. One that the journal names is, as soon as the machine is ready for it. */
     private void discardSnapshots() {
         if (!adoption.isUnderWay() && raft.firstIndex() - 1 <= member.durableIndex()) {
-            guardian.tell(new MemberGuardian.DiscardSnapshots(received));
+            guardian.tell(new GuardianCommand.DiscardSnapshots(received));
         }
     }
 
-    private Behavior<Command> onDrain() {
+    private Behavior<RaftCommand> onDrain() {
         member.proposals.rearm();
         drain();
         return settle();
@@ -321,20 +282,20 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         if (!isTaken || member.proposals.isEmpty() || !pressure.admitsBatch(raft)) {
             return; // they stay queued; a new leader or the next tick comes back here
         }
-        List<MemberContext.Proposal> taken = member.proposals.take(
+        List<Proposal> taken = member.proposals.take(
                 member.settings().limits().queues().batchBytes(),
                 p -> p.payload().length(),
                 p -> member.pending.handOver(new Pending.Handed(p, raft.term(), raft.committed())));
         if (!taken.isEmpty()) {
-            perform(raft.step(new Input.Propose(
-                    taken.stream().map(MemberContext.Proposal::payload).toList())));
+            perform(raft.step(
+                    new Input.Propose(taken.stream().map(Proposal::payload).toList())));
         }
         if (!member.proposals.isEmpty()) {
             getContext().getSelf().tell(Drain.INSTANCE);
         }
     }
 
-    private Behavior<Command> onDrainReads() {
+    private Behavior<RaftCommand> onDrainReads() {
         member.reads.rearm();
         drainReads();
         return settle();
@@ -345,15 +306,15 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
             return; // a new leader comes back here
         }
         long now = member.clock().monotonicMillis();
-        List<MemberContext.Read> reads =
+        List<PendingRead> reads =
                 member.reads.take(Integer.MAX_VALUE, read -> 1, read -> member.pending.isWaiting(read.id()));
         if (!reads.isEmpty() || rounds.isOverdue(now)) {
             perform(raft.step(new Input.ReadIndex(rounds.begin(reads, now))));
         }
     }
 
-    private Behavior<Command> onFromJournal(FromJournal message) {
-        if (message.reply() instanceof RaftJournal.Persisted persisted && persisted.sequence() > 0) {
+    private Behavior<RaftCommand> onFromJournal(FromJournal message) {
+        if (message.reply() instanceof JournalReply.Persisted persisted && persisted.sequence() > 0) {
             outbox.addAll(writes.persisted(persisted.sequence()));
             perform(raft.step(new Input.Persisted(persisted.sequence())));
             adoption.advance(raft);
@@ -366,7 +327,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return !hasTicked && raft.membership().voters().equals(Set.of(raft.id()));
     }
 
-    private Behavior<Command> onTick() {
+    private Behavior<RaftCommand> onTick() {
         long now = member.clock().monotonicMillis();
         leadership.ticked(raft, now);
         perform(raft.step(isLoneVoterAtStart() ? Input.Campaign.INSTANCE : Input.Tick.INSTANCE));
@@ -387,18 +348,18 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return settle();
     }
 
-    private Behavior<Command> onApplied(Applied applied) {
+    private Behavior<RaftCommand> onApplied(Applied applied) {
         feed.confirmed();
         trimmer.applied(applied.applied(), applied.durable());
         return settle();
     }
 
-    private Behavior<Command> onStoreDurable(StoreDurable store) {
+    private Behavior<RaftCommand> onStoreDurable(StoreDurable store) {
         trimmer.durable(store.durable());
         return settle();
     }
 
-    private Behavior<Command> onApplyFrom(ApplyFrom from) {
+    private Behavior<RaftCommand> onApplyFrom(ApplyFrom from) {
         keyspace = Optional.of(from.keyspace());
         if (from.applied() + 1 < raft.firstIndex()) {
             feed.pause();
@@ -407,12 +368,12 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         } else {
             feed.restart(from.applied());
             discardSnapshots();
-            from.keyspace().tell(KeyspaceActor.ReadsConfirmed.INSTANCE); // while there was none, nobody was told
+            from.keyspace().tell(KeyspaceCommand.ReadsConfirmed.INSTANCE); // while there was none, nobody was told
         }
         return settle();
     }
 
-    private Behavior<Command> onProposeInTerm(ProposeInTerm proposal) {
+    private Behavior<RaftCommand> onProposeInTerm(ProposeInTerm proposal) {
         // While leadership moves the core drops what is proposed, and what is dropped goes to whoever leads next.
         boolean isTaken = raft.leader() == raft.id() && raft.transferring() == 0;
         if (isTaken && raft.term() == proposal.term()) {
@@ -421,12 +382,12 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return settle();
     }
 
-    private Behavior<Command> onAskChange(AskChange ask) {
+    private Behavior<RaftCommand> onAskChange(AskChange ask) {
         changes.ask(ask.from(), ask.asked());
         return settle();
     }
 
-    private Behavior<Command> onMoveLeader(MoveLeader move) {
+    private Behavior<RaftCommand> onMoveLeader(MoveLeader move) {
         transfers.await(
                 leader -> leader == move.to(),
                 () -> member.pending.isWaiting(move.id()),
@@ -435,7 +396,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return settle();
     }
 
-    private Behavior<Command> onHandOver(HandOver request) {
+    private Behavior<RaftCommand> onHandOver(HandOver request) {
         long heir = raft.heir();
         if (heir == 0) {
             request.done().run();
@@ -446,17 +407,17 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return settle();
     }
 
-    private Behavior<Command> onSnapshotDelivered(SnapshotDelivered delivered) {
+    private Behavior<RaftCommand> onSnapshotDelivered(SnapshotDelivered delivered) {
         return bring(delivered.to(), senders.delivered(delivered, raft));
     }
 
-    private Behavior<Command> onFromOverflow(FromOverflow message) {
+    private Behavior<RaftCommand> onFromOverflow(FromOverflow message) {
         Message.AppendRequest append = senders.heard(message.reply(), raft);
         return append == null ? settle() : bring(append.to(), append);
     }
 
     /** To a member behind the log, which is given some time to answer; null = there is nothing to go on with. */
-    private Behavior<Command> bring(long to, @Nullable Message message) {
+    private Behavior<RaftCommand> bring(long to, @Nullable Message message) {
         if (message != null) {
             outbox.addAll(List.of(message));
         }
@@ -476,23 +437,23 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         }
     }
 
-    private void release(ReadRounds.Ready ready) {
-        List<MemberContext.Read> reads = proofs.answer(member, raft, ready);
+    private void release(ConfirmedRound ready) {
+        List<PendingRead> reads = proofs.answer(member, raft, ready);
         if (!reads.isEmpty()) {
-            member.confirmedReads.add(new ReadRounds.Ready(ready.index(), reads));
-            keyspace.ifPresent(machine -> machine.tell(KeyspaceActor.ReadsConfirmed.INSTANCE));
+            member.confirmedReads.add(new ConfirmedRound(ready.index(), reads));
+            keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
         }
     }
 
     /** The end of every turn: what was decided leaves, in the order of the rules. */
-    private Behavior<Command> settle() {
+    private Behavior<RaftCommand> settle() {
         changeMembership();
         compactLog();
         member.logBytes = raft.logBytes();
         if (writes.isDue()) {
             WriteQueue.Write write = writes.begin();
             member.meters.raft().journalEntries.add(write.entries());
-            journal.tell(new RaftJournal.Persist(write.sequence(), write.events(), journalReplies));
+            journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
         }
         leadership.noteConfirmedChange(raft);
         keyspace.ifPresent(this::feedMachine); // before the rest: a client may wait for this, no rule does
@@ -516,7 +477,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         }
     }
 
-    private Behavior<Command> onSendNews() {
+    private Behavior<RaftCommand> onSendNews() {
         isNewsTimed = false;
         outbox.sendNews();
         return this;
@@ -538,10 +499,10 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         senders.advance(raft).forEach(to -> perform(raft.step(new Input.SnapshotSent(to, true))));
     }
 
-    private void feedMachine(ActorRef<KeyspaceActor.Command> machine) {
+    private void feedMachine(ActorRef<KeyspaceCommand> machine) {
         List<Entry> batch = feed.nextBatch(raft);
         while (!batch.isEmpty()) {
-            machine.tell(new KeyspaceActor.Apply(batch));
+            machine.tell(new KeyspaceCommand.Apply(batch));
             batch = feed.nextBatch(raft);
         }
     }
@@ -570,7 +531,7 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
         return true;
     }
 
-    private static Behavior<Command> crash(Crash crash) {
+    private static Behavior<RaftCommand> crash(Crash crash) {
         throw new IllegalStateException("crash injected: " + crash.reason());
     }
 
@@ -578,9 +539,9 @@ public final class RaftMember extends AbstractBehavior<RaftMember.Command> {
      * What is on disk is the only state that counts: start again from it. But a write that failed, or events that could
      * not be read, are no bug to restart from: the disk cannot be trusted.
      */
-    static Behavior<Command> journalStopped(ActorRef<MemberGuardian.Command> guardian, Terminated stopped) {
+    static Behavior<RaftCommand> journalStopped(ActorRef<GuardianCommand> guardian, Terminated stopped) {
         if (stopped instanceof ChildFailed failed && RaftJournal.isWriteFailure(failed.getCause())) {
-            guardian.tell(new MemberGuardian.Fatal(Ending.DISK, "cannot write the journal", failed.getCause()));
+            guardian.tell(new GuardianCommand.Fatal(Ending.DISK, "cannot write the journal", failed.getCause()));
             return Behaviors.empty();
         }
         throw new IllegalStateException(

@@ -5,7 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Defect;
-import dev.akkad.member.journal.RaftJournal;
+import dev.akkad.member.journal.JournalReply;
 import dev.akkad.raft.LoneCluster;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
@@ -26,20 +26,20 @@ final class RaftRecovery {
      * @param persist makes events durable
      * @param becoming what to become with the log
      */
-    static Behavior<RaftMember.Command> create(
+    static Behavior<RaftCommand> create(
             MemberContext member,
-            ActorRef<MemberGuardian.Command> guardian,
+            ActorRef<GuardianCommand> guardian,
             Consumer<List<RaftEvent>> persist,
-            Function<RaftLog, Behavior<RaftMember.Command>> becoming) {
-        Function<RaftLog, Behavior<RaftMember.Command>> running = log -> {
+            Function<RaftLog, Behavior<RaftCommand>> becoming) {
+        Function<RaftLog, Behavior<RaftCommand>> running = log -> {
             if (!Defect.FORCED_ALONE_AGAIN.isOn()) {
                 member.isForcedAlone = false; // whoever joins from now on stays, however often this actor dies
             }
             return becoming.apply(log);
         };
-        return Behaviors.receive(RaftMember.Command.class)
+        return Behaviors.receive(RaftCommand.class)
                 .onMessage(RaftMember.FromJournal.class, message -> {
-                    if (message.reply() instanceof RaftJournal.Recovered recovered) {
+                    if (message.reply() instanceof JournalReply.Recovered recovered) {
                         RaftLog log = recovered.log();
                         boolean isNew = log.lastIndex() == 0 && log.hardState().term() == 0;
                         if (isNew) {
@@ -53,14 +53,14 @@ final class RaftRecovery {
                         persist.accept(alone);
                         return persisting(guardian, () -> running.apply(log));
                     }
-                    if (message.reply() instanceof RaftJournal.Damaged damaged) {
+                    if (message.reply() instanceof JournalReply.Damaged damaged) {
                         guardian.tell(
-                                new MemberGuardian.Fatal(Ending.DISK, "journal damaged: " + damaged.reason(), null));
+                                new GuardianCommand.Fatal(Ending.DISK, "journal damaged: " + damaged.reason(), null));
                         return Behaviors.empty(); // the guardian ends the member
                     }
                     return Behaviors.same(); // meant for a former life: its sequences mean nothing here
                 })
-                .onMessage(RaftMember.Crash.class, crash -> {
+                .onMessage(RaftCommand.Crash.class, crash -> {
                     throw new IllegalStateException("crash injected: " + crash.reason());
                 })
                 .onAnyMessage(any -> Behaviors.same())
@@ -78,12 +78,12 @@ final class RaftRecovery {
     }
 
     /** What makes the member alone must be on disk before anything is built on it. */
-    private static Behavior<RaftMember.Command> persisting(
-            ActorRef<MemberGuardian.Command> guardian, Supplier<Behavior<RaftMember.Command>> next) {
-        return Behaviors.receive(RaftMember.Command.class)
+    private static Behavior<RaftCommand> persisting(
+            ActorRef<GuardianCommand> guardian, Supplier<Behavior<RaftCommand>> next) {
+        return Behaviors.receive(RaftCommand.class)
                 .onMessage(
                         RaftMember.FromJournal.class,
-                        message -> message.reply() instanceof RaftJournal.Persisted ? next.get() : Behaviors.same())
+                        message -> message.reply() instanceof JournalReply.Persisted ? next.get() : Behaviors.same())
                 .onAnyMessage(any -> Behaviors.same())
                 .onSignal(Terminated.class, stopped -> RaftMember.journalStopped(guardian, stopped))
                 .build();

@@ -23,10 +23,7 @@ final class ReadRounds {
     private static final Logger LOG = LoggerFactory.getLogger(ReadRounds.class);
     static final long RETRY_MILLIS = 500;
 
-    /** Reads that may be answered once {@code index} is applied. */
-    record Ready(long index, List<MemberContext.Read> reads) {}
-
-    private record Round(long lateAtMillis, List<MemberContext.Read> reads) {}
+    private record Round(long lateAtMillis, List<PendingRead> reads) {}
 
     private final ReadMeters meters;
     private final LongSupplier numbers;
@@ -49,7 +46,7 @@ final class ReadRounds {
     }
 
     /** Starts a round, without reads if it only repeats the question, and gives the number to ask the core with. */
-    long begin(List<MemberContext.Read> reads, long nowMillis) {
+    long begin(List<PendingRead> reads, long nowMillis) {
         if (!reads.isEmpty()) {
             meters.batchReads.add(reads.size());
         }
@@ -61,14 +58,14 @@ final class ReadRounds {
     }
 
     /** The reads of that round and of all before it; none for a round that is not open. */
-    Ready ready(Step.ReadReady ready) {
-        List<MemberContext.Read> reads = new ArrayList<>();
+    ConfirmedRound ready(Step.ReadReady ready) {
+        List<PendingRead> reads = new ArrayList<>();
         Iterator<Round> oldest = rounds.values().iterator();
         while (rounds.containsKey(ready.context())) {
             reads.addAll(oldest.next().reads());
             oldest.remove();
         }
-        return new Ready(ready.index(), reads);
+        return new ConfirmedRound(ready.index(), reads);
     }
 
     /** The core will not answer this round. */
@@ -97,7 +94,7 @@ final class ReadRounds {
         }
         tickedAtMillis = nowMillis;
         for (Iterator<Round> oldest = rounds.values().iterator(); oldest.hasNext(); oldest.remove()) {
-            List<MemberContext.Read> reads = oldest.next().reads();
+            List<PendingRead> reads = oldest.next().reads();
             if (reads.stream().anyMatch(read -> isWaiting.test(read.id()))) {
                 return;
             }
@@ -106,8 +103,8 @@ final class ReadRounds {
     }
 
     /** Takes back the reads of all rounds: nobody will hear their answers. */
-    List<MemberContext.Read> drain() {
-        List<MemberContext.Read> open = rounds.values().stream()
+    List<PendingRead> drain() {
+        List<PendingRead> open = rounds.values().stream()
                 .flatMap(round -> round.reads().stream())
                 .toList();
         rounds.clear();

@@ -9,9 +9,14 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.ReadWork.Hash;
+import dev.akkad.member.ReadWork.HashCompaction;
+import dev.akkad.member.ReadWork.HashKv;
+import dev.akkad.member.ReadWork.HashToCompare;
+import dev.akkad.member.ReadWork.History;
+import dev.akkad.member.ReadWork.Reads;
 import dev.akkad.member.auth.Identities;
 import java.time.Duration;
-import java.util.List;
 import java.util.Queue;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -28,38 +33,14 @@ final class Reader {
         INSTANCE
     }
 
-    sealed interface Work {}
-
-    record Reads(List<MemberContext.Read> reads) implements Work {}
-
-    /** Hash of the keys at {@code revision}, 0 = current. */
-    record HashKv(long id, long revision) implements Work {}
-
-    record Hash(long id) implements Work {}
-
-    /** The hash of what a compaction is about to remove; always answered, so that the removal begins. */
-    record HashCompaction(Machine machine, long previous, long revision, ActorRef<KeyspaceActor.Command> replyTo)
-            implements Work {}
-
-    /**
-     * {@code Response.HashKv} to compare members by, or why not; STOPPED when the store cannot be read now.
-     *
-     * @param revision 0 = current
-     * @param compactRevision with which it should be computed, where there is a choice
-     */
-    record HashToCompare(long revision, long compactRevision, Reply<Outcome> reply) implements Work {}
-
-    /** Work for a watch session that catches up; it hands its result over itself. */
-    record History(Runnable read) implements Work {}
-
     private static final Duration AGAIN = Duration.ofMillis(50);
 
     private final ActorContext<Command> context;
     private final MemberContext member;
-    private final Queue<Work> work;
+    private final Queue<ReadWork> work;
     private final ReadMeter meter;
 
-    private Reader(ActorContext<Command> context, MemberContext member, Queue<Work> work) {
+    private Reader(ActorContext<Command> context, MemberContext member, Queue<ReadWork> work) {
         this.context = context;
         this.member = member;
         this.work = work;
@@ -67,7 +48,7 @@ final class Reader {
     }
 
     /** @param work what there is to do, outliving each reader; a {@link Next} follows each piece */
-    static Behavior<Command> create(MemberContext member, Queue<Work> work) {
+    static Behavior<Command> create(MemberContext member, Queue<ReadWork> work) {
         return Behaviors.setup(context -> {
             // What a reader before this one was told of it may be lost: with that reader, or with its actor system.
             work.forEach(left -> context.getSelf().tell(Next.INSTANCE));
@@ -79,11 +60,11 @@ final class Reader {
     }
 
     private Behavior<Command> onNext() {
-        Work next = work.poll();
+        ReadWork next = work.poll();
         return next == null ? Behaviors.same() : carryOut(next);
     }
 
-    private Behavior<Command> carryOut(Work piece) {
+    private Behavior<Command> carryOut(ReadWork piece) {
         if (piece instanceof Reads reads) {
             return onReads(reads);
         }
@@ -103,7 +84,7 @@ final class Reader {
 
     private Behavior<Command> onReads(Reads batch) {
         meter.begin();
-        for (MemberContext.Read read : batch.reads()) {
+        for (PendingRead read : batch.reads()) {
             if (!member.pending.begin(read.id())) {
                 continue; // timed out while long lists were read
             }
@@ -126,7 +107,7 @@ final class Reader {
         return Behaviors.same();
     }
 
-    private Outcome answer(Machine machine, MemberContext.Read read) {
+    private Outcome answer(Machine machine, PendingRead read) {
         Request request = read.request();
         if (request == null) {
             return new Outcome.Done(new Response.Done(machine.revision()));
@@ -144,12 +125,12 @@ final class Reader {
     }
 
     /** Back into the queue; the next tick drains it. Bounded by the read's time-out. */
-    private void again(MemberContext.Read read) {
+    private void again(PendingRead read) {
         member.pending.putBack(read.id());
         member.reads.putBack(read);
     }
 
-    private Behavior<Command> hash(Work query, long id, Function<Machine, Outcome> hashing) {
+    private Behavior<Command> hash(ReadWork query, long id, Function<Machine, Outcome> hashing) {
         if (!member.pending.begin(id)) {
             return Behaviors.same();
         }
@@ -183,7 +164,7 @@ final class Reader {
             // Lost as it is with a restart: members are compared by the next one.
             LOG.warn("compaction at {} leaves no hash: {}", compaction.revision(), e.toString());
         }
-        compaction.replyTo().tell(new KeyspaceActor.CompactionHashed(compaction.machine()));
+        compaction.replyTo().tell(new KeyspaceCommand.CompactionHashed(compaction.machine()));
         return Behaviors.same();
     }
 

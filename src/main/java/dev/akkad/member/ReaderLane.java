@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * since the former actor system reaches the reader of this one.
  */
 final class ReaderLane {
-    private final Queue<Reader.Work> work = new ConcurrentLinkedQueue<>();
+    private final Queue<ReadWork> work = new ConcurrentLinkedQueue<>();
     private volatile @Nullable ActorRef<Reader.Command> reader;
 
     static ReaderLane spawn(
@@ -34,7 +34,7 @@ final class ReaderLane {
         work.forEach(left -> next.tell(Reader.Next.INSTANCE));
     }
 
-    void add(Reader.Work piece) {
+    void add(ReadWork piece) {
         work.add(piece);
         ActorRef<Reader.Command> serving = reader;
         if (serving != null) {

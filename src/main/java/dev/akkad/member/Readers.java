@@ -44,30 +44,30 @@ final class Readers {
         return new Readers(points, lists, hashes, member.pending);
     }
 
-    void read(List<MemberContext.Read> reads) {
-        List<MemberContext.Read> small = new ArrayList<>(reads.size());
-        for (MemberContext.Read read : reads) {
+    void read(List<PendingRead> reads) {
+        List<PendingRead> small = new ArrayList<>(reads.size());
+        for (PendingRead read : reads) {
             if (isSmall(read)) {
                 small.add(read);
             } else if (pending.begin(read.id())) {
                 // It may wait for other long lists, but not in vain.
-                list(new Reader.Reads(List.of(read)));
+                list(new ReadWork.Reads(List.of(read)));
             }
         }
         if (!small.isEmpty()) {
-            points.add(new Reader.Reads(small));
+            points.add(new ReadWork.Reads(small));
         }
     }
 
-    void list(Reader.Work piece) {
+    void list(ReadWork piece) {
         lists.get(Math.floorMod(turn.getAndIncrement(), lists.size())).add(piece);
     }
 
-    void hash(Reader.Work piece) {
+    void hash(ReadWork piece) {
         hashes.add(piece);
     }
 
-    private static boolean isSmall(MemberContext.Read read) {
+    private static boolean isSmall(PendingRead read) {
         return read.request() == null
                 || (read.request() instanceof Request.Range range
                         && (range.range().isSingle() || range.options().countOnly() || isShort(range.options())));

@@ -1,17 +1,16 @@
 package dev.akkad.member;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
+import dev.akkad.member.ReclaimCommand.Defragment;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.NoSpaceException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,26 +27,19 @@ final class Reclaimer {
     /** A write lets the driver work on its own until the next look. */
     private static final Duration LOW_SPACE_INTERVAL = Duration.ofMillis(50);
 
-    sealed interface Command {}
-
-    /**
-     * Rewrites the store without what was removed; those who {@code asked} are answered, and then the sender. Stands in
-     * {@link MemberContext#rewritings} too.
-     */
-    record Defragment(List<Long> asked, ActorRef<KeyspaceActor.Command> replyTo) implements Command {}
-
-    private enum Look implements Command {
+    private enum Look implements ReclaimCommand.Internal {
         AT_SPACE,
         AT_GARBAGE
     }
 
-    private final TimerScheduler<Command> timers;
+    private final TimerScheduler<ReclaimCommand> timers;
     private final MemberContext member;
     private final MemberPorts.Reclaim work;
     private final Runnable alarm;
     private final QuotaWarning quota = new QuotaWarning();
 
-    private Reclaimer(TimerScheduler<Command> timers, MemberContext member, MemberPorts.Reclaim work, Runnable alarm) {
+    private Reclaimer(
+            TimerScheduler<ReclaimCommand> timers, MemberContext member, MemberPorts.Reclaim work, Runnable alarm) {
         this.timers = timers;
         this.member = member;
         this.work = work;
@@ -55,13 +47,13 @@ final class Reclaimer {
     }
 
     /** @param alarm called while space is low */
-    static Behavior<Command> create(MemberContext member, MemberPorts.Reclaim work, Runnable alarm) {
+    static Behavior<ReclaimCommand> create(MemberContext member, MemberPorts.Reclaim work, Runnable alarm) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             member.rewritings.forEach(context.getSelf()::tell); // their messages may be lost with a former incarnation
             timers.startSingleTimer(Look.AT_SPACE, SPACE_INTERVAL);
             timers.startTimerWithFixedDelay(Look.AT_GARBAGE, INTERVAL);
             Reclaimer reclaimer = new Reclaimer(timers, member, work, alarm);
-            return Behaviors.receive(Command.class)
+            return Behaviors.receive(ReclaimCommand.class)
                     .onMessageEquals(Look.AT_SPACE, reclaimer::onSpace)
                     .onMessageEquals(Look.AT_GARBAGE, reclaimer::onGarbage)
                     .onMessage(Defragment.class, reclaimer::onDefragment)
@@ -69,7 +61,7 @@ final class Reclaimer {
         }));
     }
 
-    private Behavior<Command> onSpace() {
+    private Behavior<ReclaimCommand> onSpace() {
         try {
             work.measure();
         } catch (IOException e) {
@@ -82,7 +74,7 @@ final class Reclaimer {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onGarbage() {
+    private Behavior<ReclaimCommand> onGarbage() {
         CheckpointStore store = member.store();
         if (store != null) {
             quota.look(
@@ -100,13 +92,13 @@ final class Reclaimer {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onDefragment(Defragment defragment) {
+    private Behavior<ReclaimCommand> onDefragment(Defragment defragment) {
         if (!member.rewritings.remove(defragment)) {
             return Behaviors.same(); // told twice
         }
         Outcome outcome = defragmented();
         defragment.asked().forEach(id -> member.pending.complete(id, outcome));
-        defragment.replyTo().tell(KeyspaceActor.Defragmented.INSTANCE);
+        defragment.replyTo().tell(KeyspaceCommand.Defragmented.INSTANCE);
         return Behaviors.same();
     }
 

@@ -8,10 +8,10 @@ import dev.akkad.raft.Raft;
  * started again.
  */
 final class SnapshotAdoption {
-    private final ActorRef<MemberGuardian.Command> guardian;
+    private final ActorRef<GuardianCommand> guardian;
     private long index;
 
-    SnapshotAdoption(ActorRef<MemberGuardian.Command> guardian) {
+    SnapshotAdoption(ActorRef<GuardianCommand> guardian) {
         this.guardian = guardian;
     }
 
@@ -24,7 +24,7 @@ final class SnapshotAdoption {
     /** Call when something has become durable. */
     void advance(Raft raft) {
         if (index > 0 && raft.durable() >= index) {
-            guardian.tell(new MemberGuardian.AdoptSnapshot(index));
+            guardian.tell(new GuardianCommand.AdoptSnapshot(index));
             index = 0;
         }
     }

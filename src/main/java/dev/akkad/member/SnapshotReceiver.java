@@ -9,6 +9,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.member.SnapshotReceiverCommand.Chunk;
+import dev.akkad.member.SnapshotReceiverCommand.Discard;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.store.CheckpointStore;
@@ -32,18 +34,11 @@ import org.jspecify.annotations.Nullable;
  * <p>RaftMember hears of a whole snapshot before the leader does: so Raft's word to install it finds it there. It also
  * says when those that nobody will install any more may go.
  */
-final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> {
+final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCommand> {
     private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
     private static final Duration SPACE_RETRY_MAX = Duration.ofSeconds(8);
 
-    sealed interface Command {}
-
-    record Chunk(long from, PeerMessage.SnapshotChunk chunk) implements Command {}
-
-    /** Whole snapshots other than the one at {@code wanted}, 0 = none, are of no use to RaftMember. */
-    record Discard(long wanted) implements Command {}
-
-    private enum SpaceRetry implements Command {
+    private enum SpaceRetry implements SnapshotReceiverCommand.Internal {
         INSTANCE
     }
 
@@ -54,10 +49,10 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
         }
     }
 
-    private final TimerScheduler<Command> timers;
+    private final TimerScheduler<SnapshotReceiverCommand> timers;
     private final MemberContext member;
     private final MemberPorts.Incoming incoming;
-    private final ActorRef<RaftMember.Command> raft;
+    private final ActorRef<RaftCommand> raft;
     private @Nullable Transfer transfer;
     private long nextOffset;
     /**
@@ -70,19 +65,19 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
 
     private Duration spaceRetry = SPACE_RETRY;
 
-    static Behavior<Command> create(
-            MemberContext member, MemberPorts.Incoming incoming, ActorRef<RaftMember.Command> raft) {
+    static Behavior<SnapshotReceiverCommand> create(
+            MemberContext member, MemberPorts.Incoming incoming, ActorRef<RaftCommand> raft) {
         List<Long> whole = new ArrayList<>();
         return Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new SnapshotReceiver(context, timers, member, incoming, raft, whole)));
     }
 
     private SnapshotReceiver(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<SnapshotReceiverCommand> context,
+            TimerScheduler<SnapshotReceiverCommand> timers,
             MemberContext member,
             MemberPorts.Incoming incoming,
-            ActorRef<RaftMember.Command> raft,
+            ActorRef<RaftCommand> raft,
             List<Long> whole) {
         super(context);
         this.whole = whole;
@@ -93,7 +88,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<SnapshotReceiverCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Chunk.class, this::onChunk)
                 .onMessage(Discard.class, this::onDiscard)
@@ -103,7 +98,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
                 .build();
     }
 
-    private Behavior<Command> onChunk(Chunk message) {
+    private Behavior<SnapshotReceiverCommand> onChunk(Chunk message) {
         if (unanswered != null) {
             unanswered = message;
             return this;
@@ -140,7 +135,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    private Behavior<Command> onSpaceRetry() {
+    private Behavior<SnapshotReceiverCommand> onSpaceRetry() {
         Chunk refused = unanswered;
         unanswered = null;
         if (refused != null) {
@@ -149,7 +144,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
         return this;
     }
 
-    private Behavior<Command> onDiscard(Discard discard) {
+    private Behavior<SnapshotReceiverCommand> onDiscard(Discard discard) {
         whole.subList(0, Math.max(0, whole.indexOf(discard.wanted()))).clear();
         Set<Long> wanted = new TreeSet<>(whole);
         wanted.add(discard.wanted());
@@ -186,7 +181,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
             measure(current, received);
             whole.add(chunk.index());
             member.identities.tokens().cameWithSnapshot(chunk.index(), chunk.tokens());
-            raft.tell(new RaftMember.SnapshotReceived(chunk.index()));
+            raft.tell(new RaftCommand.SnapshotReceived(chunk.index()));
             getContext().getLog().info("received snapshot at {} in {} pieces", chunk.index(), nextOffset);
         }
         return true;
@@ -214,7 +209,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiver.Command> 
                         PeerCodec.encode(new PeerMessage.SnapshotAck(index, nextOffset, rejected)));
     }
 
-    private Behavior<Command> abandon() {
+    private Behavior<SnapshotReceiverCommand> abandon() {
         if (transfer != null) {
             meters().inFlight.of(transfer.peer()).decrement();
             meters().failures.of(transfer.peer()).increment();

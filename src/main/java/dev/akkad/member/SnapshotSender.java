@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams the machine's state to one follower that is behind the log, at most {@link #WINDOW} pieces ahead of what the
- * follower has written. Ends with {@link RaftMember.SnapshotDelivered}; nothing is sent again, a lost piece ends the
+ * follower has written. Ends with {@link RaftCommand.SnapshotDelivered}; nothing is sent again, a lost piece ends the
  * transfer and Raft starts another.
  */
 final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
@@ -43,7 +43,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
 
     private final MemberContext member;
     private final long to;
-    private final ActorRef<RaftMember.Command> owner;
+    private final ActorRef<RaftCommand> owner;
     private final TimerScheduler<Command> timers;
     private final CheckpointStore.Snapshot snapshot;
     private final CRC32C checksum = new CRC32C();
@@ -54,7 +54,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private final PeerMeters.SnapshotMeters meters;
     private long startedNanos;
 
-    static Behavior<Command> create(MemberContext member, long to, ActorRef<RaftMember.Command> owner) {
+    static Behavior<Command> create(MemberContext member, long to, ActorRef<RaftCommand> owner) {
         return Behaviors.setup(context -> {
             CheckpointStore store = member.store();
             try {
@@ -66,7 +66,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
             } catch (UncheckedIOException e) {
                 context.getLog().warn("no snapshot for member {}: {}", Long.toHexString(to), e.toString());
             }
-            owner.tell(new RaftMember.SnapshotDelivered(to, 0, 0));
+            owner.tell(new RaftCommand.SnapshotDelivered(to, 0, 0));
             return Behaviors.stopped();
         });
     }
@@ -76,7 +76,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
             TimerScheduler<Command> timers,
             MemberContext member,
             long to,
-            ActorRef<RaftMember.Command> owner,
+            ActorRef<RaftCommand> owner,
             CheckpointStore.Snapshot snapshot) {
         super(context);
         this.member = member;
@@ -107,7 +107,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
 
     private Behavior<Command> begin() {
         getContext().getLog().info("sending snapshot at {} to member {}", snapshot.index(), Long.toHexString(to));
-        owner.tell(new RaftMember.SnapshotOpened(to, snapshot.index()));
+        owner.tell(new RaftCommand.SnapshotOpened(to, snapshot.index()));
         startedNanos = member.clock().monotonicNanos();
         meters.inFlight.of(peer()).increment();
         // Not from here: an actor that ends while it is set up gets no PostStop, and would keep the store open.
@@ -181,7 +181,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     }
 
     private Behavior<Command> end(long index) {
-        owner.tell(new RaftMember.SnapshotDelivered(to, index, snapshot.term()));
+        owner.tell(new RaftCommand.SnapshotDelivered(to, index, snapshot.term()));
         (index > 0 ? meters.successes : meters.failures).of(peer()).increment();
         if (index > 0) {
             long took = member.clock().monotonicNanos() - startedNanos;

@@ -32,13 +32,13 @@ final class SnapshotSenders {
      */
     private record Transfer(ActorRef<SnapshotSender.Command> sender, long index, Membership membership, long target) {}
 
-    private final ActorContext<RaftMember.Command> context;
+    private final ActorContext<RaftCommand> context;
     private final MemberContext member;
     private final Supervision supervision;
     private final LogOverflows overflows;
     private final SortedMap<Long, Transfer> byPeer = new TreeMap<>();
 
-    SnapshotSenders(ActorContext<RaftMember.Command> context, MemberContext member, Supervision supervision) {
+    SnapshotSenders(ActorContext<RaftCommand> context, MemberContext member, Supervision supervision) {
         this.context = context;
         this.member = member;
         this.supervision = supervision;
@@ -48,7 +48,7 @@ final class SnapshotSenders {
                         "overflow",
                         OverflowKeeper.create(member, context.getSelf()),
                         BLOCKING,
-                        () -> context.getSelf().tell(new RaftMember.FromOverflow(OverflowKeeper.Plain.LOST))),
+                        () -> context.getSelf().tell(new RaftMember.FromOverflow(OverflowReply.Plain.LOST))),
                 member.settings().timing().electionTimeout().toMillis() / 3,
                 member.settings().limits().queues().batchBytes());
     }
@@ -61,7 +61,7 @@ final class SnapshotSenders {
         ActorRef<SnapshotSender.Command> sender = supervision.spawnOnce(
                 context, "snapshot-sender", SnapshotSender.create(member, to, context.getSelf()), BLOCKING, () -> {
                     if (!Defect.SENDER_UNWATCHED.isOn()) {
-                        context.getSelf().tell(new RaftMember.SnapshotDelivered(to, 0, 0));
+                        context.getSelf().tell(new RaftCommand.SnapshotDelivered(to, 0, 0));
                     }
                 });
         byPeer.put(to, new Transfer(sender, NOTHING, Membership.NONE, 0));
@@ -88,7 +88,7 @@ final class SnapshotSenders {
      *
      * @return what has it installed, null when it failed, or when entries that follow it are gone
      */
-    Message.@Nullable InstallSnapshot delivered(RaftMember.SnapshotDelivered delivered, Raft raft) {
+    Message.@Nullable InstallSnapshot delivered(RaftCommand.SnapshotDelivered delivered, Raft raft) {
         long to = delivered.to();
         long index = delivered.index();
         Transfer transfer = byPeer.get(to);
@@ -103,7 +103,7 @@ final class SnapshotSenders {
     }
 
     /** @return entries from disk for a follower, null = none */
-    Message.@Nullable AppendRequest heard(OverflowKeeper.Reply reply, Raft raft) {
+    Message.@Nullable AppendRequest heard(OverflowReply reply, Raft raft) {
         return overflows.heard(reply, raft);
     }
 

@@ -25,15 +25,15 @@ final class StoreWriter {
     private final ActorContext<Write> context;
     private final TimerScheduler<Write> timers;
     private final WriteBehind batches;
-    private final ActorRef<KeyspaceActor.Command> keyspace;
-    private final ActorRef<MemberGuardian.Command> guardian;
+    private final ActorRef<KeyspaceCommand> keyspace;
+    private final ActorRef<GuardianCommand> guardian;
 
     private StoreWriter(
             ActorContext<Write> context,
             TimerScheduler<Write> timers,
             WriteBehind batches,
-            ActorRef<KeyspaceActor.Command> keyspace,
-            ActorRef<MemberGuardian.Command> guardian) {
+            ActorRef<KeyspaceCommand> keyspace,
+            ActorRef<GuardianCommand> guardian) {
         this.context = context;
         this.timers = timers;
         this.batches = batches;
@@ -42,7 +42,7 @@ final class StoreWriter {
     }
 
     static Behavior<Write> create(
-            WriteBehind batches, ActorRef<KeyspaceActor.Command> keyspace, ActorRef<MemberGuardian.Command> guardian) {
+            WriteBehind batches, ActorRef<KeyspaceCommand> keyspace, ActorRef<GuardianCommand> guardian) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             if (!Defect.WRITER_FORGETS.isOn()) {
                 context.getSelf().tell(Write.NOW); // what a former life left behind
@@ -54,13 +54,13 @@ final class StoreWriter {
 
     private Behavior<Write> onWrite(Write write) {
         try {
-            keyspace.tell(new KeyspaceActor.StoreWritten(batches.writeAll()));
+            keyspace.tell(new KeyspaceCommand.StoreWritten(batches.writeAll()));
         } catch (NoSpaceException e) {
             // The batch stays queued; KeyspaceActor hears nothing, so it stops when enough waits.
             context.getLog().warn("store waits for space: {}", e.getMessage());
             timers.startSingleTimer(Write.NOW, SPACE_RETRY);
         } catch (IOException e) {
-            guardian.tell(new MemberGuardian.Fatal(Ending.DISK, "cannot write the store: " + e.getMessage(), e));
+            guardian.tell(new GuardianCommand.Fatal(Ending.DISK, "cannot write the store: " + e.getMessage(), e));
         }
         return Behaviors.same();
     }

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
-import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.member.supervision.Failures;
 import dev.akkad.member.supervision.Supervisor;
 import dev.akkad.member.supervision.Supervisor.Children;

@@ -51,7 +51,7 @@ final class Timeouts {
 
     /** Why a request was not answered in time, in etcd's words (semantics 9.2). */
     static EtcdError reason(MemberContext member, Pending.Waiting waiting) {
-        MemberContext.RaftView view = member.raftView;
+        RaftView view = member.raftView;
         long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();
         long electionMillis = member.settings().timing().electionTimeout().toMillis();
         boolean crossedElection = beforeElection > 0 && beforeElection < 2 * electionMillis;

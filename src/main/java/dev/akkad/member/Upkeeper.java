@@ -21,10 +21,10 @@ final class Upkeeper {
     private final Machine machine;
     private final CheckpointStore store;
     private final WriteBehind batches;
-    private final ActorRef<KeyspaceActor.Command> keyspace;
+    private final ActorRef<KeyspaceCommand> keyspace;
     private final Readers readers;
-    private final ActorRef<Reclaimer.Command> reclaimer;
-    private final Queue<Reclaimer.Defragment> rewritings;
+    private final ActorRef<ReclaimCommand> reclaimer;
+    private final Queue<ReclaimCommand.Defragment> rewritings;
 
     private int hashing;
     private long removedAtWrite;
@@ -38,7 +38,7 @@ final class Upkeeper {
             Machine machine,
             CheckpointStore store,
             WriteBehind batches,
-            ActorRef<KeyspaceActor.Command> keyspace) {
+            ActorRef<KeyspaceCommand> keyspace) {
         this.machine = machine;
         this.store = store;
         this.batches = batches;
@@ -52,7 +52,7 @@ final class Upkeeper {
     void compacted(long previous, long revision) {
         if (hashing < HASHES_MAX) {
             hashing++;
-            readers.hash(new Reader.HashCompaction(machine, previous, revision, keyspace));
+            readers.hash(new ReadWork.HashCompaction(machine, previous, revision, keyspace));
         }
     }
 
@@ -108,7 +108,7 @@ final class Upkeeper {
         if (!batches.isEmpty()) {
             return true;
         }
-        Reclaimer.Defragment rewriting = new Reclaimer.Defragment(defragments, keyspace);
+        ReclaimCommand.Defragment rewriting = new ReclaimCommand.Defragment(defragments, keyspace);
         rewritings.add(rewriting);
         reclaimer.tell(rewriting);
         defragments = new ArrayList<>();

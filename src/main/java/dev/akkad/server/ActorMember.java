@@ -3,6 +3,7 @@ package dev.akkad.server;
 import dev.akkad.api.ApiSettings;
 import dev.akkad.api.ClientPort;
 import dev.akkad.api.Metrics;
+import dev.akkad.api.ServerVersion;
 import dev.akkad.member.Ending;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberSystem;
@@ -150,7 +151,7 @@ public final class ActorMember implements RunningMember {
 
     private static Metrics metrics(ServerSettings settings) {
         Metrics metrics = new Metrics(
-                ApiSettings.Version.DEFAULT,
+                ServerVersion.DEFAULT,
                 new Metrics.Options(
                         settings.client().extensiveMetrics(), settings.timing().slowRequest()));
         settings.gates()
@@ -186,7 +187,7 @@ public final class ActorMember implements RunningMember {
                 Listeners.forMetrics(client, tls),
                 Runtime.getRuntime().availableProcessors(),
                 Duration.ofMillis(settings.timing().electionMillis()),
-                ApiSettings.Version.DEFAULT,
+                ServerVersion.DEFAULT,
                 limits,
                 new ApiSettings.Http(
                         client.jsonGateway(), Set.copyOf(client.corsOrigins()), Set.copyOf(client.hostWhitelist())),

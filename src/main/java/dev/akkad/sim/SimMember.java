@@ -3,8 +3,8 @@ package dev.akkad.sim;
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.Ending;
+import dev.akkad.member.GuardianCommand;
 import dev.akkad.member.HostedMember;
-import dev.akkad.member.MemberGuardian;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberNode;
 import dev.akkad.member.MemberPorts;
@@ -60,7 +60,7 @@ final class SimMember {
     private final SplittableRandom random;
     private @Nullable Process process;
     /** Of the present process; null while one has ended and another is about to come. */
-    private @Nullable ActorSystem<MemberGuardian.Command> system;
+    private @Nullable ActorSystem<GuardianCommand> system;
 
     /** When the last snapshot that it adopted is open. */
     private long adoptedNanos;
@@ -262,7 +262,7 @@ final class SimMember {
     }
 
     private void boot(Process booting) {
-        ActorSystem<MemberGuardian.Command> booted = Systems.start(
+        ActorSystem<GuardianCommand> booted = Systems.start(
                 world.loop(),
                 booting.host(),
                 HostedMember.root(),
@@ -280,7 +280,7 @@ final class SimMember {
 
     /** What a member does whose peers have shut its actor system out. */
     void rebuild(Process rebuilding) {
-        ActorSystem<MemberGuardian.Command> old = system;
+        ActorSystem<GuardianCommand> old = system;
         if (!isPresent(rebuilding) || old == null) {
             return;
         }
@@ -405,7 +405,7 @@ final class SimMember {
     /** An actor met an Error: the process must end. */
     void broken(String actor) {
         Process struck = process;
-        ActorSystem<MemberGuardian.Command> within = system;
+        ActorSystem<GuardianCommand> within = system;
         if (struck != null) {
             broken = struck.number();
             world.later(BROKEN_NANOS_MAX, () -> {

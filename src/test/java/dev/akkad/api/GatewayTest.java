@@ -229,7 +229,7 @@ final class GatewayTest {
                 fixture.member,
                 ApiSettings.on(new ListenAddress("127.0.0.1", 0)),
                 fixture.metrics);
-        MethodTable methods = Services.table(new Metrics(ApiSettings.Version.DEFAULT));
+        MethodTable methods = Services.table(new Metrics(ServerVersion.DEFAULT));
         GatewayRoute route = java.util.Objects.requireNonNull(methods.route(PUT));
         return new JsonTransport(loop, route, new HeadersOnly(headers)).header(asked);
     }
@@ -314,7 +314,7 @@ final class GatewayTest {
     void everyPathOfTheApiAnswersInJson() {
         List<String> paths = GatewayPaths.all();
         assertThat(paths).hasSize(51).contains("/v3/kv/lease/revoke", "/v3/auth/enable", "/v3/lock/lock");
-        MethodTable methods = Services.table(new Metrics(ApiSettings.Version.DEFAULT));
+        MethodTable methods = Services.table(new Metrics(ServerVersion.DEFAULT));
 
         assertThat(paths).allSatisfy(path -> {
             // Too short a time for what waits, such as a watch: each answers at once, or within it.

@@ -6,7 +6,7 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.member.Interception;
-import dev.akkad.member.MemberGuardian.Victim;
+import dev.akkad.member.Victim;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.akkad.it;
 
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.member.MemberStatus;
+import dev.akkad.member.Victim;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.ServerSettings;

@@ -14,7 +14,6 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.mvcc.KeyRange;

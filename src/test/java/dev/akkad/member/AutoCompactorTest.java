@@ -75,7 +75,7 @@ final class AutoCompactorTest {
     }
 
     private static void lead(MemberContext member, boolean leads) {
-        member.raftView = new MemberContext.RaftView(1, leads ? SELF : SELF + 1, 1, 1, 0, false);
+        member.raftView = new RaftView(1, leads ? SELF : SELF + 1, 1, 1, 0, false);
     }
 
     private void writeUpTo(long revision) {

@@ -27,13 +27,15 @@ final class CorruptionChecksTest {
 
     private final List<PeerMessage> sent = new ArrayList<>();
     private final MemberContext member = MemberContexts.of(SELF, sent);
+    private final MemberNode node = new MemberNode(member);
     private final ReaderLane lane = new ReaderLane();
     private final BehaviorTestKit<Reader.Command> reader = BehaviorTestKit.create(lane.reader(member));
-    private final BehaviorTestKit<CorruptionChecks.Command> checks = BehaviorTestKit.create(CorruptionChecks.create(
+    private final BehaviorTestKit<CheckCommand> checks = BehaviorTestKit.create(CorruptionChecks.create(
             member,
-            TestInbox.<MemberGuardian.Command>create().getRef(),
+            TestInbox.<GuardianCommand>create().getRef(),
             new Readers(lane, List.of(lane), lane, member.pending),
-            new MemberNode(member)));
+            node::linearize,
+            node::raiseCorrupt));
 
     @Test
     void aPeerThatIsAheadOfAQuorumIsBlamed() {
@@ -68,12 +70,12 @@ final class CorruptionChecksTest {
     private void compareWith(Machine peer) {
         member.machine = machineAfter(5);
         member.opened = member.machine;
-        member.raftView = new MemberContext.RaftView(1, SELF, 0, 0, 0, false);
+        member.raftView = new RaftView(1, SELF, 0, 0, 0, false);
         checks.run(CorruptionChecks.Timer.COMPARE);
         hash();
         HashQuestion question = (HashQuestion) sent.remove(0);
         var kv = (Response.HashKv) ((Outcome.Done) peer.hashKv(question.revision())).response();
-        checks.run(new CorruptionChecks.Answered(
+        checks.run(new CheckCommand.Answered(
                 PEER,
                 HashAnswer.ofKeys(
                         question.correlation(), HashState.HASHED, kv.revision(), kv.hash(), kv.compactRevision())));

@@ -17,27 +17,27 @@ final class ExportSessionTest {
     private final MemberContext member = MemberContexts.of(1, List.of());
     private final ExportHandle handle = new ExportHandle(new Nobody(), closed -> {});
 
-    private BehaviorTestKit<ExportSession.Command> started() {
+    private BehaviorTestKit<ExportCommand> started() {
         return BehaviorTestKit.create(ExportSession.create(member, handle, () -> {}));
     }
 
     /** Whoever spawned it may be held up for as long as the copy takes to open. */
     @Test
     void aSessionThatRunsIsHeardWhateverWhoSpawnedItDoes() {
-        BehaviorTestKit<ExportSession.Command> session = started();
+        BehaviorTestKit<ExportCommand> session = started();
 
         handle.next();
 
-        assertThat(session.selfInbox().getAllReceived()).endsWith(ExportSession.Next.INSTANCE);
+        assertThat(session.selfInbox().getAllReceived()).endsWith(ExportCommand.Next.INSTANCE);
     }
 
     @Test
     void aClientThatIsGoneBeforeTheSessionRunsEndsIt() {
         handle.close();
 
-        BehaviorTestKit<ExportSession.Command> session = started();
+        BehaviorTestKit<ExportCommand> session = started();
 
-        assertThat(session.selfInbox().getAllReceived()).contains(ExportSession.Close.INSTANCE);
+        assertThat(session.selfInbox().getAllReceived()).contains(ExportCommand.Close.INSTANCE);
     }
 
     @Test
@@ -52,8 +52,7 @@ final class ExportSessionTest {
                     }
                 },
                 closed -> {});
-        BehaviorTestKit<ExportSession.Command> session =
-                BehaviorTestKit.create(ExportSession.create(member, copy, () -> {}));
+        BehaviorTestKit<ExportCommand> session = BehaviorTestKit.create(ExportSession.create(member, copy, () -> {}));
 
         session.runOne();
 

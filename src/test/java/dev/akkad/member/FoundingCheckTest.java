@@ -15,12 +15,12 @@ final class FoundingCheckTest {
     /** Far more than fit into an election time-out. */
     private static final int MANY = 1000;
 
-    private final TestInbox<MemberGuardian.Command> guardian = TestInbox.create();
+    private final TestInbox<GuardianCommand> guardian = TestInbox.create();
     private final List<PeerMessage> sent = new ArrayList<>();
     private MemberContext member;
     private boolean founded;
 
-    private BehaviorTestKit<RaftMember.Command> check(int founders) {
+    private BehaviorTestKit<RaftCommand> check(int founders) {
         List<MemberInfo> infos = LongStream.rangeClosed(1, founders)
                 .mapToObj(id -> new MemberInfo(id, "m" + id, List.of("http://m" + id), List.of(), false))
                 .toList();
@@ -31,7 +31,7 @@ final class FoundingCheckTest {
         }));
     }
 
-    private static void askAgain(BehaviorTestKit<RaftMember.Command> check, int times) {
+    private static void askAgain(BehaviorTestKit<RaftCommand> check, int times) {
         for (int i = 0; i < times; i++) {
             check.run(RaftMember.AskAgain.INSTANCE);
         }
@@ -44,7 +44,7 @@ final class FoundingCheckTest {
         assertThat(founded).isFalse();
         assertThat(sent).contains(new PeerMessage.AmIKnown());
 
-        check.run(new RaftMember.PeerKnows(2, false));
+        check.run(new RaftCommand.PeerKnows(2, false));
         assertThat(founded).isTrue();
         assertThat(guardian.hasMessages()).isFalse();
     }
@@ -54,11 +54,11 @@ final class FoundingCheckTest {
         var check = check(3);
         askAgain(check, MANY);
 
-        check.run(new RaftMember.PeerKnows(3, true));
+        check.run(new RaftCommand.PeerKnows(3, true));
 
         assertThat(founded).isFalse();
         assertThat(guardian.receiveMessage())
-                .isEqualTo(new MemberGuardian.Fatal(Ending.FORGOTTEN, "member 1 has already been bootstrapped", null));
+                .isEqualTo(new GuardianCommand.Fatal(Ending.FORGOTTEN, "member 1 has already been bootstrapped", null));
     }
 
     /** The one that knows it may be slower than the others. */
@@ -66,7 +66,7 @@ final class FoundingCheckTest {
     void everybodyHasAnElectionTimeoutToAnswer() {
         var check = check(5);
         for (long id = 2; id <= 4; id++) {
-            check.run(new RaftMember.PeerKnows(id, false));
+            check.run(new RaftCommand.PeerKnows(id, false));
         }
         assertThat(founded).isFalse();
 
@@ -84,7 +84,7 @@ final class FoundingCheckTest {
     @Test
     void handsNothingOver() {
         List<String> done = new ArrayList<>();
-        check(3).run(new RaftMember.HandOver(() -> done.add("done")));
+        check(3).run(new RaftCommand.HandOver(() -> done.add("done")));
         assertThat(done).isNotEmpty();
     }
 
@@ -93,7 +93,7 @@ final class FoundingCheckTest {
         var check = check(3);
         member.isRemoved = true;
 
-        check.run(new RaftMember.PeerKnows(2, false));
+        check.run(new RaftCommand.PeerKnows(2, false));
         askAgain(check, MANY);
 
         assertThat(founded).isFalse();

@@ -39,18 +39,18 @@ final class LeaderProofsTest {
                 .toList()));
     }
 
-    private MemberContext.Read read(MemberContext.LeaderProof proof) {
+    private PendingRead read(LeaderProof proof) {
         long id = member.nextId();
         member.pending.register(new Pending.Waiting(id, Pending.Kind.READ, 0, answers::add));
-        return new MemberContext.Read(id, null, Caller.NOBODY, proof);
+        return new PendingRead(id, null, Caller.NOBODY, proof);
     }
 
-    private List<MemberContext.Read> waiting(MemberContext.Read... reads) {
-        return proofs.answer(member, raft, new ReadRounds.Ready(raft.committed(), List.of(reads)));
+    private List<PendingRead> waiting(PendingRead... reads) {
+        return proofs.answer(member, raft, new ConfirmedRound(raft.committed(), List.of(reads)));
     }
 
-    private MemberContext.Read renewal(long lease) {
-        return read(new MemberContext.LeaderProof(lease, true));
+    private PendingRead renewal(long lease) {
+        return read(new LeaderProof(lease, true));
     }
 
     private static Request put(int bytes) {
@@ -71,11 +71,11 @@ final class LeaderProofsTest {
     void aLeaseThatTheLogEndsIsNotRenewedBeforeThatIsApplied() {
         carryOut(Input.Campaign.INSTANCE);
         commit(put(10), new Request.LeaseRevoke(LEASE), put(10));
-        MemberContext.Read early = renewal(LEASE);
+        PendingRead early = renewal(LEASE);
         assertThat(waiting(early)).containsExactly(early);
         commit(put(10), new Request.LeaseRevoke(OTHER));
-        MemberContext.Read other = renewal(OTHER);
-        MemberContext.Read again = renewal(LEASE);
+        PendingRead other = renewal(OTHER);
+        PendingRead again = renewal(LEASE);
         assertThat(waiting(other, again)).containsExactly(other, again);
 
         member.appliedIndex = raft.committed() - 1;
@@ -89,15 +89,15 @@ final class LeaderProofsTest {
     @Test
     void whatMustBeSeenInTheMachineWaitsForIt() {
         carryOut(Input.Campaign.INSTANCE);
-        MemberContext.Read list = read(null);
-        MemberContext.Read unknown = read(new MemberContext.LeaderProof(LEASE, false));
+        PendingRead list = read(null);
+        PendingRead unknown = read(new LeaderProof(LEASE, false));
 
         assertThat(waiting(list, unknown)).containsExactly(list, unknown);
     }
 
     @Test
     void whoDoesNotLeadSaysSo() {
-        MemberContext.Read list = read(null);
+        PendingRead list = read(null);
 
         assertThat(waiting(renewal(LEASE), list)).containsExactly(list);
 

@@ -29,10 +29,10 @@ final class LeaseCheckpointerTest {
     private static final long WHOLE = 60 + EXTENSION;
 
     private final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
-    private final TestInbox<RaftMember.Command> raft = TestInbox.create();
+    private final TestInbox<RaftCommand> raft = TestInbox.create();
     private final List<Outcome> renewals = new ArrayList<>();
     private MemberContext member;
-    private BehaviorTestKit<LeaseManager.Command> manager;
+    private BehaviorTestKit<LeaseCommand> manager;
     private long nowMillis;
     private long term = 1;
 
@@ -115,7 +115,7 @@ final class LeaseCheckpointerTest {
 
     @Test
     void aRenewalIsNotAnsweredInATermThatTheManagerHasNotHeardOf() {
-        member.raftView = new MemberContext.RaftView(term + 2, SELF, 0, 0, 0, false);
+        member.raftView = new RaftView(term + 2, SELF, 0, 0, 0, false);
         renew();
         assertThat(renewals).isEmpty();
     }
@@ -167,15 +167,15 @@ final class LeaseCheckpointerTest {
         machine.skip(machine.appliedIndex() + 1, ++term);
         member.machine = machine;
         member.appliedIndex = machine.appliedIndex();
-        member.raftView = new MemberContext.RaftView(term, SELF, 0, 0, 0, false);
+        member.raftView = new RaftView(term, SELF, 0, 0, 0, false);
         restartManager(established);
     }
 
     private void restartManager(boolean established) {
-        TestInbox<MemberGuardian.Command> guardian = TestInbox.create();
+        TestInbox<GuardianCommand> guardian = TestInbox.create();
         manager = BehaviorTestKit.create(LeaseManager.create(member, guardian.getRef(), raft.getRef()));
-        manager.run(new LeaseManager.LeadershipChanged(term, true, established));
-        manager.run(new LeaseManager.Facts(machine.leases()));
+        manager.run(new LeaseCommand.LeadershipChanged(term, true, established));
+        manager.run(new LeaseCommand.Facts(machine.leases()));
         settle();
     }
 
@@ -198,8 +198,8 @@ final class LeaseCheckpointerTest {
 
     private List<Bytes> proposed() {
         List<Bytes> payloads = new ArrayList<>();
-        for (RaftMember.Command command : raft.getAllReceived()) {
-            if (command instanceof RaftMember.ProposeInTerm proposal) {
+        for (RaftCommand command : raft.getAllReceived()) {
+            if (command instanceof RaftCommand.ProposeInTerm proposal) {
                 payloads.addAll(proposal.payloads());
             }
         }
@@ -228,7 +228,7 @@ final class LeaseCheckpointerTest {
     }
 
     private void renew() {
-        manager.run(new LeaseManager.KeepAlive(register(renewals), LEASE, 1));
+        manager.run(new LeaseCommand.KeepAlive(register(renewals), LEASE, 1));
         settle();
     }
 
@@ -239,7 +239,7 @@ final class LeaseCheckpointerTest {
 
     private long remaining() {
         List<Outcome> answers = new ArrayList<>();
-        manager.run(new LeaseManager.TimeToLive(register(answers), LEASE, false));
+        manager.run(new LeaseCommand.TimeToLive(register(answers), LEASE, false));
         settle();
         return ((Response.LeaseTimeToLive) ((Outcome.Done) answers.get(0)).response()).ttlSeconds();
     }

@@ -34,8 +34,8 @@ final class LeaseManagerTest {
     private final AtomicLong nowMillis = new AtomicLong(1_000_000);
     private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
     private final ManualTime time = ManualTime.get(kit.system());
-    private final TestProbe<RaftMember.Command> raft = kit.createTestProbe();
-    private final TestProbe<MemberGuardian.Command> guardian = kit.createTestProbe();
+    private final TestProbe<RaftCommand> raft = kit.createTestProbe();
+    private final TestProbe<GuardianCommand> guardian = kit.createTestProbe();
     private final TestProbe<Outcome> client = kit.createTestProbe();
     private final TestProbe<Outcome> others = kit.createTestProbe();
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
@@ -55,9 +55,9 @@ final class LeaseManagerTest {
             return nowMillis.get();
         }
     });
-    private ActorRef<LeaseManager.Command> leases = nextLife();
+    private ActorRef<LeaseCommand> leases = nextLife();
 
-    private ActorRef<LeaseManager.Command> nextLife() {
+    private ActorRef<LeaseCommand> nextLife() {
         return kit.spawn(LeaseManager.create(member, guardian.ref(), raft.ref()));
     }
 
@@ -67,12 +67,12 @@ final class LeaseManagerTest {
     }
 
     private void leads(boolean established) {
-        member.raftView = new MemberContext.RaftView(TERM, SELF, 0, 0, 0, false);
-        leases.tell(new LeaseManager.LeadershipChanged(TERM, true, established));
+        member.raftView = new RaftView(TERM, SELF, 0, 0, 0, false);
+        leases.tell(new LeaseCommand.LeadershipChanged(TERM, true, established));
     }
 
     private void knowsALease(long ttlSeconds) {
-        leases.tell(new LeaseManager.Facts(List.of(new Lease(LEASE, ttlSeconds, 0))));
+        leases.tell(new LeaseCommand.Facts(List.of(new Lease(LEASE, ttlSeconds, 0))));
         listed();
     }
 
@@ -87,7 +87,7 @@ final class LeaseManagerTest {
 
     /** Answered after all that was told before. */
     private List<Long> listed() {
-        leases.tell(new LeaseManager.ListLeases(register(others)));
+        leases.tell(new LeaseCommand.ListLeases(register(others)));
         Outcome.Done done = (Outcome.Done) others.receiveMessage();
         return ((Response.LeaseLeases) done.response()).ids();
     }
@@ -99,11 +99,11 @@ final class LeaseManagerTest {
     }
 
     private void renew() {
-        leases.tell(new LeaseManager.KeepAlive(register(client), LEASE, 1));
+        leases.tell(new LeaseCommand.KeepAlive(register(client), LEASE, 1));
         listed();
     }
 
-    private List<MemberContext.Read> asked() {
+    private List<PendingRead> asked() {
         return member.reads.take(100, read -> 1, read -> true);
     }
 
@@ -117,7 +117,7 @@ final class LeaseManagerTest {
     }
 
     private void isRevoked() {
-        assertThat(raft.expectMessageClass(RaftMember.ProposeInTerm.class).payloads())
+        assertThat(raft.expectMessageClass(RaftCommand.ProposeInTerm.class).payloads())
                 .extracting(payload -> EntryCodec.decode(payload).request())
                 .containsExactly(new Request.LeaseRevoke(LEASE));
     }
@@ -128,7 +128,7 @@ final class LeaseManagerTest {
         knowsALease(3);
         pass(Duration.ofSeconds(1));
         renew();
-        raft.expectMessage(RaftMember.DrainReads.INSTANCE);
+        raft.expectMessage(RaftCommand.DrainReads.INSTANCE);
 
         pass(Duration.ofSeconds(10));
         raft.expectNoMessage();
@@ -149,10 +149,10 @@ final class LeaseManagerTest {
         isRevoked();
 
         renew();
-        raft.expectMessage(RaftMember.DrainReads.INSTANCE);
+        raft.expectMessage(RaftCommand.DrainReads.INSTANCE);
         confirm();
         client.expectNoMessage();
-        leases.tell(new LeaseManager.Changed(List.of(new LeaseChange.Revoked(LEASE))));
+        leases.tell(new LeaseCommand.Changed(List.of(new LeaseChange.Revoked(LEASE))));
 
         client.expectMessage(renewed(0));
     }
@@ -171,7 +171,7 @@ final class LeaseManagerTest {
         renew();
         confirm();
         client.expectNoMessage();
-        leases.tell(new LeaseManager.Changed(List.of(new LeaseChange.Revoked(LEASE))));
+        leases.tell(new LeaseCommand.Changed(List.of(new LeaseChange.Revoked(LEASE))));
 
         client.expectMessage(renewed(0));
     }
@@ -199,7 +199,7 @@ final class LeaseManagerTest {
         pass(Duration.ofSeconds(1));
         nowMillis.addAndGet(60_000);
         renew();
-        raft.expectMessage(RaftMember.DrainReads.INSTANCE);
+        raft.expectMessage(RaftCommand.DrainReads.INSTANCE);
         pass(Duration.ofSeconds(1));
         confirm();
 
@@ -212,10 +212,10 @@ final class LeaseManagerTest {
     void whatOneDidNotAnswerIsAskedOfTheNext() {
         leads(true);
         knowsALease(3);
-        TestProbe<LeaseManager.Command> former = kit.createTestProbe();
+        TestProbe<LeaseCommand> former = kit.createTestProbe();
         member.leaseWork.servedBy(former.ref());
-        member.leaseWork.ask(new LeaseManager.KeepAlive(register(client), LEASE, 1));
-        former.expectMessageClass(LeaseManager.KeepAlive.class);
+        member.leaseWork.ask(new LeaseCommand.KeepAlive(register(client), LEASE, 1));
+        former.expectMessageClass(LeaseCommand.KeepAlive.class);
 
         member.leaseWork.servedBy(leases);
         listed();

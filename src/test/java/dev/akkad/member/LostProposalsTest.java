@@ -51,14 +51,14 @@ final class LostProposalsTest {
 
     private void propose(long id, long term) {
         member.pending.register(new Pending.Waiting(id, Pending.Kind.PROPOSAL, 0, outcome -> {}));
-        MemberContext.Proposal proposal = new MemberContext.Proposal(id, payload(id));
+        Proposal proposal = new Proposal(id, payload(id));
         assertThat(member.pending.handOver(new Pending.Handed(proposal, term, raft.committed())))
                 .isTrue();
     }
 
     private Stream<Long> waiting() {
         return member.proposals.take(Integer.MAX_VALUE, each -> 1, each -> true).stream()
-                .map(MemberContext.Proposal::id);
+                .map(Proposal::id);
     }
 
     @Test

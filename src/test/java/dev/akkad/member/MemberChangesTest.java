@@ -32,7 +32,7 @@ final class MemberChangesTest {
     private static final long PEER = 8;
 
     private final ActorTestKit kit = ActorTestKit.create();
-    private final TestProbe<MemberGuardian.Command> guardian = kit.createTestProbe();
+    private final TestProbe<GuardianCommand> guardian = kit.createTestProbe();
     private final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
     private final List<PeerMessage> sent = new ArrayList<>();
     private final MemberContext member = member();
@@ -177,7 +177,7 @@ final class MemberChangesTest {
 
         assertThat(changes.next(raft)).isNull();
         assertThat(guardian.receiveMessage())
-                .isEqualTo(new MemberGuardian.FromPeer(
+                .isEqualTo(new GuardianCommand.FromPeer(
                         SELF, new PeerMessage.ChangeRefused(5, EtcdError.MEMBER_NOT_FOUND, machine.appliedIndex())));
     }
 

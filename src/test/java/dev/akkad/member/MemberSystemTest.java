@@ -13,14 +13,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Quiet.class)
 final class MemberSystemTest {
     /** What no guardian can handle. */
-    private static final MemberGuardian.Victim NOBODY = null;
+    private static final Victim NOBODY = null;
 
     @Test
     void whoseGuardianFailsEndsAndSaysSo() throws Exception {
         try (SingleMember member = SingleMember.akkadHere()) {
             var guardian = member.here().system().actors();
 
-            guardian.tell(new MemberGuardian.Kill(NOBODY));
+            guardian.tell(new GuardianCommand.Kill(NOBODY));
 
             assertThat(member.here().termination().toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isEqualTo(ExitCode.INTERNAL);

@@ -23,11 +23,11 @@ final class MembershipDeskTest {
             new PeerMessage.ChangeAsked(ID, MemberChange.Kind.REMOVE, 9, List.of(), true, 3);
 
     private final ActorTestKit kit = ActorTestKit.create();
-    private final TestProbe<RaftMember.Command> raft = kit.createTestProbe();
+    private final TestProbe<RaftCommand> raft = kit.createTestProbe();
     private final TestProbe<Outcome> client = kit.createTestProbe();
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
     private final MemberContext member = MemberContexts.of(SELF, sent);
-    private final ActorRef<MembershipDesk.Command> desk = kit.spawn(MembershipDesk.create(member, raft.ref()));
+    private final ActorRef<ForwarderCommand> desk = kit.spawn(MembershipDesk.create(member, raft.ref()));
     private volatile boolean isWanted = true;
 
     @AfterEach
@@ -36,7 +36,7 @@ final class MembershipDeskTest {
     }
 
     private void leads(long leader) {
-        member.raftView = new MemberContext.RaftView(1, leader, 0, 0, 0, false);
+        member.raftView = new RaftView(1, leader, 0, 0, 0, false);
     }
 
     private void ask() {
@@ -51,7 +51,7 @@ final class MembershipDeskTest {
                 return isWanted;
             }
         }));
-        desk.tell(MembershipDesk.Look.NOW);
+        desk.tell(ForwarderCommand.Look.NOW);
     }
 
     @Test
@@ -72,7 +72,7 @@ final class MembershipDeskTest {
         leads(SELF);
         ask();
 
-        raft.expectMessage(new RaftMember.AskChange(SELF, ASKED));
+        raft.expectMessage(new RaftCommand.AskChange(SELF, ASKED));
         assertThat(sent).isEmpty();
     }
 
@@ -90,8 +90,8 @@ final class MembershipDeskTest {
         leads(LEADER);
         member.appliedIndex = 9;
         ask();
-        desk.tell(new MembershipDesk.Refused(new PeerMessage.ChangeRefused(ID, EtcdError.MEMBER_NOT_FOUND, 10)));
-        desk.tell(MembershipDesk.Look.NOW);
+        desk.tell(new ForwarderCommand.Refused(new PeerMessage.ChangeRefused(ID, EtcdError.MEMBER_NOT_FOUND, 10)));
+        desk.tell(ForwarderCommand.Look.NOW);
         client.expectNoMessage();
 
         member.appliedIndex = 10;

@@ -22,7 +22,7 @@ final class PendingTest {
     }
 
     private static Pending.Handed handed(long id) {
-        return new Pending.Handed(new MemberContext.Proposal(id, Bytes.EMPTY), 1, 0);
+        return new Pending.Handed(new Proposal(id, Bytes.EMPTY), 1, 0);
     }
 
     @Test

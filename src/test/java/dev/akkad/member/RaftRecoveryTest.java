@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.journal.RaftJournal;
+import dev.akkad.member.journal.JournalReply;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
@@ -30,13 +30,13 @@ final class RaftRecoveryTest {
     private Membership recover(RaftLog log) {
         List<Membership> running = new ArrayList<>();
         var actor = BehaviorTestKit.create(RaftRecovery.create(
-                member, TestInbox.<MemberGuardian.Command>create().getRef(), written::addAll, recovered -> {
+                member, TestInbox.<GuardianCommand>create().getRef(), written::addAll, recovered -> {
                     running.add(recovered.membership());
                     return Behaviors.empty();
                 }));
-        actor.run(new RaftMember.FromJournal(new RaftJournal.Recovered(log)));
+        actor.run(new RaftMember.FromJournal(new JournalReply.Recovered(log)));
         if (running.isEmpty()) {
-            actor.run(new RaftMember.FromJournal(new RaftJournal.Persisted(0)));
+            actor.run(new RaftMember.FromJournal(new JournalReply.Persisted(0)));
         }
         return running.get(0);
     }
@@ -55,11 +55,8 @@ final class RaftRecoveryTest {
     @Test
     void whoDiesBeforeItIsWrittenIsForcedAgain() {
         var actor = BehaviorTestKit.create(RaftRecovery.create(
-                member,
-                TestInbox.<MemberGuardian.Command>create().getRef(),
-                written::addAll,
-                recovered -> Behaviors.empty()));
-        actor.run(new RaftMember.FromJournal(new RaftJournal.Recovered(logOf(SELF, 2L, 3L))));
+                member, TestInbox.<GuardianCommand>create().getRef(), written::addAll, recovered -> Behaviors.empty()));
+        actor.run(new RaftMember.FromJournal(new JournalReply.Recovered(logOf(SELF, 2L, 3L))));
 
         assertThat(recover(logOf(SELF, 2L, 3L))).isEqualTo(Membership.ofVoters(List.of(SELF)));
     }

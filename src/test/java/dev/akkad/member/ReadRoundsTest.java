@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class ReadRoundsTest {
-    private static final MemberContext.Read FIRST = new MemberContext.Read(1, null);
-    private static final MemberContext.Read SECOND = new MemberContext.Read(2, null);
+    private static final PendingRead FIRST = new PendingRead(1, null);
+    private static final PendingRead SECOND = new PendingRead(2, null);
 
     private final ReadRounds rounds = new ReadRounds(new ReadMeters(), new AtomicLong()::incrementAndGet);
 
@@ -19,7 +19,7 @@ final class ReadRoundsTest {
         long first = rounds.begin(List.of(FIRST), 0);
         rounds.begin(List.of(SECOND), 0);
 
-        assertThat(rounds.ready(new Step.ReadReady(first, 9))).isEqualTo(new ReadRounds.Ready(9, List.of(FIRST)));
+        assertThat(rounds.ready(new Step.ReadReady(first, 9))).isEqualTo(new ConfirmedRound(9, List.of(FIRST)));
         assertThat(rounds.ready(new Step.ReadReady(first, 9)).reads()).isEmpty();
     }
 

@@ -48,7 +48,7 @@ final class ReaderLanesTest {
         }));
         readers = spawned.get();
         for (int i = 0; i < LISTS; i++) {
-            readers.list(new Reader.History(this::readList));
+            readers.list(new ReadWork.History(this::readList));
         }
         inHand.await();
     }
@@ -74,14 +74,14 @@ final class ReaderLanesTest {
     void aReadOfFewKeysDoesNotWaitForAnyList() throws Exception {
         member.pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, answer::complete));
 
-        readers.read(List.of(new MemberContext.Read(1, null)));
+        readers.read(List.of(new PendingRead(1, null)));
 
         assertThat(answer.get()).isEqualTo(new Outcome.Done(new Response.Done(1)));
     }
 
     @Test
     void aHashHasItsTurnBeforeTheListsAreAllRead() throws Exception {
-        readers.hash(new Reader.HashToCompare(0, 0, answer::complete));
+        readers.hash(new ReadWork.HashToCompare(0, 0, answer::complete));
 
         goOn.countDown();
 

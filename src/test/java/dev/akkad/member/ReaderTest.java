@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReaderTest {
     private final MemberContext member = MemberContexts.of(1, List.of());
-    private final Queue<Reader.Work> work = new ArrayDeque<>();
+    private final Queue<ReadWork> work = new ArrayDeque<>();
     private int read;
 
     private BehaviorTestKit<Reader.Command> started() {
@@ -20,8 +20,8 @@ final class ReaderTest {
     /** Somebody waits for it, and would wait for ever. */
     @Test
     void workThatADeadReaderHadNotBegunIsDoneByTheNext() {
-        work.add(new Reader.History(() -> read++));
-        work.add(new Reader.History(() -> read++));
+        work.add(new ReadWork.History(() -> read++));
+        work.add(new ReadWork.History(() -> read++));
 
         BehaviorTestKit<Reader.Command> next = started();
         next.selfInbox().getAllReceived().forEach(next::run);
@@ -33,7 +33,7 @@ final class ReaderTest {
     @Test
     void beingToldMoreOftenThanThereIsWorkDoesNoHarm() {
         BehaviorTestKit<Reader.Command> reader = started();
-        work.add(new Reader.History(() -> read++));
+        work.add(new ReadWork.History(() -> read++));
 
         reader.run(Reader.Next.INSTANCE);
         reader.run(Reader.Next.INSTANCE);

@@ -62,7 +62,7 @@ final class ReadersTest {
     void aListThatWaitsForOtherListsDoesNotExpire() {
         List<Outcome> answers = new ArrayList<>();
         pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, answers::add));
-        readers.read(List.of(new MemberContext.Read(1, LIST)));
+        readers.read(List.of(new PendingRead(1, LIST)));
 
         pending.expire(100, waiting -> EtcdError.TIMEOUT);
 
@@ -84,7 +84,7 @@ final class ReadersTest {
             }
         }));
 
-        readers.read(List.of(new MemberContext.Read(1, LIST)));
+        readers.read(List.of(new PendingRead(1, LIST)));
 
         assertThat(lists.hasMessages()).isFalse();
         assertThat(pending.size()).isZero();
@@ -94,9 +94,9 @@ final class ReadersTest {
     @Test
     void theReaderThatTakesOverIsToldOfEachPiece() {
         ReaderLane lane = lane(points);
-        lane.add(new Reader.Hash(1));
+        lane.add(new ReadWork.Hash(1));
         lane.servedBy(lists.getRef());
-        lane.add(new Reader.Hash(2));
+        lane.add(new ReadWork.Hash(2));
 
         assertThat(lists.getAllReceived()).containsExactly(Reader.Next.INSTANCE, Reader.Next.INSTANCE);
     }
@@ -107,7 +107,7 @@ final class ReadersTest {
 
     private boolean isAmongPoints(Request request) {
         pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, outcome -> {}));
-        readers.read(List.of(new MemberContext.Read(1, request)));
+        readers.read(List.of(new PendingRead(1, request)));
         boolean isPoint = points.hasMessages();
         assertThat(lists.hasMessages()).isNotEqualTo(isPoint);
         points.getAllReceived();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReclaimerTest {
     private final MemberContext member = MemberContexts.of(1, List.of());
-    private final TestInbox<KeyspaceActor.Command> keyspace = TestInbox.create();
+    private final TestInbox<KeyspaceCommand> keyspace = TestInbox.create();
 
     /** What everybody hears who asked to defragment a store that throws this. */
     private List<Outcome> outcomes(@Nullable IOException failure) {
@@ -28,15 +28,15 @@ final class ReclaimerTest {
                 throw failure;
             }
         };
-        BehaviorTestKit<Reclaimer.Command> reclaimer = BehaviorTestKit.create(Reclaimer.create(member, work, () -> {}));
+        BehaviorTestKit<ReclaimCommand> reclaimer = BehaviorTestKit.create(Reclaimer.create(member, work, () -> {}));
 
-        Reclaimer.Defragment rewriting = new Reclaimer.Defragment(List.of(1L, 2L), keyspace.getRef());
+        ReclaimCommand.Defragment rewriting = new ReclaimCommand.Defragment(List.of(1L, 2L), keyspace.getRef());
         member.rewritings.add(rewriting);
         reclaimer.run(rewriting);
         reclaimer.run(rewriting);
 
         assertThat(reclaimer.isAlive()).isTrue();
-        assertThat(keyspace.getAllReceived()).containsExactly(KeyspaceActor.Defragmented.INSTANCE);
+        assertThat(keyspace.getAllReceived()).containsExactly(KeyspaceCommand.Defragmented.INSTANCE);
         return told;
     }
 

@@ -43,12 +43,12 @@ final class SlowFollowerTest {
     Path directory;
 
     private final MemberContext member = MemberContexts.of(LEADER, new ArrayList<>());
-    private final TestInbox<RaftMember.Command> shell = TestInbox.create();
+    private final TestInbox<RaftCommand> shell = TestInbox.create();
     private final Raft leader = core(LEADER, true);
     private final Raft slow = core(SLOW, false);
     private final Deque<Message> wire = new ArrayDeque<>();
     private DataDir data;
-    private BehaviorTestKit<OverflowKeeper.Command> keeper;
+    private BehaviorTestKit<OverflowCommand> keeper;
     private LogOverflows overflows;
     private int snapshotsNeeded;
 
@@ -116,7 +116,7 @@ final class SlowFollowerTest {
         while (keeper.selfInbox().hasMessages()) {
             keeper.runOne();
         }
-        for (RaftMember.Command command : shell.getAllReceived()) {
+        for (RaftCommand command : shell.getAllReceived()) {
             Message append = overflows.heard(((RaftMember.FromOverflow) command).reply(), leader);
             if (append != null) {
                 wire.add(append);

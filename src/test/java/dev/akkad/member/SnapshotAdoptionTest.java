@@ -15,7 +15,7 @@ final class SnapshotAdoptionTest {
     private static final long LEADER = 2;
     private static final long INDEX = 5;
 
-    private final TestInbox<MemberGuardian.Command> guardian = TestInbox.create();
+    private final TestInbox<GuardianCommand> guardian = TestInbox.create();
     private final SnapshotAdoption adoption = new SnapshotAdoption(guardian.getRef());
 
     /** Another machine may say where it stands, and lack what is in the snapshot, before the journal names that. */
@@ -33,7 +33,7 @@ final class SnapshotAdoptionTest {
         raft.step(new Input.Persisted(accepted.sequence()));
         adoption.advance(raft);
         adoption.advance(raft);
-        assertThat(guardian.getAllReceived()).containsExactly(new MemberGuardian.AdoptSnapshot(INDEX));
+        assertThat(guardian.getAllReceived()).containsExactly(new GuardianCommand.AdoptSnapshot(INDEX));
         assertThat(adoption.isUnderWay()).isFalse();
     }
 }

@@ -19,7 +19,7 @@ final class SnapshotReceiverTest {
     private static final long LEADER = 2;
 
     private final List<PeerMessage> sent = new ArrayList<>();
-    private final TestInbox<RaftMember.Command> raft = TestInbox.create();
+    private final TestInbox<RaftCommand> raft = TestInbox.create();
 
     /** Told at once, the leader would send the next one at once, and so for ever. */
     @Test
@@ -33,7 +33,7 @@ final class SnapshotReceiverTest {
             @Override
             public void discard(Set<Long> wanted) {}
         };
-        BehaviorTestKit<SnapshotReceiver.Command> receiver =
+        BehaviorTestKit<SnapshotReceiverCommand> receiver =
                 BehaviorTestKit.create(SnapshotReceiver.create(MemberContexts.of(1, sent), full, raft.getRef()));
         List<Long> waited = new ArrayList<>();
         for (int attempt = 1; attempt <= 5; attempt++) {
@@ -43,7 +43,7 @@ final class SnapshotReceiverTest {
 
             Effect.TimerScheduled<?> timer = receiver.expectEffectClass(Effect.TimerScheduled.class);
             waited.add(timer.delay().toSeconds());
-            receiver.run((SnapshotReceiver.Command) timer.msg());
+            receiver.run((SnapshotReceiverCommand) timer.msg());
             assertThat(sent).containsExactly(new PeerMessage.SnapshotAck(index, 0, true));
             sent.clear();
         }
@@ -56,16 +56,16 @@ final class SnapshotReceiverTest {
     void aDiscardSparesWhatCameAfterItWasSentAlsoAcrossARestart() {
         Directories disk = new Directories();
         var behavior = SnapshotReceiver.create(MemberContexts.of(1, sent), disk, raft.getRef());
-        BehaviorTestKit<SnapshotReceiver.Command> first = BehaviorTestKit.create(behavior);
+        BehaviorTestKit<SnapshotReceiverCommand> first = BehaviorTestKit.create(behavior);
         for (long index : List.of(10, 20, 30)) {
-            first.run(new SnapshotReceiver.Chunk(
+            first.run(new SnapshotReceiverCommand.Chunk(
                     LEADER, new PeerMessage.SnapshotChunk(index, 1, 0, true, 0, Bytes.EMPTY, List.of())));
         }
-        BehaviorTestKit<SnapshotReceiver.Command> restarted = BehaviorTestKit.create(behavior);
+        BehaviorTestKit<SnapshotReceiverCommand> restarted = BehaviorTestKit.create(behavior);
 
-        restarted.run(new SnapshotReceiver.Discard(0));
+        restarted.run(new SnapshotReceiverCommand.Discard(0));
         assertThat(disk.whole).containsExactly(10L, 20L, 30L);
-        restarted.run(new SnapshotReceiver.Discard(20));
+        restarted.run(new SnapshotReceiverCommand.Discard(20));
         assertThat(disk.whole).containsExactly(20L, 30L);
     }
 
@@ -94,8 +94,8 @@ final class SnapshotReceiverTest {
         public void close() {}
     }
 
-    private static SnapshotReceiver.Chunk piece(long index, long offset) {
-        return new SnapshotReceiver.Chunk(
+    private static SnapshotReceiverCommand.Chunk piece(long index, long offset) {
+        return new SnapshotReceiverCommand.Chunk(
                 LEADER, new PeerMessage.SnapshotChunk(index, 1, offset, false, 0, Bytes.EMPTY, List.of()));
     }
 }

@@ -28,7 +28,7 @@ final class SnapshotSenderTest {
 
     private final List<PeerMessage> wire = new ArrayList<>();
     private final MemberContext leader = MemberContexts.of(LEADER, wire);
-    private final TestInbox<RaftMember.Command> raft = TestInbox.create();
+    private final TestInbox<RaftCommand> raft = TestInbox.create();
     private DataDir data;
     private BehaviorTestKit<SnapshotSender.Command> sender;
     private SnapshotSender.Command silence;
@@ -51,7 +51,7 @@ final class SnapshotSenderTest {
         sender.run(silence);
         deliverAll();
 
-        assertThat(raft.getAllReceived()).endsWith(new RaftMember.SnapshotDelivered(FOLLOWER, INDEX, 1));
+        assertThat(raft.getAllReceived()).endsWith(new RaftCommand.SnapshotDelivered(FOLLOWER, INDEX, 1));
     }
 
     @ParameterizedTest
@@ -63,7 +63,7 @@ final class SnapshotSenderTest {
         sender.run(silence);
         deliverAll();
 
-        assertThat(raft.getAllReceived()).endsWith(new RaftMember.SnapshotDelivered(FOLLOWER, 0, 1));
+        assertThat(raft.getAllReceived()).endsWith(new RaftCommand.SnapshotDelivered(FOLLOWER, 0, 1));
     }
 
     private void begin(int values) throws IOException {
@@ -98,7 +98,7 @@ final class SnapshotSenderTest {
         while (!wire.isEmpty() && sender.isAlive()) {
             PeerMessage message = wire.remove(0);
             if (message instanceof PeerMessage.SnapshotChunk chunk) {
-                receiver.run(new SnapshotReceiver.Chunk(LEADER, chunk));
+                receiver.run(new SnapshotReceiverCommand.Chunk(LEADER, chunk));
             } else {
                 sender.run(new SnapshotSender.Acked((PeerMessage.SnapshotAck) message));
             }

@@ -19,7 +19,7 @@ final class TimeoutsTest {
     private final MemberContext member = MemberContexts.of(SELF, new ArrayList<>());
 
     private void lead() {
-        member.raftView = new MemberContext.RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
+        member.raftView = new RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
     }
 
     private EtcdError reason(Pending.Kind kind, long startedMillis) {
@@ -31,9 +31,9 @@ final class TimeoutsTest {
         member.pending.register(new Pending.Waiting(1, Pending.Kind.PROPOSAL, -LONG_AFTER, 100, outcome -> {}));
         member.pending.register(new Pending.Waiting(2, Pending.Kind.READ, -LONG_AFTER, outcome -> {}));
         member.pending.register(new Pending.Waiting(3, Pending.Kind.PROPOSAL, 0, 10, outcome -> {}));
-        member.proposals.putBack(new MemberContext.Proposal(1, Bytes.EMPTY));
-        member.reads.putBack(new MemberContext.Read(2, null));
-        member.proposals.putBack(new MemberContext.Proposal(3, Bytes.EMPTY));
+        member.proposals.putBack(new Proposal(1, Bytes.EMPTY));
+        member.reads.putBack(new PendingRead(2, null));
+        member.proposals.putBack(new Proposal(3, Bytes.EMPTY));
 
         Timeouts.refuseOverdue(member);
 

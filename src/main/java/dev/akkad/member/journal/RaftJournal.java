@@ -16,10 +16,13 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
+import dev.akkad.member.journal.JournalCommand.Crash;
+import dev.akkad.member.journal.JournalCommand.Persist;
+import dev.akkad.member.journal.JournalReply.Damaged;
+import dev.akkad.member.journal.JournalReply.Persisted;
+import dev.akkad.member.journal.JournalReply.Recovered;
 import dev.akkad.member.supervision.Failures;
-import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
@@ -31,28 +34,8 @@ import org.jspecify.annotations.Nullable;
  * group commit. A write that fails stops this actor, for its outcome is unknown; the owner must fall with it and start
  * again from what is on disk. A journal that cannot be read is {@link Damaged}, and then it stops too.
  */
-public final class RaftJournal
-        extends EventSourcedBehavior<RaftJournal.Command, JournalRecord, RaftJournal.Recovering> {
+public final class RaftJournal extends EventSourcedBehavior<JournalCommand, JournalRecord, RaftJournal.Recovering> {
     static final String PLUGIN = "akkad.journal";
-
-    public sealed interface Command {}
-
-    /** Makes {@code events} durable as one record; {@code sequence} comes back, it means nothing here. */
-    public record Persist(long sequence, List<RaftEvent> events, ActorRef<Reply> replyTo) implements Command {}
-
-    /** Fault injection: dies as if a bug had struck. */
-    public record Crash(String reason) implements Command {}
-
-    public sealed interface Reply {}
-
-    /** First word after a start: the fold of all events. The receiver owns {@code log} from now on. */
-    public record Recovered(RaftLog log) implements Reply {}
-
-    /** All events of the {@link Persist} with this {@code sequence} are on disk. */
-    public record Persisted(long sequence) implements Reply {}
-
-    /** Instead of {@link Recovered}: the journal is not what was acknowledged. The member must not serve. */
-    public record Damaged(String reason) implements Reply {}
 
     /** The fold while it is going on; empty afterwards, when the log belongs to the owner. */
     static final class Recovering {
@@ -76,9 +59,9 @@ public final class RaftJournal
         }
     }
 
-    private final ActorRef<Reply> owner;
+    private final ActorRef<JournalReply> owner;
 
-    private RaftJournal(String journalId, ActorRef<Reply> owner) {
+    private RaftJournal(String journalId, ActorRef<JournalReply> owner) {
         super(PersistenceId.ofUniqueId(journalId));
         this.owner = owner;
     }
@@ -87,7 +70,7 @@ public final class RaftJournal
      * @param journalId under which the log is registered with {@link JournalLogs}
      * @param owner hears {@link Recovered} or {@link Damaged}; should also watch this actor
      */
-    public static Behavior<Command> create(String journalId, ActorRef<Reply> owner) {
+    public static Behavior<JournalCommand> create(String journalId, ActorRef<JournalReply> owner) {
         return new RaftJournal(journalId, owner);
     }
 
@@ -99,8 +82,8 @@ public final class RaftJournal
     /** Unpublished: Akka would tell each event to the system's event stream too, on another thread, for nobody. */
     @Override
     @SuppressWarnings("unchecked") // a Behavior by Scala's types, which Java does not see
-    public Behavior<Command> apply(TypedActorContext<Command> context) {
-        return (Behavior<Command>) createEventSourcedBehavior().withEventPublishing(false);
+    public Behavior<JournalCommand> apply(TypedActorContext<JournalCommand> context) {
+        return (Behavior<JournalCommand>) createEventSourcedBehavior().withEventPublishing(false);
     }
 
     @Override
@@ -124,7 +107,7 @@ public final class RaftJournal
     }
 
     @Override
-    public CommandHandler<Command, JournalRecord, Recovering> commandHandler() {
+    public CommandHandler<JournalCommand, JournalRecord, Recovering> commandHandler() {
         return newCommandHandlerBuilder()
                 .forAnyState()
                 .onCommand(Persist.class, this::onPersist)

@@ -16,6 +16,8 @@ import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import dev.akkad.member.Supervision;
+import dev.akkad.member.remote.JoinerCommand.LeaderChanged;
+import dev.akkad.member.remote.JoinerCommand.MembersChanged;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -36,7 +38,7 @@ import java.util.stream.Collectors;
  * line on a status page; Raft's traffic takes no notice, and the member is let in when the missing one comes back or
  * is removed.
  */
-public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command> {
+public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     /** Consecutive rounds in which a node must be without membership before it is downed. */
     private static final int ABSENT_ROUNDS_MAX = 2;
 
@@ -62,20 +64,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     /** @param rounds that have ended since a member asked from {@code address} */
     private record Heard(PeerAddress address, int rounds) {}
 
-    /** What the owner tells, and what joiners of other members ask. */
-    public sealed interface Command permits LeaderChanged, MembersChanged, ClusterProbe, Tick {}
-
-    /**
-     * @param leaderId 0 = none known
-     * @param selfIsLeader true only once this member leads <em>and</em> has applied an entry of its own term: only then
-     *     is every committed removal among the members it was told of
-     */
-    public record LeaderChanged(long leaderId, boolean selfIsLeader) implements Command {}
-
-    /** The membership as applied, voters and learners: member id to advertised peer URL. */
-    public record MembersChanged(SortedMap<Long, String> peerUrls) implements Command {}
-
-    private enum Tick implements Command {
+    private enum Tick implements JoinerCommand.Internal {
         INSTANCE
     }
 
@@ -98,8 +87,8 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     }
 
     private ClusterJoiner(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
+            ActorContext<JoinerCommand> context,
+            TimerScheduler<JoinerCommand> timers,
             Settings settings,
             RemoteListener listener,
             Retained retained) {
@@ -118,10 +107,10 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     }
 
     /** Starts the joiner at its well-known path; once for each ActorSystem. */
-    public static ActorRef<Command> start(
+    public static ActorRef<JoinerCommand> start(
             ActorSystem<?> system, Supervision supervision, Settings settings, RemoteListener listener) {
         Retained retained = new Retained();
-        Behavior<Command> joiner = Behaviors.setup(context ->
+        Behavior<JoinerCommand> joiner = Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new ClusterJoiner(context, timers, settings, listener, retained)));
         return system.systemActorOf(
                 supervision.permanent("joiner", joiner, retained::remember),
@@ -130,7 +119,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     }
 
     @Override
-    public Receive<Command> createReceive() {
+    public Receive<JoinerCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(LeaderChanged.class, this::onLeaderChanged)
                 .onMessage(MembersChanged.class, this::onMembersChanged)
@@ -140,7 +129,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
                 .build();
     }
 
-    private Behavior<Command> onLeaderChanged(LeaderChanged change) {
+    private Behavior<JoinerCommand> onLeaderChanged(LeaderChanged change) {
         retained.remember(change);
         leaderId = change.leaderId();
         selfIsLeader = change.selfIsLeader();
@@ -150,7 +139,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
         return hurry();
     }
 
-    private Behavior<Command> onMembersChanged(MembersChanged change) {
+    private Behavior<JoinerCommand> onMembersChanged(MembersChanged change) {
         retained.remember(change);
         members = addresses(change);
         absentRounds = Map.of();
@@ -170,7 +159,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
     }
 
     /** Something changed: whoever is outside asks at once instead of waiting for the next round. */
-    private Behavior<Command> hurry() {
+    private Behavior<JoinerCommand> hurry() {
         if (!isInCluster()) {
             join();
             askAll();
@@ -178,7 +167,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
         return this;
     }
 
-    private Behavior<Command> onQuestion(ClusterProbe.Question question) {
+    private Behavior<JoinerCommand> onQuestion(ClusterProbe.Question question) {
         if (question.clusterId() != settings.clusterId()) {
             return this;
         }
@@ -198,7 +187,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
         return this;
     }
 
-    private Behavior<Command> onAnswer(ClusterProbe.Answer answer) {
+    private Behavior<JoinerCommand> onAnswer(ClusterProbe.Answer answer) {
         if (answer.clusterId() != settings.clusterId()) {
             return this;
         }
@@ -220,7 +209,7 @@ public final class ClusterJoiner extends AbstractBehavior<ClusterJoiner.Command>
         return knowEachOther ? IslandPolicy.Standing.SAME : IslandPolicy.Standing.ELSEWHERE;
     }
 
-    private Behavior<Command> onTick() {
+    private Behavior<JoinerCommand> onTick() {
         if (cluster.isTerminated()) {
             listener.rebuildNeeded("removed from the Akka Cluster");
         } else if (!isInCluster()) {

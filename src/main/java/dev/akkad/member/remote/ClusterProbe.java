@@ -1,7 +1,7 @@
 package dev.akkad.member.remote;
 
 /** What the joiners of two members say to each other, before and beside the Akka Cluster. */
-sealed interface ClusterProbe extends ClusterJoiner.Command {
+sealed interface ClusterProbe extends JoinerCommand.Internal {
     /**
      * Are you in an Akka Cluster, and is this incarnation of mine in it?
      *

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * session that missed a hub would wait for ever.
  */
 public final class WatchLane {
-    private final Queue<WatchSessions.Command> work = new ConcurrentLinkedQueue<>();
+    private final Queue<SessionsCommand> work = new ConcurrentLinkedQueue<>();
     private volatile @Nullable ActorRef<WatchSessions.Next> actor;
 
-    public void tell(WatchSessions.Command command) {
+    public void tell(SessionsCommand command) {
         work.add(command);
         ActorRef<WatchSessions.Next> serving = actor;
         if (serving != null) {
@@ -22,7 +22,7 @@ public final class WatchLane {
         }
     }
 
-    Queue<WatchSessions.Command> work() {
+    Queue<SessionsCommand> work() {
         return work;
     }
 

@@ -7,12 +7,15 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.Dispatch;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.member.Supervision;
-import dev.akkad.member.WatchListener;
+import dev.akkad.member.Victim;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.Supervisor;
+import dev.akkad.member.watch.SessionsCommand.Crash;
+import dev.akkad.member.watch.SessionsCommand.CrashSessions;
+import dev.akkad.member.watch.SessionsCommand.EndAll;
+import dev.akkad.member.watch.SessionsCommand.Open;
+import dev.akkad.member.watch.SessionsCommand.Recheck;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Sessions go on while it restarts; what it must remember, the hub, is kept outside its incarnations.
  */
 public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
-    private static final Dispatch<WatchSessions, Command, Behavior<Next>> HANDLE =
-            Dispatch.<WatchSessions, Command, Behavior<Next>>over(Command.class)
+    private static final Dispatch<WatchSessions, SessionsCommand, Behavior<Next>> HANDLE =
+            Dispatch.<WatchSessions, SessionsCommand, Behavior<Next>>over(SessionsCommand.class)
                     .on(Open.class, WatchSessions::onOpen)
                     .on(HubStarted.class, WatchSessions::onHubStarted)
                     .on(EndAll.class, WatchSessions::onEndAll)
@@ -41,27 +44,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         INSTANCE
     }
 
-    /** Besides these: {@link HubStarted}. */
-    public sealed interface Command permits Open, EndAll, Recheck, Crash, CrashSessions, HubStarted {}
-
-    /** See {@link WatchStreamHandle#open}. */
-    record Open(WatchStreamHandle handle, WatchListener listener) implements Command {}
-
-    /** Ends every stream with an error, as when the member is removed. */
-    public record EndAll(EtcdError error) implements Command {}
-
-    /** Rights changed: every session looks at its watches again. */
-    public enum Recheck implements Command {
-        INSTANCE
-    }
-
-    /** Kills the actor, as a fault would; its supervisor starts it again. For fault injection. */
-    public record Crash(String reason) implements Command {}
-
-    /** Kills every session, as a fault would; each is started again and resumes. For fault injection. */
-    public record CrashSessions(String reason) implements Command {}
-
-    private final Queue<Command> work;
+    private final Queue<SessionsCommand> work;
     private final HistoryReader history;
     private final WatchSettings settings;
     private final DoubleSupplier random;
@@ -71,7 +54,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
 
     private WatchSessions(
             ActorContext<Next> context,
-            Queue<Command> work,
+            Queue<SessionsCommand> work,
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
@@ -108,7 +91,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     }
 
     static Behavior<Next> create(
-            Queue<Command> work,
+            Queue<SessionsCommand> work,
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
@@ -126,7 +109,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     }
 
     private Behavior<Next> onNext() {
-        for (Command command = work.poll(); command != null; command = work.poll()) {
+        for (SessionsCommand command = work.poll(); command != null; command = work.poll()) {
             HANDLE.apply(this, command);
         }
         return this;

@@ -17,7 +17,7 @@ public final class WatchStreamHandle implements WatchStream {
     /** Opens a session under {@code sessions}, whose responses go to {@code listener}. */
     public static WatchStreamHandle open(WatchLane sessions, WatchListener listener) {
         WatchStreamHandle handle = new WatchStreamHandle();
-        sessions.tell(new WatchSessions.Open(handle, listener));
+        sessions.tell(new SessionsCommand.Open(handle, listener));
         return handle;
     }
 

@@ -45,7 +45,7 @@ class RaftJournalTest {
                     .withFallback(ConfigFactory.defaultReference()));
     private final MemoryJournalLog log = new MemoryJournalLog();
     private final ConcurrentLinkedQueue<Long> writtenBytes = new ConcurrentLinkedQueue<>();
-    private final TestProbe<RaftJournal.Reply> owner = kit.createTestProbe();
+    private final TestProbe<JournalReply> owner = kit.createTestProbe();
 
     RaftJournalTest() {
         JournalLogs.of(kit.system())
@@ -69,7 +69,7 @@ class RaftJournalTest {
 
     @Test
     void aPersistIsAnsweredOnceItIsWritten() {
-        ActorRef<RaftJournal.Command> journal = start();
+        ActorRef<JournalCommand> journal = start();
         recovered();
 
         persist(journal, 1, new RaftEvent.Bootstrapped(THREE), new RaftEvent.TermStarted(1));
@@ -102,7 +102,7 @@ class RaftJournalTest {
     void nobodyElseIsToldOfEvents() {
         TestProbe<PublishedEvent> eavesdropper = kit.createTestProbe(PublishedEvent.class);
         kit.system().eventStream().tell(new EventStream.Subscribe<>(PublishedEvent.class, eavesdropper.ref()));
-        ActorRef<RaftJournal.Command> journal = start();
+        ActorRef<JournalCommand> journal = start();
         recovered();
 
         persist(journal, 1, new RaftEvent.Bootstrapped(THREE));
@@ -115,22 +115,22 @@ class RaftJournalTest {
 
     @Test
     void persistsThatArriveDuringAWriteFollowInOrder() {
-        ActorRef<RaftJournal.Command> journal = start();
+        ActorRef<JournalCommand> journal = start();
         recovered();
 
         for (int i = 1; i <= 100; i++) {
-            journal.tell(new RaftJournal.Persist(i, List.of(entries(i, i)), owner.ref()));
+            journal.tell(new JournalCommand.Persist(i, List.of(entries(i, i)), owner.ref()));
         }
 
         for (int i = 1; i <= 100; i++) {
-            owner.expectMessage(new RaftJournal.Persisted(i));
+            owner.expectMessage(new JournalReply.Persisted(i));
         }
         assertThat(log.lastSequence()).isEqualTo(100);
     }
 
     @Test
     void aNewJournalActorRecoversTheFoldOfAllEvents() {
-        ActorRef<RaftJournal.Command> first = start();
+        ActorRef<JournalCommand> first = start();
         recovered();
         persist(
                 first,
@@ -141,7 +141,7 @@ class RaftJournalTest {
         persist(first, 2, entries(1, 5));
         stop(first);
 
-        ActorRef<RaftJournal.Command> second = start();
+        ActorRef<JournalCommand> second = start();
         RaftLog recovered = recovered();
 
         assertThat(recovered.hardState()).isEqualTo(new HardState(2, 3));
@@ -153,7 +153,7 @@ class RaftJournalTest {
 
     @Test
     void aCompactionDropsThePrefixAndRecoveryStartsThere() {
-        ActorRef<RaftJournal.Command> first = start();
+        ActorRef<JournalCommand> first = start();
         recovered();
         persist(first, 1, new RaftEvent.Bootstrapped(THREE), new RaftEvent.TermStarted(1));
         for (int i = 1; i <= 10; i++) {
@@ -173,13 +173,13 @@ class RaftJournalTest {
 
     @Test
     void aDamagedJournalIsReportedAndTheActorStops() {
-        ActorRef<RaftJournal.Command> first = start();
+        ActorRef<JournalCommand> first = start();
         recovered();
         persist(first, 1, new RaftEvent.Bootstrapped(THREE));
         stop(first);
         log.failWith(new JournalDamagedException("record 7 is missing"));
 
-        ActorRef<RaftJournal.Command> journal = start();
+        ActorRef<JournalCommand> journal = start();
 
         assertThat(damaged()).contains("record 7 is missing");
         owner.expectTerminated(journal);
@@ -187,14 +187,14 @@ class RaftJournalTest {
 
     @Test
     void aRecordThatCannotBeReadIsReportedByItsNumber() {
-        ActorRef<RaftJournal.Command> first = start();
+        ActorRef<JournalCommand> first = start();
         recovered();
         persist(first, 1, new RaftEvent.Bootstrapped(THREE));
         persist(first, 2, entries(1, 1));
         stop(first);
         log.damage(1, new JournalLog.Record(2, 1, Bytes.utf8("not CBOR")));
 
-        ActorRef<RaftJournal.Command> second = start();
+        ActorRef<JournalCommand> second = start();
 
         assertThat(damaged()).contains("journal record 2");
         owner.expectTerminated(second);
@@ -202,13 +202,13 @@ class RaftJournalTest {
 
     @Test
     void aGapInTheRaftLogIsReported() {
-        ActorRef<RaftJournal.Command> first = start();
+        ActorRef<JournalCommand> first = start();
         recovered();
         persist(first, 1, new RaftEvent.TermStarted(1));
         persist(first, 2, entries(5, 6));
         stop(first);
 
-        ActorRef<RaftJournal.Command> second = start();
+        ActorRef<JournalCommand> second = start();
 
         assertThat(damaged()).contains("log from 5");
         owner.expectTerminated(second);
@@ -217,13 +217,13 @@ class RaftJournalTest {
     @Test
     void aFailedWriteStopsTheActorWithItsCauseAndIsNeverAnswered() {
         TestProbe<Throwable> failures = kit.createTestProbe();
-        TestProbe<ActorRef<RaftJournal.Command>> children = kit.createTestProbe();
+        TestProbe<ActorRef<JournalCommand>> children = kit.createTestProbe();
         kit.spawn(parent(failures.ref(), children.ref()));
-        ActorRef<RaftJournal.Command> journal = children.receiveMessage();
+        ActorRef<JournalCommand> journal = children.receiveMessage();
         recovered();
         log.failWith(new IOException("no space left on device"));
 
-        journal.tell(new RaftJournal.Persist(1, List.of(entries(1, 1)), owner.ref()));
+        journal.tell(new JournalCommand.Persist(1, List.of(entries(1, 1)), owner.ref()));
 
         assertThat(failures.receiveMessage()).hasRootCauseMessage("no space left on device");
         owner.expectNoMessage();
@@ -233,12 +233,12 @@ class RaftJournalTest {
     @Test
     void anErrorInAWriteIsNotBlamedOnTheDisk() {
         TestProbe<Throwable> failures = kit.createTestProbe();
-        TestProbe<ActorRef<RaftJournal.Command>> children = kit.createTestProbe();
+        TestProbe<ActorRef<JournalCommand>> children = kit.createTestProbe();
         kit.spawn(parent(failures.ref(), children.ref()));
         recovered();
         log.failWith(new AssertionError("broken"));
 
-        children.receiveMessage().tell(new RaftJournal.Persist(1, List.of(entries(1, 1)), owner.ref()));
+        children.receiveMessage().tell(new JournalCommand.Persist(1, List.of(entries(1, 1)), owner.ref()));
 
         Throwable failure = failures.receiveMessage();
         assertThat(failure).hasRootCauseMessage("broken");
@@ -247,10 +247,10 @@ class RaftJournalTest {
 
     @Test
     void anErrorInAReplayIsNotTakenForDamage() {
-        ActorRef<RaftJournal.Command> first = start();
+        ActorRef<JournalCommand> first = start();
         recovered();
-        first.tell(new RaftJournal.Persist(1, List.of(entries(1, 1)), owner.ref()));
-        owner.expectMessage(new RaftJournal.Persisted(1));
+        first.tell(new JournalCommand.Persist(1, List.of(entries(1, 1)), owner.ref()));
+        owner.expectMessage(new JournalReply.Persisted(1));
         kit.stop(first);
         log.failWith(new AssertionError("broken"));
         TestProbe<Throwable> failures = kit.createTestProbe();
@@ -263,40 +263,40 @@ class RaftJournalTest {
 
     @Test
     void aWriteThatFindsNoSpaceWaitsAndThenGoesThroughInOrder() {
-        ActorRef<RaftJournal.Command> journal = start();
+        ActorRef<JournalCommand> journal = start();
         recovered();
         log.failWith(new NoSpaceException("96 bytes usable"));
 
-        journal.tell(new RaftJournal.Persist(1, List.of(entries(1, 1)), owner.ref()));
-        journal.tell(new RaftJournal.Persist(2, List.of(entries(2, 2)), owner.ref()));
+        journal.tell(new JournalCommand.Persist(1, List.of(entries(1, 1)), owner.ref()));
+        journal.tell(new JournalCommand.Persist(2, List.of(entries(2, 2)), owner.ref()));
         owner.expectNoMessage();
         assertThat(log.lastSequence()).isZero();
         log.failWith(null);
 
-        owner.expectMessage(new RaftJournal.Persisted(1));
-        owner.expectMessage(new RaftJournal.Persisted(2));
+        owner.expectMessage(new JournalReply.Persisted(1));
+        owner.expectMessage(new JournalReply.Persisted(2));
         assertThat(log.lastSequence()).isEqualTo(2);
     }
 
     /** The next journal has read what is there, and numbers its own records from there on. */
     @Test
     void aWriteThatWaitsForSpaceIsGivenUpWithTheJournalThatAskedForIt() {
-        ActorRef<RaftJournal.Command> first = start();
+        ActorRef<JournalCommand> first = start();
         recovered();
         log.fill(true);
-        first.tell(new RaftJournal.Persist(1, List.of(new RaftEvent.TermStarted(1)), owner.ref()));
+        first.tell(new JournalCommand.Persist(1, List.of(new RaftEvent.TermStarted(1)), owner.ref()));
         owner.awaitAssert(() -> assertThat(log.refused()).hasSize(1));
         stop(first);
-        ActorRef<RaftJournal.Command> second = start();
+        ActorRef<JournalCommand> second = start();
         recovered();
-        second.tell(new RaftJournal.Persist(2, List.of(new RaftEvent.TermStarted(2)), owner.ref()));
+        second.tell(new JournalCommand.Persist(2, List.of(new RaftEvent.TermStarted(2)), owner.ref()));
         owner.awaitAssert(() -> assertThat(
                         log.refused().stream().map(record -> record.payload()).distinct())
                 .hasSize(2));
 
         log.fill(false);
 
-        owner.expectMessage(new RaftJournal.Persisted(2));
+        owner.expectMessage(new JournalReply.Persisted(2));
         stop(second);
         start();
         assertThat(recovered().hardState().term()).isEqualTo(2);
@@ -312,7 +312,7 @@ class RaftJournalTest {
                         log,
                         () -> 0,
                         (bytes, nanos) -> threads.add(Thread.currentThread().getName()));
-        ActorRef<RaftJournal.Command> journal = start();
+        ActorRef<JournalCommand> journal = start();
         recovered();
 
         persist(journal, 1, entries(1, 1));
@@ -328,9 +328,9 @@ class RaftJournalTest {
     }
 
     /** What a guardian does: spawns, watches, and hears why a child failed. */
-    private Behavior<Void> parent(ActorRef<Throwable> failures, ActorRef<ActorRef<RaftJournal.Command>> children) {
+    private Behavior<Void> parent(ActorRef<Throwable> failures, ActorRef<ActorRef<JournalCommand>> children) {
         return Behaviors.setup(context -> {
-            ActorRef<RaftJournal.Command> child =
+            ActorRef<JournalCommand> child =
                     context.spawn(RaftJournal.create("raft", owner.ref()), "journal", RaftJournal.props());
             context.watch(child);
             children.tell(child);
@@ -343,25 +343,25 @@ class RaftJournalTest {
         });
     }
 
-    private ActorRef<RaftJournal.Command> start() {
+    private ActorRef<JournalCommand> start() {
         return kit.spawn(RaftJournal.create("raft", owner.ref()), RaftJournal.props());
     }
 
-    private void stop(ActorRef<RaftJournal.Command> journal) {
+    private void stop(ActorRef<JournalCommand> journal) {
         kit.stop(journal);
     }
 
     private RaftLog recovered() {
-        return owner.expectMessageClass(RaftJournal.Recovered.class).log();
+        return owner.expectMessageClass(JournalReply.Recovered.class).log();
     }
 
     private String damaged() {
-        return owner.expectMessageClass(RaftJournal.Damaged.class).reason();
+        return owner.expectMessageClass(JournalReply.Damaged.class).reason();
     }
 
-    private void persist(ActorRef<RaftJournal.Command> journal, long sequence, RaftEvent... events) {
-        journal.tell(new RaftJournal.Persist(sequence, List.of(events), owner.ref()));
-        owner.expectMessage(new RaftJournal.Persisted(sequence));
+    private void persist(ActorRef<JournalCommand> journal, long sequence, RaftEvent... events) {
+        journal.tell(new JournalCommand.Persist(sequence, List.of(events), owner.ref()));
+        owner.expectMessage(new JournalReply.Persisted(sequence));
     }
 
     private static RaftEvent entries(long from, long to) {

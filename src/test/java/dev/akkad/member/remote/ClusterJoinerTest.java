@@ -39,7 +39,7 @@ class ClusterJoinerTest {
     @Test
     void aJoinerThatRestartsStillKnowsTheMembersAndTheLeader() throws Exception {
         startAll(1);
-        var death = nodes.get(0).deaths.at("joiner", ClusterJoiner.LeaderChanged.class);
+        var death = nodes.get(0).deaths.at("joiner", JoinerCommand.LeaderChanged.class);
         leader(1);
 
         allUp(1);

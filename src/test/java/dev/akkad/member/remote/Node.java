@@ -28,7 +28,7 @@ final class Node implements AutoCloseable {
     final String peerUrl;
     final ActorSystem<Void> system;
     final ArteryPeerTransport transport;
-    final ActorRef<ClusterJoiner.Command> joiner;
+    final ActorRef<JoinerCommand> joiner;
     final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
     final BlockingQueue<String> rebuilds = new LinkedBlockingQueue<>();
     final ConcurrentLinkedQueue<String> quarantined = new ConcurrentLinkedQueue<>();
@@ -77,12 +77,12 @@ final class Node implements AutoCloseable {
     }
 
     void leaderIs(long leaderId) {
-        joiner.tell(new ClusterJoiner.LeaderChanged(leaderId, leaderId == id));
+        joiner.tell(new JoinerCommand.LeaderChanged(leaderId, leaderId == id));
     }
 
     void membersAre(SortedMap<Long, String> peerUrls) {
         peerUrls.forEach(transport::resolve);
-        joiner.tell(new ClusterJoiner.MembersChanged(peerUrls));
+        joiner.tell(new JoinerCommand.MembersChanged(peerUrls));
     }
 
     /** As kill -9 looks from outside: gone without a word to the cluster. */

@@ -14,8 +14,8 @@ import ch.qos.logback.classic.Logger;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.Interception;
-import dev.akkad.member.MemberGuardian.Victim;
 import dev.akkad.member.Supervision;
+import dev.akkad.member.Victim;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.Supervisor;
@@ -158,7 +158,7 @@ class WatchSessionActorTest {
                 owner.tell(new HubOwner.Die(i % 5));
             }
             if (i % 101 == 0) {
-                sessions.tell(new WatchSessions.Crash("test"));
+                sessions.tell(new SessionsCommand.Crash("test"));
             }
         }
 
@@ -257,7 +257,7 @@ class WatchSessionActorTest {
 
         assertThat(errors.poll(WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(EtcdError.STOPPED);
         assertThat(sound.next().created()).isTrue();
-        sessions.tell(new WatchSessions.EndAll(EtcdError.NO_LEADER));
+        sessions.tell(new SessionsCommand.EndAll(EtcdError.NO_LEADER));
         assertThat(sound.error()).isEqualTo(EtcdError.NO_LEADER);
     }
 

@@ -1,0 +1,13 @@
+package dev.akkad.member;
+
+/** Messages to {@code MembershipDesk}. */
+sealed interface ForwarderCommand {
+
+    /** There is a new request, or time has passed. */
+    enum Look implements ForwarderCommand {
+        NOW
+    }
+
+    /** The leader will not have it. */
+    record Refused(PeerMessage.ChangeRefused refusal) implements ForwarderCommand {}
+}

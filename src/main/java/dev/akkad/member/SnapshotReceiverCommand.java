@@ -1,0 +1,13 @@
+package dev.akkad.member;
+
+/** Messages to {@code SnapshotReceiver}. */
+sealed interface SnapshotReceiverCommand {
+
+    record Chunk(long from, PeerMessage.SnapshotChunk chunk) implements SnapshotReceiverCommand {}
+
+    /** Whole snapshots other than the one at {@code wanted}, 0 = none, are of no use to RaftMember. */
+    record Discard(long wanted) implements SnapshotReceiverCommand {}
+
+    /** Timers and other messages that are private to the actor. */
+    non-sealed interface Internal extends SnapshotReceiverCommand {}
+}

@@ -1,0 +1,15 @@
+package dev.akkad.member.journal;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.raft.RaftEvent;
+import java.util.List;
+
+/** Messages to {@link RaftJournal}. */
+public sealed interface JournalCommand {
+
+    /** Makes {@code events} durable as one record; {@code sequence} comes back, it means nothing here. */
+    record Persist(long sequence, List<RaftEvent> events, ActorRef<JournalReply> replyTo) implements JournalCommand {}
+
+    /** Fault injection: dies as if a bug had struck. */
+    record Crash(String reason) implements JournalCommand {}
+}
