@@ -14,12 +14,12 @@ import java.util.List;
 final class AnswerBatch implements AutoCloseable {
     private record Answer(long id, Outcome outcome) {}
 
-    private final MemberContext member;
+    private final InFlight inFlight;
     private final List<Answer> answers;
     private final List<ReadRoom> rooms = new ArrayList<>();
 
-    AnswerBatch(MemberContext member, int entries) {
-        this.member = member;
+    AnswerBatch(InFlight inFlight, int entries) {
+        this.inFlight = inFlight;
         this.answers = new ArrayList<>(entries);
     }
 
@@ -31,10 +31,10 @@ final class AnswerBatch implements AutoCloseable {
         if (Defect.ANSWER_UNBOUNDED.isOn()) {
             return ReadRoom.ENDLESS;
         }
-        if (!member.pending.isWanted(id)) {
+        if (!inFlight.pending.isWanted(id)) {
             return ReadRoom.NOBODY;
         }
-        ReadRoom room = member.answers.loan(request);
+        ReadRoom room = inFlight.answers.loan(request);
         rooms.add(room);
         return room;
     }
@@ -44,7 +44,7 @@ final class AnswerBatch implements AutoCloseable {
     }
 
     void send() {
-        answers.forEach(answer -> member.pending.complete(answer.id(), answer.outcome()));
+        answers.forEach(answer -> inFlight.pending.complete(answer.id(), answer.outcome()));
     }
 
     @Override

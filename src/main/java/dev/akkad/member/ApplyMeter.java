@@ -34,11 +34,11 @@ final class ApplyMeter {
     private long compactedRevisions;
     private long compactingTo;
 
-    ApplyMeter(MemberContext member) {
-        this.clock = member.clock();
-        this.keys = member.meters.keys();
-        this.leases = member.meters.leases();
-        this.slow = new SlowApply(member);
+    ApplyMeter(MemberEnvironment env, RaftState raftState) {
+        this.clock = env.clock();
+        this.keys = env.meters().keys();
+        this.leases = env.meters().leases();
+        this.slow = new SlowApply(env, raftState);
     }
 
     void batch(int entries) {

@@ -9,6 +9,7 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
+import dev.akkad.member.auth.Identities;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.member.auth.Passwords;
 import java.util.concurrent.Executor;
@@ -32,7 +33,8 @@ final class Authenticator {
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
     private final MemberNode node;
-    private final MemberContext member;
+    private final MachineState machineState;
+    private final Identities identities;
     private final RandomGenerator secrets;
     private final Executor hashing;
     /** Compared with when there is no such user: an answer that comes at once would tell as much. */
@@ -41,12 +43,18 @@ final class Authenticator {
     private final AtomicInteger waiting = new AtomicInteger();
 
     /** @param secrets unpredictable, @param hashing the threads for bcrypt */
-    Authenticator(MemberNode node, MemberContext member, RandomGenerator secrets, Executor hashing) {
+    Authenticator(
+            MemberNode node,
+            MachineState machineState,
+            Identities identities,
+            RandomGenerator secrets,
+            Executor hashing) {
         this.node = node;
-        this.member = member;
+        this.machineState = machineState;
+        this.identities = identities;
         this.secrets = secrets;
         this.hashing = hashing;
-        this.nobodysHash = Passwords.unmatched(member.identities.settings().bcryptCost());
+        this.nobodysHash = Passwords.unmatched(identities.settings().bcryptCost());
     }
 
     void addUser(Caller caller, String name, String password, boolean noPassword, Reply<Outcome> reply) {
@@ -66,7 +74,7 @@ final class Authenticator {
             reply.complete(new Outcome.Refused(EtcdError.PASSWORD_TOO_LONG));
             return;
         }
-        int cost = member.identities.settings().bcryptCost();
+        int cost = identities.settings().bcryptCost();
         slowly(reply, () -> then.complete(Passwords.hash(password, cost, secrets)));
     }
 
@@ -97,7 +105,7 @@ final class Authenticator {
     }
 
     private void compare(String name, String password, int tries, Reply<Outcome> reply) {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         if (machine == null) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
             return;
@@ -132,17 +140,17 @@ final class Authenticator {
     }
 
     private void issue(Machine machine, Accounts accounts, User user, Reply<Outcome> reply) {
-        if (member.identities.settings().jwt().isEmpty()) {
+        if (identities.settings().jwt().isEmpty()) {
             node.propose(machine, Asker.NOBODY, new AuthRequest.Authenticate(user.name(), letters()), reply);
             return;
         }
-        Jwt jwt = member.identities.settings().jwt().get();
+        Jwt jwt = identities.settings().jwt().get();
         if (!jwt.canSign()) {
             reply.complete(new Outcome.Refused(EtcdError.TOKEN_UNSIGNED));
             return;
         }
         Jwt.Claims claims = new Jwt.Claims(user.name(), accounts.revision());
-        String token = jwt.sign(claims, member.identities.wallSeconds());
+        String token = jwt.sign(claims, identities.wallSeconds());
         reply.complete(new Outcome.Done(new Response.Authenticated(machine.revision(), token)));
     }
 

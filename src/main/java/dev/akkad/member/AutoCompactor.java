@@ -33,7 +33,9 @@ final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command> {
 
     private static final Duration REVISION_INTERVAL = Duration.ofMinutes(5);
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
     private final BiConsumer<Request, Reply<Outcome>> requests;
     private final MemberSettings.AutoCompaction settings;
     private final String name;
@@ -42,22 +44,30 @@ final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command> {
     private boolean isUnderWay;
 
     /** @param requests carries a request out */
-    static Behavior<Command> create(MemberContext member, BiConsumer<Request, Reply<Outcome>> requests) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new AutoCompactor(context, timers, member, requests)));
+    static Behavior<Command> create(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            BiConsumer<Request, Reply<Outcome>> requests) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new AutoCompactor(context, timers, env, raftState, machineState, requests)));
     }
 
     private AutoCompactor(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            MemberContext member,
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
             BiConsumer<Request, Reply<Outcome>> requests) {
         super(context);
-        this.member = member;
+        this.env = env;
+        this.raftState = raftState;
+        this.machineState = machineState;
         this.requests = requests;
-        this.settings = member.settings().autoCompaction();
+        this.settings = env.settings().autoCompaction();
         this.name = settings.mode() == Mode.PERIODIC ? "auto periodic compaction" : "auto revision compaction";
-        this.periodic = new PeriodicPlan(settings.retention(), now(), member.revision());
+        this.periodic = new PeriodicPlan(settings.retention(), now(), machineState.revision());
         timers.startTimerWithFixedDelay(
                 Look.NOW,
                 settings.mode() == Mode.PERIODIC ? Duration.ofMillis(periodic.lookMillis()) : REVISION_INTERVAL);
@@ -72,20 +82,20 @@ final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command> {
     }
 
     private Behavior<Command> onLook() {
-        if (!isUnderWay && member.leads()) {
+        if (!isUnderWay && raftState.leads()) {
             long due = settings.mode() == Mode.PERIODIC ? periodic.due(now()) : revisionDue();
             if (due > 0) {
                 compact(due);
             }
         }
         if (settings.mode() == Mode.PERIODIC) {
-            periodic.saw(member.revision()); // whoever leads or not: a new leader knows what to do at once
+            periodic.saw(machineState.revision()); // whoever leads or not: a new leader knows what to do at once
         }
         return this;
     }
 
     private long revisionDue() {
-        long revision = member.revision() - settings.retention();
+        long revision = machineState.revision() - settings.retention();
         return revision == doneRevision ? 0 : revision;
     }
 
@@ -116,6 +126,6 @@ final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command> {
     }
 
     private long now() {
-        return member.clock().monotonicMillis();
+        return env.clock().monotonicMillis();
     }
 }

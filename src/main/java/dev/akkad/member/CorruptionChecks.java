@@ -99,7 +99,13 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         }
     }
 
-    private final MemberContext member;
+    /** The state that this actor shares with others, and that outlives it. */
+    record Shared(MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState) {}
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final PeerState peerState;
     private final ActorRef<GuardianCommand> guardian;
     private final Readers readers;
     private final Consumer<Reply<Outcome>> readBarrier;
@@ -111,32 +117,35 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private long compactionChecked;
 
     static Behavior<CheckCommand> create(
-            MemberContext member,
+            Shared shared,
             ActorRef<GuardianCommand> guardian,
             Readers readers,
             Consumer<Reply<Outcome>> readBarrier,
             LongConsumer raiseCorrupt) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new CorruptionChecks(context, timers, member, guardian, readers, readBarrier, raiseCorrupt)));
+                timers -> new CorruptionChecks(context, timers, shared, guardian, readers, readBarrier, raiseCorrupt)));
     }
 
     private CorruptionChecks(
             ActorContext<CheckCommand> context,
             TimerScheduler<CheckCommand> timers,
-            MemberContext member,
+            Shared shared,
             ActorRef<GuardianCommand> guardian,
             Readers readers,
             Consumer<Reply<Outcome>> readBarrier,
             LongConsumer raiseCorrupt) {
         super(context);
-        this.member = member;
+        this.env = shared.env();
+        this.raftState = shared.raftState();
+        this.machineState = shared.machineState();
+        this.peerState = shared.peerState();
         this.guardian = guardian;
         this.readers = readers;
         this.readBarrier = readBarrier;
         this.raiseCorrupt = raiseCorrupt;
         this.timers = timers;
-        this.self = member.settings().memberId();
-        MemberSettings.Upkeep upkeep = member.settings().upkeep();
+        this.self = env.settings().memberId();
+        MemberSettings.Upkeep upkeep = env.settings().upkeep();
         repeat(Timer.COMPARE, upkeep.compareEvery());
         repeat(Timer.COMPARE_COMPACTIONS, upkeep.compareCompactionsEvery());
     }
@@ -172,7 +181,7 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         // The machine knows where the others are; what was told at the start counts only for a new member.
         for (MemberRecord record : first.machine().members()) {
             if (record.id() != self && !record.peerUrls().isEmpty()) {
-                member.transport().resolve(record.id(), record.peerUrls().get(0));
+                peerState.transport().resolve(record.id(), record.peerUrls().get(0));
             }
         }
         begin(new Comparison(Kind.FIRST, first.machine(), first.keyspace(), List.of()));
@@ -180,16 +189,16 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     }
 
     private Behavior<CheckCommand> onCompare() {
-        Machine machine = member.machine;
-        if (machine != null && member.leads() && isFreeFor(Timer.COMPARE)) {
+        Machine machine = machineState.machine;
+        if (machine != null && raftState.leads() && isFreeFor(Timer.COMPARE)) {
             begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
         }
         return this;
     }
 
     private Behavior<CheckCommand> onCompareCompactions() {
-        Machine machine = member.machine;
-        if (machine == null || !member.leads() || !isFreeFor(Timer.COMPARE_COMPACTIONS)) {
+        Machine machine = machineState.machine;
+        if (machine == null || !raftState.leads() || !isFreeFor(Timer.COMPARE_COMPACTIONS)) {
             return this;
         }
         List<KeyspaceHash> unchecked = machine.compactionHashes().stream()
@@ -234,7 +243,7 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         if (of != comparison) {
             return this;
         }
-        if (of.machine != member.opened) {
+        if (of.machine != machineState.opened) {
             // A reopened machine starts at its durable state: healthy members would seem to be ahead of a quorum.
             LOG.info("corruption check abandoned: the store was reopened");
             comparison = null;
@@ -266,14 +275,14 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                 others.add(record.id());
             }
         }
-        long now = member.clock().monotonicMillis();
-        of.round = new HashRound(member.nextId(), own, of.machine.stateHash(), others, patience(of.kind), now);
+        long now = env.clock().monotonicMillis();
+        of.round = new HashRound(env.nextId(), own, of.machine.stateHash(), others, patience(of.kind), now);
         timers.startTimerWithFixedDelay(Timer.REPEAT, REPEAT_INTERVAL);
         onRepeat();
     }
 
     private HashRound.Patience patience(Kind kind) {
-        MemberSettings.Timing timing = member.settings().timing();
+        MemberSettings.Timing timing = env.settings().timing();
         long silent = timing.requestTimeout().toMillis();
         return new HashRound.Patience(
                 silent,
@@ -288,7 +297,7 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             return this;
         }
         HashRound round = of.round;
-        if (round.isOver(member.clock().monotonicMillis())) {
+        if (round.isOver(env.clock().monotonicMillis())) {
             over(of, round);
             return this;
         }
@@ -301,7 +310,7 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private Behavior<CheckCommand> onAnswered(Answered answered) {
         Comparison of = comparison;
         if (of != null && of.round != null && of.round.unanswered().contains(answered.from())) {
-            long now = member.clock().monotonicMillis();
+            long now = env.clock().monotonicMillis();
             of.round.answered(answered.from(), answered.answer(), now);
             if (of.round.isOver(now)) {
                 over(of, of.round);
@@ -455,8 +464,7 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private Behavior<CheckCommand> onHashedForPeer(HashedForPeer hashed) {
         HashAnswer answer = answer(hashed.question().correlation(), hashed.outcome());
-        Question question =
-                new Question(hashed.question(), answer, member.clock().monotonicMillis());
+        Question question = new Question(hashed.question(), answer, env.clock().monotonicMillis());
         questions.put(hashed.peer(), question);
         tell(hashed.peer(), question);
         return this;
@@ -468,7 +476,7 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
      */
     private void tell(long peer, Question question) {
         HashAnswer answer = question.answer();
-        Machine machine = member.opened;
+        Machine machine = machineState.opened;
         long index = question.asked().stateIndex();
         if (answer == null || machine == null || index == 0 || answer.state() != HashState.HASHED) {
             send(peer, answer == null ? answer(question.asked().correlation(), HashState.UNDER_WAY) : answer);
@@ -477,9 +485,8 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         StateHash state = machine.stateHashAt(index);
         boolean isAhead = state == null && index > machine.appliedIndex();
         long waitedMillis =
-                Defect.HASH_AWAITS_APPLY.isOn() ? 0 : member.clock().monotonicMillis() - question.answeredMillis();
-        if (isAhead
-                && waitedMillis < member.settings().timing().electionTimeout().toMillis()) {
+                Defect.HASH_AWAITS_APPLY.isOn() ? 0 : env.clock().monotonicMillis() - question.answeredMillis();
+        if (isAhead && waitedMillis < env.settings().timing().electionTimeout().toMillis()) {
             send(peer, answer(answer.correlation(), HashState.UNDER_WAY));
         } else {
             send(peer, answer.with(state == null ? StateHash.NONE : state));
@@ -501,10 +508,10 @@ final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     }
 
     private HashAnswer answer(long correlation, HashState state) {
-        return HashAnswer.ofKeys(correlation, state, member.revision(), 0, 0);
+        return HashAnswer.ofKeys(correlation, state, machineState.revision(), 0, 0);
     }
 
     private void send(long peer, PeerMessage message) {
-        member.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
+        peerState.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
     }
 }

@@ -33,7 +33,8 @@ final class ExportSession extends AbstractBehavior<ExportCommand> {
         INSTANCE
     }
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
     private final ExportHandle handle;
     private final TimerScheduler<ExportCommand> timers;
     private final Runnable onStop;
@@ -44,25 +45,28 @@ final class ExportSession extends AbstractBehavior<ExportCommand> {
     private long openedNanos;
 
     /** @param onStop runs once when the session is over, however it ends */
-    static Behavior<ExportCommand> create(MemberContext member, ExportHandle handle, Runnable onStop) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new ExportSession(context, timers, member, handle, onStop)));
+    static Behavior<ExportCommand> create(
+            MemberEnvironment env, MachineState machineState, ExportHandle handle, Runnable onStop) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new ExportSession(context, timers, env, machineState, handle, onStop)));
     }
 
     private ExportSession(
             ActorContext<ExportCommand> context,
             TimerScheduler<ExportCommand> timers,
-            MemberContext member,
+            MemberEnvironment env,
+            MachineState machineState,
             ExportHandle handle,
             Runnable onStop) {
         super(context);
-        this.member = member;
+        this.env = env;
+        this.machineState = machineState;
         this.handle = handle;
         this.timers = timers;
         this.onStop = onStop;
-        this.wantedIndex = member.appliedIndex;
-        this.patienceEndsMillis = member.clock().monotonicMillis()
-                + member.settings().timing().requestTimeout().toMillis();
+        this.wantedIndex = machineState.appliedIndex;
+        this.patienceEndsMillis = env.clock().monotonicMillis()
+                + env.settings().timing().requestTimeout().toMillis();
         // First of all: once the copy is open the client asks for the next piece, wherever who spawned this is by then.
         handle.connect(context.getSelf());
         context.getSelf().tell(Look.INSTANCE);
@@ -81,9 +85,9 @@ final class ExportSession extends AbstractBehavior<ExportCommand> {
 
     /** What clients were told is applied must be in the copy, and the disk follows a little behind. */
     private Behavior<ExportCommand> onLook() {
-        CheckpointStore store = member.store();
+        CheckpointStore store = machineState.store();
         if (store == null || store.durableIndex() < wantedIndex) {
-            if (member.clock().monotonicMillis() > patienceEndsMillis) {
+            if (env.clock().monotonicMillis() > patienceEndsMillis) {
                 return end(EtcdError.TIMEOUT);
             }
             timers.startSingleTimer(Look.INSTANCE, LOOK_AGAIN);
@@ -91,7 +95,7 @@ final class ExportSession extends AbstractBehavior<ExportCommand> {
         }
         try {
             file = store.etcdFile();
-            openedNanos = member.clock().monotonicNanos();
+            openedNanos = env.clock().monotonicNanos();
         } catch (UncheckedIOException e) {
             return fail(e);
         }
@@ -150,7 +154,7 @@ final class ExportSession extends AbstractBehavior<ExportCommand> {
         if (open != null) {
             open.close();
             // As etcd: from the picture to its end, whatever the end was.
-            member.meters.store().snapshots.add(member.clock().monotonicNanos() - openedNanos);
+            env.meters().store().snapshots.add(env.clock().monotonicNanos() - openedNanos);
         }
         onStop.run();
         handle.fail(EtcdError.STOPPED); // heard only by who still waits

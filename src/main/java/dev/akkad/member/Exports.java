@@ -11,18 +11,21 @@ final class Exports {
     static final int SESSIONS_MAX = 4;
 
     private final ActorContext<GuardianCommand> context;
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
     private final Supervision supervision;
     private final DispatcherSelector dispatcher;
     private final AtomicInteger running = new AtomicInteger();
 
     Exports(
             ActorContext<GuardianCommand> context,
-            MemberContext member,
+            MemberEnvironment env,
+            MachineState machineState,
             Supervision supervision,
             DispatcherSelector dispatcher) {
         this.context = context;
-        this.member = member;
+        this.env = env;
+        this.machineState = machineState;
         this.supervision = supervision;
         this.dispatcher = dispatcher;
     }
@@ -39,9 +42,10 @@ final class Exports {
                 running.decrementAndGet();
             }
         };
-        supervision.spawnOnce(context, "export", ExportSession.create(member, handle, over), dispatcher, () -> {
-            over.run(); // one that failed while it started does not hear that it stops
-            handle.fail(EtcdError.COPY_FAILED);
-        });
+        supervision.spawnOnce(
+                context, "export", ExportSession.create(env, machineState, handle, over), dispatcher, () -> {
+                    over.run(); // one that failed while it started does not hear that it stops
+                    handle.fail(EtcdError.COPY_FAILED);
+                });
     }
 }

@@ -29,7 +29,9 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(FoundingCheck.class);
     private static final Duration REPEAT = Duration.ofMillis(50);
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final PeerState peerState;
     private final ActorRef<GuardianCommand> guardian;
     private final TimerScheduler<RaftCommand> timers;
     private final Supplier<Behavior<RaftCommand>> next;
@@ -39,23 +41,31 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
 
     /** @param next what to become when nobody objects */
     static Behavior<RaftCommand> create(
-            MemberContext member, ActorRef<GuardianCommand> guardian, Supplier<Behavior<RaftCommand>> next) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new FoundingCheck(context, timers, member, guardian, next).ask()));
+            MemberEnvironment env,
+            RaftState raftState,
+            PeerState peerState,
+            ActorRef<GuardianCommand> guardian,
+            Supplier<Behavior<RaftCommand>> next) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new FoundingCheck(context, timers, env, raftState, peerState, guardian, next).ask()));
     }
 
     private FoundingCheck(
             ActorContext<RaftCommand> context,
             TimerScheduler<RaftCommand> timers,
-            MemberContext member,
+            MemberEnvironment env,
+            RaftState raftState,
+            PeerState peerState,
             ActorRef<GuardianCommand> guardian,
             Supplier<Behavior<RaftCommand>> next) {
         super(context);
-        this.member = member;
+        this.env = env;
+        this.raftState = raftState;
+        this.peerState = peerState;
         this.guardian = guardian;
         this.timers = timers;
         this.next = next;
-        MemberSettings settings = member.settings();
+        MemberSettings settings = env.settings();
         settings.founding().stream()
                 .map(MemberInfo::id)
                 .filter(id -> id != settings.memberId())
@@ -95,13 +105,13 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
                     silent.stream().map(Long::toHexString).toList());
         }
         for (long peer : silent) {
-            member.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.AmIKnown()));
+            peerState.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.AmIKnown()));
         }
         return this;
     }
 
     private boolean isAnswered() {
-        if (member.isRemoved) {
+        if (raftState.isRemoved) {
             return false; // the guardian ends the member
         }
         return silent.isEmpty() || asksLeft <= 0 && (silent.size() <= silentMax || Defect.FOUNDS_UNANSWERED.isOn());
@@ -109,7 +119,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
 
     private Behavior<RaftCommand> onPeerKnows(RaftCommand.PeerKnows answer) {
         if (answer.started()) {
-            String id = Long.toHexString(member.settings().memberId());
+            String id = Long.toHexString(env.settings().memberId());
             guardian.tell(new GuardianCommand.Fatal(
                     Ending.FORGOTTEN, "member " + id + " has already been bootstrapped", null));
             return Behaviors.empty(); // the guardian ends the member

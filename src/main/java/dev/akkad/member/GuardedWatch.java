@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuardedWatch implements WatchStream {
     private final MemberNode node;
-    private final MemberContext member;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final Identities identities;
+    private final Opening opening;
     private final Caller caller;
     private final WatchStreamHandle session;
     /** What a client may ask for while it cannot be known yet. */
@@ -34,9 +37,19 @@ final class GuardedWatch implements WatchStream {
 
     private volatile boolean isClosed;
 
-    GuardedWatch(MemberNode node, MemberContext member, Caller caller, WatchStreamHandle session) {
+    GuardedWatch(
+            MemberNode node,
+            MachineState machineState,
+            InFlight inFlight,
+            Identities identities,
+            Opening opening,
+            Caller caller,
+            WatchStreamHandle session) {
         this.node = node;
-        this.member = member;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+        this.identities = identities;
+        this.opening = opening;
         this.caller = caller;
         this.session = session;
     }
@@ -53,11 +66,11 @@ final class GuardedWatch implements WatchStream {
             } else {
                 session.tell(new SessionCommand.Fail(EtcdError.TOO_MANY_REQUESTS));
             }
-        } else if (member.machine == null || node.isAhead(caller)) {
+        } else if (machineState.machine == null || node.isAhead(caller)) {
             waiting = new ArrayDeque<>();
             waiting.add(task);
-            if (member.machine == null) {
-                member.opening.hold(onOpen);
+            if (machineState.machine == null) {
+                opening.hold(onOpen);
             } else {
                 identify();
             }
@@ -79,7 +92,7 @@ final class GuardedWatch implements WatchStream {
         // A client would take a refusal for the end of the watch: the stream fails, or the watch waits on.
         if (outcome instanceof Outcome.Done) {
             drain();
-        } else if (member.stopping) {
+        } else if (inFlight.stopping) {
             session.tell(new SessionCommand.Fail(EtcdError.STOPPED));
         } else if (outcome.equals(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS))) {
             session.tell(new SessionCommand.Fail(EtcdError.TOO_MANY_REQUESTS));
@@ -97,12 +110,12 @@ final class GuardedWatch implements WatchStream {
     }
 
     private WatchPermit permit(KeyRange range) {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         if (machine == null) {
             return () -> GrpcErrors.of(EtcdError.STOPPED).text();
         }
         Accounts accounts = machine.accounts();
-        Identities.Identity identity = member.identities.of(caller, accounts);
+        Identities.Identity identity = identities.of(caller, accounts);
         EtcdError refusal = identity.error() != null ? identity.error() : machine.watchRefusal(identity.asker(), range);
         if (refusal != null) {
             String reason = reason(refusal);
@@ -130,7 +143,7 @@ final class GuardedWatch implements WatchStream {
 
         @Override
         public @Nullable String refusal() {
-            Machine machine = member.machine;
+            Machine machine = machineState.machine;
             if (machine == null) {
                 return null; // nothing is told without one
             }
@@ -149,7 +162,7 @@ final class GuardedWatch implements WatchStream {
         private @Nullable EtcdError refusal(Machine machine, Accounts now) {
             if (first.user().isEmpty()) {
                 // Created while authentication was off, so by nobody: now it matters who it is.
-                Identities.Identity identity = member.identities.of(caller, now);
+                Identities.Identity identity = identities.of(caller, now);
                 return identity.error() != null ? identity.error() : machine.watchRefusal(identity.asker(), range);
             }
             return machine.watchRefusal(new Asker(first.user(), now.revision()), range);
@@ -174,7 +187,7 @@ final class GuardedWatch implements WatchStream {
     @Override
     public void close() {
         isClosed = true;
-        member.opening.letGo(onOpen);
+        opening.letGo(onOpen);
         session.close();
     }
 }

@@ -37,7 +37,7 @@ public final class HostedMember {
      */
     public HostedMember(
             MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
-        this.context = new MemberContext(settings, spaceLow, clock, ids, random);
+        this.context = MemberContext.create(settings, spaceLow, clock, ids, random);
         this.node = new MemberNode(context);
     }
 
@@ -75,20 +75,21 @@ public final class HostedMember {
             Supervision supervision) {
         JournalLogs.of(system)
                 .register(
-                        context.settings().journalId(),
+                        context.env().settings().journalId(),
                         journal,
-                        context.clock()::monotonicNanos,
-                        new JournalMeter(context));
-        context.transport(transport);
+                        context.env().clock()::monotonicNanos,
+                        new JournalMeter(context.env()));
+        context.peerState().transport(transport);
         node.attach(system, secrets);
         system.tell(new MemberGuardian.Start(context, ports, node, supervision));
     }
 
     /** For the actors of one ActorSystem. */
     Supervision supervision(MemberPorts ports) {
-        return new Supervision(ports.interception(), context.clock()::monotonicMillis, (ending, reason) -> {
+        return new Supervision(ports.interception(), context.env().clock()::monotonicMillis, (ending, reason) -> {
             if (ending == Ending.INVARIANT) {
-                context.stopping = true; // clients are told nothing that may be wrong, however long the end takes
+                context.inFlight().stopping =
+                        true; // clients are told nothing that may be wrong, however long the end takes
             }
             ports.fatal().accept(ending, reason);
         });
@@ -106,28 +107,28 @@ public final class HostedMember {
 
     /** As its actors have last told; cheap enough to look after every message. */
     public long term() {
-        return context.raftView.term();
+        return context.raftState().view.term();
     }
 
     /** Who leads, as this member knows; 0 = nobody. */
     public long leader() {
-        return context.raftView.leader();
+        return context.raftState().view.leader();
     }
 
     /** Refuses requests that have waited too long; for the time between two actor systems, when no actor does. */
     public void refuseOverdue() {
-        context.pending.putBackAll();
-        Timeouts.refuseOverdue(context);
+        context.inFlight().pending.putBackAll();
+        Timeouts.refuseOverdue(context.env(), context.raftState(), context.inFlight());
     }
 
     /** What waits here now. Only for a host that runs all actors on the calling thread. */
     public Backlog backlog() {
-        CheckpointStore store = context.store();
+        CheckpointStore store = context.machineState().store();
         return new Backlog(
-                context.pending.size() - context.pending.leaseRequests(),
-                context.proposals.size(),
-                context.pending.bytes(),
-                context.logBytes,
+                context.inFlight().pending.size() - context.inFlight().pending.leaseRequests(),
+                context.inFlight().proposals.size(),
+                context.inFlight().pending.bytes(),
+                context.raftState().logBytes,
                 store == null ? 0 : store.pendingBytes());
     }
 

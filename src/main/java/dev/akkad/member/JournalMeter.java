@@ -11,13 +11,13 @@ final class JournalMeter implements JournalLogs.WriteListener {
     private static final Logger LOG = LoggerFactory.getLogger(JournalMeter.class);
     private static final Duration SLOW = Duration.ofSeconds(1);
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
     private final RaftMeters meters;
     private long encodingNanos;
 
-    JournalMeter(MemberContext member) {
-        this.member = member;
-        this.meters = member.meters.raft();
+    JournalMeter(MemberEnvironment env) {
+        this.env = env;
+        this.meters = env.meters().raft();
     }
 
     @Override
@@ -36,6 +36,6 @@ final class JournalMeter implements JournalLogs.WriteListener {
         meters.journalBytes.add(payloadBytes);
         meters.journalWrites.add(encodingNanos + nanos);
         meters.journalSyncs.add(nanos);
-        member.meters.pauses().note("journal write", member.clock().monotonicNanos(), nanos);
+        env.meters().pauses().note("journal write", env.clock().monotonicNanos(), nanos);
     }
 }

@@ -31,6 +31,7 @@ import dev.akkad.member.KeyspaceCommand.ReportLeases;
 import dev.akkad.member.KeyspaceCommand.ReportTo;
 import dev.akkad.member.KeyspaceCommand.StoreWritten;
 import dev.akkad.member.KeyspaceCommand.ToHub;
+import dev.akkad.member.auth.Identities;
 import dev.akkad.member.watch.HubStarted;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchHub;
@@ -91,7 +92,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
      * @param supervision guards the writer of the store
      */
     record Parts(
-            MemberContext member,
             ActorRef<GuardianCommand> guardian,
             MemberPorts.StoreSource stores,
             Readers readers,
@@ -103,10 +103,22 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     private record Answer(long id, Outcome outcome) {}
 
-    /** Applied at {@code index}; its client is answered when what it removed is gone from the store. */
-    record Compaction(long index, long requestId, Outcome outcome) {}
+    /** The state that this actor shares with others, and that outlives it. */
+    record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            Identities identities,
+            Opening opening,
+            MaintenanceQueues maintenance) {}
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final Identities identities;
+    private final Opening opening;
+    private final MaintenanceQueues maintenance;
     private final Parts parts;
     private final ActorRef<GuardianCommand> guardian;
     private final TimerScheduler<KeyspaceCommand> timers;
@@ -124,10 +136,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private int unconfirmed;
 
     /** @param parts what one life is given by the guardian and the next finds again */
-    static Behavior<KeyspaceCommand> create(Parts parts) {
+    static Behavior<KeyspaceCommand> create(Shared shared, Parts parts) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             try {
-                return new KeyspaceActor(context, timers, parts, openStore(parts));
+                return new KeyspaceActor(context, timers, shared, parts, openStore(shared, parts));
             } catch (IOException | UncheckedIOException e) {
                 parts.guardian()
                         .tell(new GuardianCommand.Fatal(Ending.DISK, "cannot open the store: " + e.getMessage(), e));
@@ -146,43 +158,49 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     /** What a former life staged may be half an entry's effect: only what is durable counts, the log has the rest. */
-    private static CheckpointStore openStore(Parts parts) throws IOException {
-        MemberContext member = parts.member();
+    private static CheckpointStore openStore(Shared shared, Parts parts) throws IOException {
+
         if (Defect.READS_DIE_WITH_KEYSPACE.isOn()) {
-            member.confirmedReads.keepOnly(id -> false);
+            shared.inFlight().confirmedReads.keepOnly(id -> false);
         }
         if (Defect.COMPACTION_FORGOTTEN.isOn()) {
-            member.compactions.clear();
+            shared.maintenance().compactions.clear();
         }
-        member.closeStore();
+        shared.machineState().closeStore();
         CheckpointStore store = parts.stores().open();
-        member.store(store);
+        shared.machineState().store(store);
         return store;
     }
 
     private KeyspaceActor(
             ActorContext<KeyspaceCommand> context,
             TimerScheduler<KeyspaceCommand> timers,
+            Shared shared,
             Parts parts,
             CheckpointStore store) {
         super(context);
-        this.member = parts.member();
+        this.env = shared.env();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.identities = shared.identities();
+        this.opening = shared.opening();
+        this.maintenance = shared.maintenance();
         this.parts = parts;
         this.guardian = parts.guardian();
         this.timers = timers;
         this.store = store;
-        this.batches = new WriteBehind(store, member.clock(), member.meters);
+        this.batches = new WriteBehind(store, env.clock(), env.meters());
         this.readers = parts.readers();
-        this.meter = new ApplyMeter(member);
-        MemberSettings settings = member.settings();
+        this.meter = new ApplyMeter(env, shared.raftState());
+        MemberSettings settings = env.settings();
         this.machine = Machine.open(
                 store,
                 new MachineSettings(
                         settings.limits().txnOpsMax(),
                         settings.limits().quotaBytes(),
                         settings.reconfiguration().learnersMax()));
-        if (machine.appliedIndex() > member.appliedIndex) {
-            member.identities.tokens().skipTo(machine.appliedIndex());
+        if (machine.appliedIndex() > machineState.appliedIndex) {
+            identities.tokens().skipTo(machine.appliedIndex());
         }
         boolean isNew = machine.appliedIndex() == 0 && machine.members().isEmpty();
         if (isNew && !settings.founding().isEmpty()) {
@@ -196,13 +214,13 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                         StoreWriter.create(batches, context.getSelf(), guardian),
                         DispatcherSelector.fromConfig("akkad.blocking-dispatcher"));
         this.raft = context.getSystem().deadLetters().unsafeUpcast();
-        this.upkeep = new Upkeeper(parts, machine, store, batches, context.getSelf());
+        this.upkeep = new Upkeeper(maintenance, parts, machine, store, batches, context.getSelf());
         timers.startTimerWithFixedDelay(Seal.INSTANCE, STORE_INTERVAL);
         context.getSelf().tell(CompactSome.INSTANCE);
-        member.defragments.forEach(id -> context.getSelf().tell(new Defragment(id)));
+        maintenance.defragments.forEach(id -> context.getSelf().tell(new Defragment(id)));
         context.getLog().info("keyspace open at revision {} applied {}", machine.revision(), machine.appliedIndex());
-        member.opened = machine;
-        if (member.comparedFirst || !settings.upkeep().compareFirst() || machine.appliedIndex() == 0) {
+        machineState.opened = machine;
+        if (machineState.comparedFirst || !settings.upkeep().compareFirst() || machine.appliedIndex() == 0) {
             serve();
         } else {
             timers.startTimerWithFixedDelay(CompareFirst.INSTANCE, Duration.ZERO, COMPARE_AGAIN);
@@ -218,14 +236,14 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private void defragmentIfWorthIt() {
-        long above = member.settings().upkeep().defragmentAbove();
-        if (above > 0 && !member.comparedFirst && store.sizeBytes() - store.sizeInUseBytes() >= above) {
+        long above = env.settings().upkeep().defragmentAbove();
+        if (above > 0 && !machineState.comparedFirst && store.sizeBytes() - store.sizeInUseBytes() >= above) {
             upkeep.defragment(0);
             advanceDefragment();
-        } else if (above > 0 && !member.comparedFirst) {
+        } else if (above > 0 && !machineState.comparedFirst) {
             getContext().getLog().info("Skipping defragmentation: it would free less than {} bytes", above);
         }
-        member.comparedFirst = true;
+        machineState.comparedFirst = true;
     }
 
     /**
@@ -233,20 +251,20 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
      * answers, so that nobody sees time run backwards.
      */
     private void publish() {
-        if (hub != null || machine.appliedIndex() < member.appliedIndex) {
+        if (hub != null || machine.appliedIndex() < machineState.appliedIndex) {
             return;
         }
-        member.machine = machine;
-        member.meters.keys().live = machine::liveKeys;
-        member.meters.keys().authRevision = () -> machine.accounts().revision();
+        machineState.machine = machine;
+        env.meters().keys().live = machine::liveKeys;
+        env.meters().keys().authRevision = () -> machine.accounts().revision();
         // Before the index: a lease that an entry up to there has ended is not renewed any more.
         parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
-        member.appliedIndex = machine.appliedIndex();
+        machineState.appliedIndex = machine.appliedIndex();
         hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
         ActorRef<KeyspaceCommand> self = getContext().getSelf();
         parts.watches().tell(new HubStarted(command -> self.tell(new ToHub(command)), hub.token()));
         guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
-        member.opening.opened();
+        opening.opened();
     }
 
     @Override
@@ -272,7 +290,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private Behavior<KeyspaceCommand> onApply(Apply batch) {
-        try (AnswerBatch answers = new AnswerBatch(member, batch.entries().size())) {
+        try (AnswerBatch answers = new AnswerBatch(inFlight, batch.entries().size())) {
             return apply(batch, answers);
         } catch (NewerProtocolException e) {
             return endedBy(e, parts);
@@ -301,7 +319,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         meter.endBatch();
         machine.applied();
         // Before the index is published: from then on MembershipDesk believes the refusal of a repeated request.
-        changes.forEach(change -> member.changes.complete(change.id(), change.outcome()));
+        changes.forEach(change -> inFlight.changes.complete(change.id(), change.outcome()));
         announce(leaseChanges, !changes.isEmpty());
         answers.send();
         releaseReads();
@@ -322,7 +340,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         if (membersChanged) {
             guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         }
-        member.appliedIndex = machine.appliedIndex();
+        machineState.appliedIndex = machine.appliedIndex();
     }
 
     private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
@@ -353,7 +371,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             upkeep.compacted(compactedBefore, compact.revision());
             getContext().getSelf().tell(CompactSome.INSTANCE);
             if (compact.physical()) {
-                member.compactions.add(new Compaction(entry.index(), command.requestId(), applied.outcome()));
+                maintenance.compactions.add(
+                        new PendingCompaction(entry.index(), command.requestId(), applied.outcome()));
                 return;
             }
         }
@@ -362,8 +381,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     /** Tokens outlive this actor: told again what a former life told them, they would take back what was revoked. */
     private void onAuthChanges(long index, List<AuthChange> changes) {
-        if (index > member.appliedIndex) {
-            changes.forEach(member.identities.tokens()::apply);
+        if (index > machineState.appliedIndex) {
+            changes.forEach(identities.tokens()::apply);
         }
         if (hub != null && changes.contains(new AuthChange.RightsChanged())) {
             parts.watches().tell(SessionsCommand.Recheck.INSTANCE);
@@ -397,7 +416,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     private Behavior<KeyspaceCommand> releaseReads() {
         if (hub != null) { // before that, readers are not shown this machine
-            member.confirmedReads.release(machine.appliedIndex(), readers::read);
+            inFlight.confirmedReads.release(machine.appliedIndex(), readers::read);
         }
         return this;
     }
@@ -441,7 +460,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     /** Confirms applied batches, unless the disk is too far behind: then the next finished write does. */
     private void confirm() {
-        if (store.pendingBytes() > member.settings().limits().queues().unstoredBytes()) {
+        if (store.pendingBytes() > env.settings().limits().queues().unstoredBytes()) {
             onSeal();
             return;
         }
@@ -460,12 +479,12 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         }
         long since = meter.compacting();
         long before = machine.removedRevisions();
-        boolean more = machine.compactSome(member.settings().upkeep().compactionBatch());
+        boolean more = machine.compactSome(env.settings().upkeep().compactionBatch());
         machine.applied();
         meter.compacted(since, machine.removedRevisions() - before, more);
         if (more) {
             timers.startSingleTimer(
-                    CompactSome.INSTANCE, member.settings().upkeep().compactionPause());
+                    CompactSome.INSTANCE, env.settings().upkeep().compactionPause());
         } else {
             answerCompactions();
             advanceDefragment();
@@ -475,10 +494,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     /** One that a former incarnation had applied and this one has not is not done yet. */
     private void answerCompactions() {
-        member.compactions.removeIf(compaction -> {
+        maintenance.compactions.removeIf(compaction -> {
             boolean isDone = compaction.index() <= machine.appliedIndex();
             if (isDone) {
-                member.pending.complete(compaction.requestId(), compaction.outcome());
+                inFlight.pending.complete(compaction.requestId(), compaction.outcome());
             }
             return isDone;
         });
@@ -490,7 +509,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private Behavior<KeyspaceCommand> onDefragment(Defragment defragment) {
-        if (!member.pending.isWaiting(defragment.id())) {
+        if (!inFlight.pending.isWaiting(defragment.id())) {
             return this;
         }
         upkeep.defragment(defragment.id());
@@ -500,8 +519,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private Behavior<KeyspaceCommand> onDefragmentGoesOn(DefragmentGoesOn defragment) {
-        boolean isStuck = member.spaceLow() && !batches.isEmpty();
-        member.pending.complete(
+        boolean isStuck = machineState.spaceLow() && !batches.isEmpty();
+        inFlight.pending.complete(
                 defragment.id(),
                 isStuck
                         ? new Outcome.Refused(EtcdError.NO_SPACE)

@@ -31,18 +31,19 @@ final class LeaderProofs {
      * @param ready reads of a round that the leader has answered
      * @return those that wait for the machine
      */
-    List<PendingRead> answer(MemberContext member, Raft raft, ConfirmedRound ready) {
+    List<PendingRead> answer(MachineState machineState, InFlight inFlight, Raft raft, ConfirmedRound ready) {
         List<PendingRead> others = new ArrayList<>(ready.reads().size());
         for (PendingRead read : ready.reads()) {
             LeaderProof proof = read.proof();
             if (proof == null) {
                 others.add(read);
             } else if (raft.leader() != raft.id()) {
-                member.refuse(read.id(), EtcdError.LEADER_CHANGED);
-            } else if (!proof.isLeaseKnown() || endsLease(member.appliedIndex, ready.index(), raft, proof.leaseId())) {
+                inFlight.refuse(read.id(), EtcdError.LEADER_CHANGED);
+            } else if (!proof.isLeaseKnown()
+                    || endsLease(machineState.appliedIndex, ready.index(), raft, proof.leaseId())) {
                 others.add(read);
             } else {
-                member.pending.complete(read.id(), new Outcome.Done(new Response.Done(member.revision())));
+                inFlight.pending.complete(read.id(), new Outcome.Done(new Response.Done(machineState.revision())));
             }
         }
         return others;

@@ -11,7 +11,9 @@ import org.slf4j.LoggerFactory;
 final class LeadershipLog {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLog.class);
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
     private final ActorRef<GuardianCommand> guardian;
     private boolean established;
     private long lastTickMillis;
@@ -20,14 +22,17 @@ final class LeadershipLog {
     private long changeTerm;
     private long changeIndex;
 
-    LeadershipLog(MemberContext member, ActorRef<GuardianCommand> guardian) {
-        this.member = member;
+    LeadershipLog(
+            MemberEnvironment env, RaftState raftState, MachineState machineState, ActorRef<GuardianCommand> guardian) {
+        this.env = env;
+        this.raftState = raftState;
+        this.machineState = machineState;
         this.guardian = guardian;
     }
 
     /** A tick came. A leader that ticks late sends late heartbeats: its peers may call an election. */
     void ticked(Raft raft, long nowMillis) {
-        MemberSettings.Timing timing = member.settings().timing();
+        MemberSettings.Timing timing = env.settings().timing();
         long expectedMillis = 2 * timing.tick().toMillis() * timing.heartbeatTicks();
         long late = nowMillis - lastTickMillis - expectedMillis;
         boolean isFirst = lastTickMillis == 0;
@@ -37,7 +42,7 @@ final class LeadershipLog {
         if (isFirst || late <= 0 || raft.leader() != raft.id() || peers == 0) {
             return;
         }
-        member.meters.raft().lateHeartbeats.add(peers);
+        env.meters().raft().lateHeartbeats.add(peers);
         LOG.atWarn()
                 .addKeyValue("heartbeat-interval", timing.tick().multipliedBy(timing.heartbeatTicks()))
                 .addKeyValue("expected-duration", Duration.ofMillis(expectedMillis))
@@ -48,7 +53,7 @@ final class LeadershipLog {
     }
 
     private String cause(Duration held) {
-        String cause = member.meters.pauses().during(member.clock().monotonicNanos(), held.toNanos());
+        String cause = env.meters().pauses().during(env.clock().monotonicNanos(), held.toNanos());
         return cause.isEmpty() ? "not known: too little processor time, perhaps" : cause;
     }
 
@@ -70,32 +75,32 @@ final class LeadershipLog {
      */
     void noteConfirmedChange(Raft raft) {
         boolean isSame = raft.term() == changeTerm && raft.lastConfigIndex() == changeIndex;
-        if (isSame && member.changeConfirmed) {
+        if (isSame && raftState.changeConfirmed) {
             return;
         }
         changeTerm = raft.term();
         changeIndex = raft.lastConfigIndex();
         boolean isConfirmed = raft.isChangeConfirmed() || Defect.REMOVED_LEAVES_EARLY.isOn();
-        if (member.changeConfirmed != isConfirmed) {
-            member.changeConfirmed = isConfirmed;
+        if (raftState.changeConfirmed != isConfirmed) {
+            raftState.changeConfirmed = isConfirmed;
             guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         }
     }
 
     private void noteLeader(long leader) {
-        long now = member.clock().monotonicMillis();
+        long now = env.clock().monotonicMillis();
         if (leader == 0) {
             leaderlessSinceMillis = now;
         } else if (leaderlessSinceMillis != 0) {
             long nanos = Duration.ofMillis(now - leaderlessSinceMillis).toNanos();
-            member.meters.pauses().note("without a leader", member.clock().monotonicNanos(), nanos);
+            env.meters().pauses().note("without a leader", env.clock().monotonicNanos(), nanos);
             leaderlessSinceMillis = 0;
         }
     }
 
     /** Publishes what changed. @return whether a leader was found that was not known before */
     boolean observe(Raft raft) {
-        RaftView old = member.raftView;
+        RaftView old = raftState.view;
         boolean learner = raft.membership().learners().contains(raft.id());
         boolean changed = old.leader() != raft.leader();
         boolean wasEstablished = established;
@@ -107,12 +112,12 @@ final class LeadershipLog {
             return false;
         }
         boolean found = changed && raft.leader() != 0;
-        member.raftView = new RaftView(
+        raftState.view = new RaftView(
                 raft.term(),
                 raft.leader(),
                 raft.committed(),
                 old.leaderChanges() + (found ? 1 : 0),
-                found ? member.clock().monotonicMillis() : old.leaderSinceMillis(),
+                found ? env.clock().monotonicMillis() : old.leaderSinceMillis(),
                 learner);
         if (changed || old.term() != raft.term()) {
             guardian.tell(new GuardianCommand.LeadershipChanged(raft.term(), raft.leader(), established));
@@ -132,7 +137,7 @@ final class LeadershipLog {
 
     /** A leader knows all that is committed only once an entry of its own term is applied here (thesis 3.6.2). */
     private boolean isEstablished(Raft raft) {
-        long applied = member.appliedIndex;
+        long applied = machineState.appliedIndex;
         return raft.leader() == raft.id()
                 && applied >= raft.firstIndex() - 1
                 && applied <= raft.lastIndex()

@@ -33,27 +33,40 @@ final class LeaseCheckpointer {
         private CheckpointPlan plan = new CheckpointPlan();
     }
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
     private final Kept kept;
     private final ActorRef<LeaseCommand> manager;
     private final ActorRef<RaftCommand> raft;
     private final long intervalMillis;
     /** By lease. Lost with the actor; unanswered renewals are asked for again. */
-    private final SortedMap<Long, Set<LeaseManager.Renewal>> held = new TreeMap<>();
+    private final SortedMap<Long, Set<Renewal>> held = new TreeMap<>();
 
     /** Null unless this member leads and uses checkpoints. */
     private @Nullable CheckpointPlan plan;
 
-    LeaseCheckpointer(MemberContext member, Kept kept, ActorRef<LeaseCommand> manager, ActorRef<RaftCommand> raft) {
-        this.member = member;
+    LeaseCheckpointer(
+            MemberEnvironment env,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
+            Kept kept,
+            ActorRef<LeaseCommand> manager,
+            ActorRef<RaftCommand> raft) {
+        this.env = env;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+        this.peerState = peerState;
         this.kept = kept;
         this.manager = manager;
         this.raft = raft;
-        this.intervalMillis = member.settings().upkeep().leaseCheckpointEvery().toMillis();
+        this.intervalMillis = env.settings().upkeep().leaseCheckpointEvery().toMillis();
     }
 
     /** @return the renewals that were held, to be asked of whoever leads now */
-    List<LeaseManager.Renewal> leadershipChanged(long term, boolean leads) {
+    List<Renewal> leadershipChanged(long term, boolean leads) {
         if (term > kept.term) {
             kept.term = term;
             kept.plan = new CheckpointPlan();
@@ -64,7 +77,7 @@ final class LeaseCheckpointer {
 
     /** @return by lease, the seconds to arm it with instead of its TTL */
     Map<Long, Long> arm(LeaseClock clock, long nowMillis) {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         if (plan == null || machine == null) {
             return Map.of();
         }
@@ -86,7 +99,7 @@ final class LeaseCheckpointer {
     }
 
     /** Notes a renewal. @return whether it must not be answered before {@link #cleared} returns it */
-    boolean holdsBack(LeaseManager.Renewal renewal, long nowMillis) {
+    boolean holdsBack(Renewal renewal, long nowMillis) {
         long id = renewal.keepAlive().leaseId();
         if (plan == null || !plan.renewed(id, nowMillis)) {
             return false;
@@ -111,11 +124,13 @@ final class LeaseCheckpointer {
             clear(held.keySet().stream().limit(LEASES_PER_ENTRY).toList());
         }
         // Through the mailbox, so that every grant and revocation up to this index is handled first.
-        manager.tell(new LeaseManager.CheckpointsDue(member.appliedIndex));
+        manager.tell(new LeaseManager.CheckpointsDue(machineState.appliedIndex));
     }
 
     void proposeDue(long seenIndex, LeaseClock clock, long nowMillis) {
-        if (plan == null || !clock.isPromoted() || !member.allSpeak(Protocol.SECOND)) {
+        if (plan == null
+                || !clock.isPromoted()
+                || !peerState.protocols.allSpeak(Protocol.SECOND, machineState.protocol())) {
             return;
         }
         for (int i = 0; i < ENTRIES_PER_CHECK; i++) {
@@ -123,28 +138,28 @@ final class LeaseCheckpointer {
             if (due.isEmpty()) {
                 return;
             }
-            propose(member.nextId(), new Request.LeaseCheckpoint(seenIndex, due));
+            propose(env.nextId(), new Request.LeaseCheckpoint(seenIndex, due));
         }
     }
 
     /** Even when a member has gone back to the first release: the others hold the checkpoint, and it ignores this. */
     private void clear(List<Long> ids) {
-        long id = member.nextId();
+        long id = env.nextId();
         LeaseManager.Cleared cleared = new LeaseManager.Cleared(kept.term, kept.plan.round(), ids);
         Reply<Outcome> reply = outcome -> {
             if (outcome instanceof Outcome.Done) {
                 manager.tell(cleared);
             }
         };
-        if (member.pending.register(
-                new Pending.Waiting(id, Pending.Kind.LEASE, member.clock().monotonicMillis(), reply))) {
+        if (inFlight.pending.register(
+                new Pending.Waiting(id, Pending.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
             List<Checkpoint> clearings = ids.stream().map(Checkpoint::clearing).toList();
-            propose(id, new Request.LeaseCheckpoint(member.appliedIndex, clearings));
+            propose(id, new Request.LeaseCheckpoint(machineState.appliedIndex, clearings));
         }
     }
 
     /** @return the renewals that waited for it */
-    List<LeaseManager.Renewal> cleared(LeaseManager.Cleared cleared) {
+    List<Renewal> cleared(LeaseManager.Cleared cleared) {
         if (cleared.term() != kept.term) {
             return List.of();
         }
@@ -152,8 +167,8 @@ final class LeaseCheckpointer {
         return release(cleared.ids());
     }
 
-    private List<LeaseManager.Renewal> release(List<Long> ids) {
-        List<LeaseManager.Renewal> released = new ArrayList<>();
+    private List<Renewal> release(List<Long> ids) {
+        List<Renewal> released = new ArrayList<>();
         for (long id : ids) {
             released.addAll(held.getOrDefault(id, Set.of()));
             held.remove(id);

@@ -35,11 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Owns time: when each lease runs out, keep-alives and remaining TTLs. The facts (id, TTL, keys) are the machine's;
@@ -73,65 +69,28 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private record Confirmed(long barrier, long from, LeaseCommand command, long term, boolean inTime, boolean leads)
             implements LeaseCommand.Internal {}
 
-    /** @param from 0 = a client of this member */
-    record Renewal(long from, KeepAlive keepAlive) {}
-
     /** Every change of leases up to {@code seenIndex} was told before this. */
     record CheckpointsDue(long seenIndex) implements LeaseCommand.Internal {}
 
     /** An entry is applied that clears what was checkpointed of these leases up to that round of that term. */
     record Cleared(long term, long round, List<Long> ids) implements LeaseCommand.Internal {}
 
-    /** What this actor has begun and not ended. It outlives the actor; one life uses it at a time. */
-    static final class Unfinished {
-        /** What clients of this member ask for, by request id, until a while after it is answered. */
-        private final SortedMap<Long, LeaseCommand> asked = new ConcurrentSkipListMap<>();
+    /** The state that this actor shares with others, and that outlives it. */
+    record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
+            LeaseWork leaseWork) {}
 
-        private volatile @Nullable ActorRef<LeaseCommand> manager;
-
-        private final SortedMap<Long, LeaseCommand> forwarded = new TreeMap<>();
-        private final LeaseCheckpointer.Kept checkpoints = new LeaseCheckpointer.Kept();
-        /** Keep-alives that came after their lease ran out, and are answered when that is revoked. */
-        private final SortedMap<Long, List<Renewal>> late = new TreeMap<>();
-
-        private final List<ListLeases> lists = new ArrayList<>();
-        /** Leases whose revocation was proposed in this term: none of them may be renewed any more. */
-        private final Set<Long> revoking = new TreeSet<>();
-
-        private long revokingTerm;
-
-        /** On any thread. Who is told may be gone with its actor system: then the next one is. */
-        void ask(LeaseCommand command) {
-            asked.put(idOf(command), command);
-            ActorRef<LeaseCommand> serving = manager;
-            if (serving != null) {
-                serving.tell(command);
-            }
-        }
-
-        /** From now on this one is asked, and first for what is not answered; twice does no harm. */
-        void servedBy(ActorRef<LeaseCommand> next) {
-            manager = next;
-            asked.values().forEach(next::tell);
-        }
-
-        private void revoking(long term, long id) {
-            if (term != revokingTerm) {
-                revokingTerm = term;
-                revoking.clear();
-            }
-            revoking.add(id);
-        }
-
-        /** A leader of another term answers nobody before it has applied all that was proposed earlier. */
-        private Set<Long> revokingIn(long term) {
-            return term == revokingTerm ? revoking : Set.of();
-        }
-    }
-
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
     private final ActorRef<RaftCommand> raft;
-    private final Unfinished unfinished;
+    private final LeaseWork unfinished;
     private final HeardTime time;
     private final LeaseCheckpointer checkpoints;
     /** How many renewals of a lease are under way that came in time. */
@@ -146,24 +105,29 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private boolean established;
 
     static Behavior<LeaseCommand> create(
-            MemberContext member, ActorRef<GuardianCommand> guardian, ActorRef<RaftCommand> raft) {
+            Shared shared, ActorRef<GuardianCommand> guardian, ActorRef<RaftCommand> raft) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             guardian.tell(new GuardianCommand.LeasesStarted(context.getSelf()));
-            return new LeaseManager(context, timers, member, raft);
+            return new LeaseManager(context, timers, shared, raft);
         }));
     }
 
     private LeaseManager(
             ActorContext<LeaseCommand> context,
             TimerScheduler<LeaseCommand> timers,
-            MemberContext member,
+            Shared shared,
             ActorRef<RaftCommand> raft) {
         super(context);
-        this.member = member;
+        this.env = shared.env();
+        this.raftState = shared.raftState();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.peerState = shared.peerState();
         this.raft = raft;
-        this.unfinished = member.leaseWork;
-        this.checkpoints = new LeaseCheckpointer(member, unfinished.checkpoints, context.getSelf(), raft);
-        this.time = new HeardTime(member.clock().monotonicMillis(), CHECK_INTERVAL.toMillis());
+        this.unfinished = shared.leaseWork();
+        this.checkpoints = new LeaseCheckpointer(
+                env, machineState, inFlight, peerState, unfinished.checkpoints, context.getSelf(), raft);
+        this.time = new HeardTime(env.clock().monotonicMillis(), CHECK_INTERVAL.toMillis());
         timers.startTimerWithFixedDelay(Check.INSTANCE, CHECK_INTERVAL);
     }
 
@@ -186,7 +150,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private long now() {
-        return time.at(member.clock().monotonicMillis());
+        return time.at(env.clock().monotonicMillis());
     }
 
     private Behavior<LeaseCommand> onFacts(Facts all) {
@@ -250,7 +214,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         } else if (!established && !Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
             // They would wait until this member has applied what is committed, which a disk that hangs can put off for
             // longer than a lease lasts; whoever leads now answers at once.
-            List.copyOf(barriers).forEach(barrier -> member.refuse(barrier, EtcdError.LEADER_CHANGED));
+            List.copyOf(barriers).forEach(barrier -> inFlight.refuse(barrier, EtcdError.LEADER_CHANGED));
             clock.demote();
             List<Renewal> late =
                     unfinished.late.values().stream().flatMap(List::stream).toList();
@@ -264,7 +228,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         // Only the former leader knows of the last keep-alive: without a checkpoint a lease starts anew.
         long now = now();
         Map<Long, Long> remaining = informed ? checkpoints.arm(clock, now) : Map.of();
-        clock.promote(now, member.settings().timing().electionTimeout().toMillis(), remaining);
+        clock.promote(now, env.settings().timing().electionTimeout().toMillis(), remaining);
         if (!Defect.LEASE_REVIVED.isOn()) {
             clock.runOut(unfinished.revokingIn(term), now);
         }
@@ -274,25 +238,18 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (command instanceof KeepAlive keepAlive && Defect.LEASE_RENEWED_BY_FOLLOWER.isOn()) {
             Lease known = clock.find(keepAlive.leaseId());
             completeKeepAlive(keepAlive, known == null ? 0 : known.ttlSeconds());
-        } else if (member.leads()) {
+        } else if (raftState.leads()) {
             confirm(0, command);
         } else {
-            unfinished.forwarded.put(idOf(command), command);
+            unfinished.forwarded.put(LeaseWork.idOf(command), command);
             forward(command);
         }
         return this;
     }
 
-    private static long idOf(LeaseCommand command) {
-        if (command instanceof ListLeases list) {
-            return list.id();
-        }
-        return command instanceof KeepAlive keepAlive ? keepAlive.id() : ((TimeToLive) command).id();
-    }
-
     private void forward(LeaseCommand command) {
-        long leader = member.raftView.leader();
-        if (leader == 0 || leader == member.settings().memberId()) {
+        long leader = raftState.view.leader();
+        if (leader == 0 || leader == env.settings().memberId()) {
             return; // asked again by the next check, until the client's time-out
         }
         send(
@@ -300,13 +257,15 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                 command instanceof KeepAlive keepAlive
                         ? new PeerMessage.KeepAliveRequest(keepAlive.id(), keepAlive.leaseId())
                         : new PeerMessage.TimeToLiveRequest(
-                                idOf(command), ((TimeToLive) command).leaseId(), ((TimeToLive) command).keys()));
+                                LeaseWork.idOf(command),
+                                ((TimeToLive) command).leaseId(),
+                                ((TimeToLive) command).keys()));
     }
 
     /** One quorum round for everything that waits: a leader that was deposed without knowing must not answer. */
     private void confirm(long from, LeaseCommand command) {
         ActorRef<LeaseCommand> self = getContext().getSelf();
-        long barrier = member.nextId();
+        long barrier = env.nextId();
         long asked = term;
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
         boolean isKnown = clock.find(renewed) != null && !Defect.RENEWAL_AWAITS_APPLY.isOn();
@@ -317,10 +276,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         Reply<Outcome> reply = outcome ->
                 self.tell(new Confirmed(barrier, from, command, asked, inTime, outcome instanceof Outcome.Done));
         barriers.add(barrier);
-        if (member.pending.register(
-                new Pending.Waiting(barrier, Pending.Kind.LEASE, member.clock().monotonicMillis(), reply))) {
+        if (inFlight.pending.register(
+                new Pending.Waiting(barrier, Pending.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
             LeaderProof proof = new LeaderProof(renewed, isKnown);
-            member.reads.offer(
+            inFlight.reads.offer(
                     new PendingRead(barrier, null, Caller.NOBODY, proof),
                     () -> raft.tell(RaftCommand.DrainReads.INSTANCE));
         }
@@ -347,7 +306,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     /** Raft may be in a later term than this actor has heard of. */
     private boolean leadsIn(long asked) {
-        return leads && asked == term && member.leads() && member.raftView.term() == term;
+        return leads && asked == term && raftState.leads() && raftState.view.term() == term;
     }
 
     private Behavior<LeaseCommand> onCheckpointsDue(CheckpointsDue due) {
@@ -377,7 +336,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             if (checkpoints.holdsBack(new Renewal(from, keepAlive), now())) {
                 return;
             }
-            member.meters.leases().renewed.increment();
+            env.meters().leases().renewed.increment();
         }
         if (ttlSeconds == LeaseClock.RAN_OUT) {
             unfinished
@@ -391,11 +350,11 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private void notLeading(long from, LeaseCommand command) {
         if (from == 0) {
-            unfinished.forwarded.put(idOf(command), command);
+            unfinished.forwarded.put(LeaseWork.idOf(command), command);
         } else if (command instanceof KeepAlive keepAlive) {
             send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), -1));
         } else {
-            send(from, new PeerMessage.TimeToLiveResponse(idOf(command), false, -1, 0, List.of()));
+            send(from, new PeerMessage.TimeToLiveResponse(LeaseWork.idOf(command), false, -1, 0, List.of()));
         }
     }
 
@@ -408,8 +367,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void completeKeepAlive(KeepAlive keepAlive, long ttlSeconds) {
-        long revision = Defect.RENEWAL_REVISION_LATE.isOn() ? member.revision() : keepAlive.revision();
-        member.pending.complete(
+        long revision = Defect.RENEWAL_REVISION_LATE.isOn() ? machineState.revision() : keepAlive.revision();
+        inFlight.pending.complete(
                 keepAlive.id(),
                 new Outcome.Done(new Response.LeaseKeepAlive(revision, keepAlive.leaseId(), ttlSeconds)));
     }
@@ -422,7 +381,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long remaining = clock.remainingSeconds(query.leaseId(), now());
         Lease lease = clock.find(query.leaseId());
         long granted = lease == null ? 0 : lease.ttlSeconds();
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         List<Bytes> keys =
                 query.keys() && lease != null && machine != null ? machine.leaseKeys(query.leaseId()) : List.of();
         if (from == 0) {
@@ -433,10 +392,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void completeTimeToLive(TimeToLive query, long remaining, long granted, List<Bytes> keys) {
-        member.pending.complete(
+        inFlight.pending.complete(
                 query.id(),
-                new Outcome.Done(
-                        new Response.LeaseTimeToLive(member.revision(), query.leaseId(), remaining, granted, keys)));
+                new Outcome.Done(new Response.LeaseTimeToLive(
+                        machineState.revision(), query.leaseId(), remaining, granted, keys)));
     }
 
     private Behavior<LeaseCommand> onFromPeer(FromPeer peer) {
@@ -467,27 +426,27 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void answerList(ListLeases query) {
-        member.pending.complete(
-                query.id(), new Outcome.Done(new Response.LeaseLeases(member.revision(), clock.byExpiry())));
+        inFlight.pending.complete(
+                query.id(), new Outcome.Done(new Response.LeaseLeases(machineState.revision(), clock.byExpiry())));
     }
 
     private Behavior<LeaseCommand> onCheck() {
         now();
-        unfinished.asked.keySet().removeIf(id -> !member.pending.isWaiting(id));
+        unfinished.asked.keySet().removeIf(id -> !inFlight.pending.isWaiting(id));
         askAgain();
         if (!leads && Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
             endAsDeposed();
         }
-        if (leads && member.leads()) {
+        if (leads && raftState.leads()) {
             checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
             for (long id : clock.expired(
                     now(), REVOKES_MAX, lease -> renewing.containsKey(lease) || checkpoints.isHeld(lease))) {
                 unfinished.revoking(term, id);
-                revokes.add(EntryCodec.encode(member.nextId(), Asker.SELF, new Request.LeaseRevoke(id)));
+                revokes.add(EntryCodec.encode(env.nextId(), Asker.SELF, new Request.LeaseRevoke(id)));
             }
             if (!revokes.isEmpty()) {
-                member.meters.leases().expired.add(revokes.size());
+                env.meters().leases().expired.add(revokes.size());
                 raft.tell(new RaftCommand.ProposeInTerm(term, revokes));
             }
         }
@@ -497,18 +456,18 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     /** As {@link Defect#LEASE_ENDED_BY_DEPOSED} has it: through whoever leads now. */
     private void endAsDeposed() {
         for (long id : clock.expired(now(), REVOKES_MAX, id -> false)) {
-            long request = member.nextId();
+            long request = env.nextId();
             Bytes revoke = EntryCodec.encode(request, Asker.SELF, new Request.LeaseRevoke(id));
-            member.pending.register(new Pending.Waiting(
-                    request, Pending.Kind.PROPOSAL, member.clock().monotonicMillis(), outcome -> {}));
-            member.proposals.offer(new Proposal(request, revoke), () -> raft.tell(RaftCommand.Drain.INSTANCE));
+            inFlight.pending.register(new Pending.Waiting(
+                    request, Pending.Kind.PROPOSAL, env.clock().monotonicMillis(), outcome -> {}));
+            inFlight.proposals.offer(new Proposal(request, revoke), () -> raft.tell(RaftCommand.Drain.INSTANCE));
         }
     }
 
     private void askAgain() {
         List<LeaseCommand> open = new ArrayList<>();
         for (Map.Entry<Long, LeaseCommand> entry : unfinished.forwarded.entrySet()) {
-            if (member.pending.isWaiting(entry.getKey())) {
+            if (inFlight.pending.isWaiting(entry.getKey())) {
                 open.add(entry.getValue());
             }
         }
@@ -521,6 +480,6 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void send(long to, PeerMessage message) {
-        member.transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
+        peerState.transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
     }
 }

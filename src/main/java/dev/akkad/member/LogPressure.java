@@ -16,28 +16,29 @@ final class LogPressure {
     /** Multiples of the size at which the log is compacted. */
     static final int HIGH = 4;
 
-    static final int FULL = 8;
-
     private static final int DOUBLINGS_MAX = 4;
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
     private final MemberSettings.Limits limits;
     private long admittedAt;
     private int handOvers;
     private long stored;
     private long movedAtMillis;
 
-    LogPressure(MemberContext member) {
-        this.member = member;
-        this.limits = member.settings().limits();
-        this.movedAtMillis = member.clock().monotonicMillis();
+    LogPressure(MemberEnvironment env, MachineState machineState) {
+        this.env = env;
+        this.machineState = machineState;
+        this.limits = env.settings().limits();
+        this.movedAtMillis = env.clock().monotonicMillis();
     }
 
     /** Whether the log and the writes that wait already leave no memory for another. On any thread. */
-    static boolean refusesWrites(MemberContext member) {
-        MemberSettings.Limits limits = member.settings().limits();
-        long waiting = member.pending.bytes();
-        return waiting > 0 && waiting + member.logBytes > limits.queues().proposalBytes() + HIGH * limits.logBytesMax();
+    static boolean refusesWrites(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
+        MemberSettings.Limits limits = env.settings().limits();
+        long waiting = inFlight.pending.bytes();
+        return waiting > 0
+                && waiting + raftState.logBytes > limits.queues().proposalBytes() + HIGH * limits.logBytesMax();
     }
 
     /**
@@ -48,11 +49,11 @@ final class LogPressure {
         if (raft.lastIndex() - raft.committed() > limits.queues().uncommittedEntries()) {
             return false;
         }
-        long durable = member.durableIndex();
+        long durable = machineState.durableIndex();
         if (!isAbove(HIGH, raft) || durable >= raft.lastIndex()) {
             return true;
         }
-        boolean isDue = durable != admittedAt && !isAbove(FULL, raft);
+        boolean isDue = durable != admittedAt && !isAbove(QueueLimits.LOG_FULL, raft);
         admittedAt = durable;
         return isDue;
     }
@@ -62,13 +63,13 @@ final class LogPressure {
      * takes them anyway: the rest of its log may need the entry of a new term to be committed.
      */
     boolean drops(Message message, Raft raft) {
-        if (!isAbove(FULL, raft)) {
+        if (!isAbove(QueueLimits.LOG_FULL, raft)) {
             return false;
         }
         if (message instanceof Message.AppendRequest append) {
-            return !append.entries().isEmpty() && member.durableIndex() < raft.committed();
+            return !append.entries().isEmpty() && machineState.durableIndex() < raft.committed();
         }
-        return message instanceof Message.ForwardedProposal && member.durableIndex() < raft.lastIndex();
+        return message instanceof Message.ForwardedProposal && machineState.durableIndex() < raft.lastIndex();
     }
 
     /**
@@ -76,10 +77,10 @@ final class LogPressure {
      * up for a request's time-out; twice as long each further time, since all stores may be as slow. Call once a tick.
      */
     long successor(Raft raft, long nowMillis) {
-        long durable = member.durableIndex();
-        boolean isHeldUp = member.store() != null
+        long durable = machineState.durableIndex();
+        boolean isHeldUp = machineState.store() != null
                 && durable < raft.released()
-                && (member.appliedIndex < raft.released() || isAbove(HIGH, raft));
+                && (machineState.appliedIndex < raft.released() || isAbove(HIGH, raft));
         if (!isHeldUp) {
             handOvers = 0;
         }
@@ -87,7 +88,7 @@ final class LogPressure {
             stored = durable;
             movedAtMillis = nowMillis;
         }
-        long patience = member.settings().timing().requestTimeout().toMillis() << handOvers;
+        long patience = env.settings().timing().requestTimeout().toMillis() << handOvers;
         boolean isStuck = nowMillis - movedAtMillis > patience && !Defect.STUCK_STORE_LEADS.isOn();
         long next = isStuck && raft.isReadyForChange() ? nextInRing(raft) : 0;
         if (next != 0) {

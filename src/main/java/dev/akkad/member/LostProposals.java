@@ -19,11 +19,11 @@ import java.util.SortedMap;
  * lost.
  */
 final class LostProposals {
-    private final MemberContext member;
+    private final InFlight inFlight;
     private long settledTerm;
 
-    LostProposals(MemberContext member) {
-        this.member = member;
+    LostProposals(InFlight inFlight) {
+        this.inFlight = inFlight;
     }
 
     /** Raft did not take {@code payloads}: they wait for the next leader. */
@@ -43,7 +43,7 @@ final class LostProposals {
             return false;
         }
         settledTerm = term;
-        SortedMap<Long, Pending.Handed> missing = member.pending.handedBefore(term);
+        SortedMap<Long, Pending.Handed> missing = inFlight.pending.handedBefore(term);
         // Where the log does not reach back far enough, a snapshot may hold what was proposed.
         missing.values().removeIf(handed -> handed.after() + 1 < raft.firstIndex());
         if (missing.isEmpty()) {
@@ -61,9 +61,9 @@ final class LostProposals {
     }
 
     private void putBack(long id) {
-        Proposal proposal = member.pending.takeBack(id);
+        Proposal proposal = inFlight.pending.takeBack(id);
         if (proposal != null) {
-            member.proposals.putBack(proposal);
+            inFlight.proposals.putBack(proposal);
         }
     }
 }

@@ -18,11 +18,11 @@ final class MachineHistory implements HistoryReader {
     /** Main revisions looked at in one go at most, so that a rare match does not hold a lane. */
     private static final int SCAN_REVISIONS_MAX = 10_000;
 
-    private final MemberContext member;
+    private final MachineState machineState;
     private final Readers readers;
 
-    MachineHistory(MemberContext member, Readers readers) {
-        this.member = member;
+    MachineHistory(MachineState machineState, Readers readers) {
+        this.machineState = machineState;
         this.readers = readers;
     }
 
@@ -32,7 +32,7 @@ final class MachineHistory implements HistoryReader {
     }
 
     private Result read(Request request) {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         if (machine == null) {
             return new Unavailable();
         }

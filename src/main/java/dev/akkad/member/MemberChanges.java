@@ -27,13 +27,18 @@ final class MemberChanges {
 
     private record Waiting(long from, PeerMessage.ChangeAsked asked) {}
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final PeerState peerState;
     private final ActorRef<GuardianCommand> guardian;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long underWay;
 
-    MemberChanges(MemberContext member, ActorRef<GuardianCommand> guardian) {
-        this.member = member;
+    MemberChanges(
+            MemberEnvironment env, MachineState machineState, PeerState peerState, ActorRef<GuardianCommand> guardian) {
+        this.env = env;
+        this.machineState = machineState;
+        this.peerState = peerState;
         this.guardian = guardian;
     }
 
@@ -53,7 +58,7 @@ final class MemberChanges {
     /** What Raft is to do about the next of them, null = nothing now. */
     @Nullable
     Input next(Raft raft) {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         if (raft.leader() != raft.id()) {
             waiting.clear(); // they are asked again, of whoever leads then
             underWay = 0;
@@ -137,10 +142,10 @@ final class MemberChanges {
     private void refuse(Waiting refused, EtcdError error, long appliedIndex) {
         PeerMessage.ChangeRefused refusal =
                 new PeerMessage.ChangeRefused(refused.asked().id(), error, appliedIndex);
-        if (refused.from() == member.settings().memberId()) {
+        if (refused.from() == env.settings().memberId()) {
             guardian.tell(new GuardianCommand.FromPeer(refused.from(), refusal));
         } else {
-            member.transport().send(refused.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(refusal));
+            peerState.transport().send(refused.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(refusal));
         }
     }
 

@@ -64,6 +64,11 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private record Leave(int left) implements GuardianCommand.Internal {}
 
     private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
     private final MemberPorts ports;
     private final Member requests;
     private final Supervision supervision;
@@ -95,57 +100,84 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             Supervision supervision) {
         super(context);
         this.member = member;
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.machineState = member.machineState();
+        this.inFlight = member.inFlight();
+        this.peerState = member.peerState();
         this.ports = ports;
         this.requests = node;
         this.supervision = supervision;
-        this.readers = Readers.spawn(context, member, supervision);
+        this.readers = Readers.spawn(context, member.forReaders(), member.readerLanes(), supervision);
         WatchSettings watchSettings = WatchSettings.of(
-                member.settings().timing().watchProgress(),
-                member.settings().limits().requestBytesMax());
+                env.settings().timing().watchProgress(), env.settings().limits().requestBytesMax());
         context.watch(WatchSessions.spawn(
                 context,
-                member.watches,
-                new MachineHistory(member, readers),
+                member.watches(),
+                new MachineHistory(machineState, readers),
                 watchSettings,
-                member.random()::nextDouble,
-                member.meters.watches(),
+                env.random()::nextDouble,
+                env.meters().watches(),
                 supervision));
         this.raft = supervision.spawn(
                 context,
                 Victim.RAFT_MEMBER,
                 "raft",
-                RaftMember.create(member, context.getSelf(), supervision),
+                RaftMember.create(member.forRaft(), context.getSelf(), supervision),
                 CONSENSUS);
         this.reclaimer = supervision.spawn(
-                context, "reclaimer", Reclaimer.create(member, ports.reclaim(), node::raiseNoSpace), BLOCKING);
+                context,
+                "reclaimer",
+                Reclaimer.create(
+                        env, machineState, inFlight, member.maintenance(), ports.reclaim(), node::raiseNoSpace),
+                BLOCKING);
         this.checks = supervision.spawn(
                 context,
                 "checks",
-                CorruptionChecks.create(member, context.getSelf(), readers, node::linearize, node::raiseCorrupt),
+                CorruptionChecks.create(
+                        member.forChecks(), context.getSelf(), readers, node::linearize, node::raiseCorrupt),
                 DEFAULT);
         this.leases = supervision.spawn(
-                context, Victim.LEASE_MANAGER, "leases", LeaseManager.create(member, context.getSelf(), raft), DEFAULT);
+                context,
+                Victim.LEASE_MANAGER,
+                "leases",
+                LeaseManager.create(member.forLeases(), context.getSelf(), raft),
+                DEFAULT);
         this.keyspace = spawnKeyspace();
         this.snapshots = supervision.spawn(
-                context, "snapshots", SnapshotReceiver.create(member, ports.incoming(), raft), BLOCKING);
-        this.exports = new Exports(context, member, supervision, BLOCKING);
-        if (member.settings().autoCompaction().retention() > 0) {
+                context,
+                "snapshots",
+                SnapshotReceiver.create(env, peerState, member.identities(), ports.incoming(), raft),
+                BLOCKING);
+        this.exports = new Exports(context, env, machineState, supervision, BLOCKING);
+        if (env.settings().autoCompaction().retention() > 0) {
             supervision.spawn(
-                    context, "compactor", AutoCompactor.create(member, requests.as(Caller.SELF)::submit), DEFAULT);
+                    context,
+                    "compactor",
+                    AutoCompactor.create(env, raftState, machineState, requests.as(Caller.SELF)::submit),
+                    DEFAULT);
         }
         supervision.spawn(
-                context, "publisher", Publisher.create(member, requests.as(Caller.SELF), node::ready), DEFAULT);
-        supervision.spawn(context, "timeouts", Timeouts.create(member), DEFAULT);
-        this.desk = supervision.spawn(context, "membership", MembershipDesk.create(member, raft), DEFAULT);
+                context,
+                "publisher",
+                Publisher.create(env, raftState, machineState, peerState, requests.as(Caller.SELF), node::ready),
+                DEFAULT);
+        supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
+        this.desk = supervision.spawn(
+                context,
+                "membership",
+                MembershipDesk.create(env, raftState, machineState, inFlight, peerState, raft),
+                DEFAULT);
         node.connect(raft, readers);
         node.membership().connect(desk, raft);
         PeerRouter router = new PeerRouter(
-                member,
+                env,
+                peerState,
                 raft,
                 context.getSelf(),
-                supervision.spawn(context, "peer-probe", PeerProbe.create(member), DEFAULT));
-        member.transport().receiver(router);
-        resolvePeers(member.settings().founding());
+                supervision.spawn(context, "peer-probe", PeerProbe.create(env, machineState, peerState), DEFAULT));
+        peerState.transport().receiver(router);
+        resolvePeers(env.settings().founding());
     }
 
     private ActorRef<KeyspaceCommand> spawnKeyspace() {
@@ -153,16 +185,17 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 getContext(),
                 Victim.KEYSPACE,
                 "keyspace",
-                KeyspaceActor.create(new KeyspaceActor.Parts(
-                        member,
-                        getContext().getSelf(),
-                        ports.stores(),
-                        readers,
-                        member.watches,
-                        leases,
-                        reclaimer,
-                        checks,
-                        supervision)),
+                KeyspaceActor.create(
+                        member.forKeyspace(),
+                        new KeyspaceActor.Parts(
+                                getContext().getSelf(),
+                                ports.stores(),
+                                readers,
+                                member.watches(),
+                                leases,
+                                reclaimer,
+                                checks,
+                                supervision)),
                 STATE);
     }
 
@@ -188,28 +221,28 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onRaftStarted(RaftStarted started) {
-        member.meters.raft().lives.of("raft").increment();
+        env.meters().raft().lives.of("raft").increment();
         keyspace.tell(new KeyspaceCommand.ReportTo(started.raft()));
         return this;
     }
 
     private Behavior<GuardianCommand> onKeyspaceStarted(KeyspaceStarted started) {
-        member.meters.raft().lives.of("keyspace").increment();
+        env.meters().raft().lives.of("keyspace").increment();
         started.keyspace().tell(new KeyspaceCommand.ReportTo(raft));
         return this;
     }
 
     private Behavior<GuardianCommand> onLeasesStarted(LeasesStarted started) {
-        member.meters.raft().lives.of("leases").increment();
+        env.meters().raft().lives.of("leases").increment();
         keyspace.tell(KeyspaceCommand.ReportLeases.INSTANCE);
-        member.leaseWork.servedBy(started.leases());
+        member.leaseWork().servedBy(started.leases());
         started.leases()
-                .tell(new LeaseCommand.LeadershipChanged(member.raftView.term(), member.leads(), isEstablished));
+                .tell(new LeaseCommand.LeadershipChanged(raftState.view.term(), raftState.leads(), isEstablished));
         return this;
     }
 
     private Behavior<GuardianCommand> onLeadershipChanged(LeadershipChanged change) {
-        boolean leads = change.leader() == member.settings().memberId();
+        boolean leads = change.leader() == env.settings().memberId();
         isEstablished = leads && change.established();
         leases.tell(new LeaseCommand.LeadershipChanged(change.term(), leads, isEstablished));
         ports.cluster().leaderChanged(change.leader(), leads && change.established());
@@ -217,14 +250,15 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onMembersChanged() {
-        var machine = member.machine;
+        var machine = machineState.machine;
         if (machine != null) {
             resolvePeers(MemberRecords.infos(machine.members()));
-            if (member.changeConfirmed) { // before, those who stay may need the vote of who was removed
-                machine.removedMembers().forEach(removed -> member.transport().resolve(removed, ""));
+            if (raftState.changeConfirmed) { // before, those who stay may need the vote of who was removed
+                machine.removedMembers()
+                        .forEach(removed -> peerState.transport().resolve(removed, ""));
             }
-            if (machine.removedMembers().contains(member.settings().memberId())) {
-                leave(member.changeConfirmed);
+            if (machine.removedMembers().contains(env.settings().memberId())) {
+                leave(raftState.changeConfirmed);
             }
         }
         return this;
@@ -238,7 +272,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         othersKnow = othersKnow || isTold;
         if (!isLeaving) {
             isLeaving = true;
-            member.isRemoved = true;
+            raftState.isRemoved = true;
             leaveLater(FAREWELLS_MAX);
         }
     }
@@ -248,8 +282,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
      * of the others knows, and once more as long.
      */
     private Behavior<GuardianCommand> onLeave(Leave leave) {
-        boolean isNeeded = member.leads() || !othersKnow;
-        othersKnow = othersKnow || member.changeConfirmed;
+        boolean isNeeded = raftState.leads() || !othersKnow;
+        othersKnow = othersKnow || raftState.changeConfirmed;
         if (isNeeded && leave.left() > 0) {
             leaveLater(leave.left() - 1);
             return this;
@@ -258,24 +292,24 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private void leaveLater(int left) {
-        Duration election = member.settings().timing().electionTimeout();
+        Duration election = env.settings().timing().electionTimeout();
         Duration farewell = election.compareTo(FAREWELL_MIN) > 0 ? election : FAREWELL_MIN;
         getContext().scheduleOnce(farewell, getContext().getSelf(), new Leave(left));
     }
 
     private void resolvePeers(List<MemberInfo> members) {
         for (MemberInfo peer : members) {
-            if (peer.id() != member.settings().memberId() && !peer.peerUrls().isEmpty()) {
-                member.transport().resolve(peer.id(), peer.peerUrls().get(0));
+            if (peer.id() != env.settings().memberId() && !peer.peerUrls().isEmpty()) {
+                peerState.transport().resolve(peer.id(), peer.peerUrls().get(0));
             }
         }
         ports.cluster().membersChanged(members);
     }
 
     private Behavior<GuardianCommand> onAdoptSnapshot(AdoptSnapshot adopt) {
-        if (adopting.isEmpty() && member.store() != null && member.durableIndex() < adopt.index()) {
+        if (adopting.isEmpty() && machineState.store() != null && machineState.durableIndex() < adopt.index()) {
             adopting = Optional.of(adopt.index());
-            member.meters.raft().adopting.increment();
+            env.meters().raft().adopting.increment();
             getContext().getLog().info("adopting the snapshot at {}", adopt.index());
             getContext().stop(keyspace);
         }
@@ -295,8 +329,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             adopting = Optional.empty();
             try {
                 ports.stores().adopt(index);
-                member.storeReplaced(); // or who asks once more before the new one is open would be believed
-                member.meters.raft().adopting.decrement();
+                machineState.storeReplaced(); // or who asks once more before the new one is open would be believed
+                env.meters().raft().adopting.decrement();
                 Milestones.appliedSnapshot(index);
             } catch (IOException e) {
                 return onFatal(
@@ -347,8 +381,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onDefragment(Defragment defragment) {
-        member.defragments.removeIf(id -> !member.pending.isWaiting(id));
-        member.defragments.add(defragment.id());
+        member.maintenance().defragments.removeIf(id -> !inFlight.pending.isWaiting(id));
+        member.maintenance().defragments.add(defragment.id());
         keyspace.tell(new KeyspaceCommand.Defragment(defragment.id()));
         return this;
     }
@@ -363,14 +397,17 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
      * before it serves tells so too: the asker may be who it waits for.
      */
     private void tellWhetherKnown(long asker) {
-        var machine = member.opened;
+        var machine = machineState.opened;
         if (machine != null && machine.removedMembers().contains(asker)) { // its record, which would tell, is gone
-            member.transport().send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreRemoved()));
+            peerState
+                    .transport()
+                    .send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreRemoved()));
         } else if (machine != null) {
             boolean started = machine.members().stream()
                     .anyMatch(record ->
                             record.id() == asker && !record.clientUrls().isEmpty());
-            member.transport()
+            peerState
+                    .transport()
                     .send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreKnown(started)));
         }
     }
@@ -382,7 +419,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             case RAFT_JOURNAL -> raft.tell(new RaftCommand.CrashJournal(reason));
             case KEYSPACE -> keyspace.tell(new KeyspaceCommand.Crash(reason));
             case LEASE_MANAGER -> leases.tell(new LeaseCommand.Crash(reason));
-            case WATCH_SESSIONS -> member.watches.tell(new SessionsCommand.CrashSessions(reason));
+            case WATCH_SESSIONS -> member.watches().tell(new SessionsCommand.CrashSessions(reason));
         }
         return this;
     }

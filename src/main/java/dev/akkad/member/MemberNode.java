@@ -41,6 +41,11 @@ public final class MemberNode implements Member {
     private static final Logger LOG = LoggerFactory.getLogger(MemberNode.class);
 
     private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final MembershipCalls membership;
     private final AlarmsUnderWay alarms = new AlarmsUnderWay();
@@ -52,8 +57,13 @@ public final class MemberNode implements Member {
 
     MemberNode(MemberContext member) {
         this.member = member;
-        this.membership = new MembershipCalls(member);
-        member.meters.raft().proposalsPending = member.pending::proposals;
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.machineState = member.machineState();
+        this.inFlight = member.inFlight();
+        this.peerState = member.peerState();
+        this.membership = new MembershipCalls(env, raftState, machineState, inFlight, peerState);
+        env.meters().raft().proposalsPending = inFlight.pending::proposals;
     }
 
     MembershipCalls membership() {
@@ -69,7 +79,7 @@ public final class MemberNode implements Member {
     /** @param secrets chance that nobody can predict */
     void attach(ActorSystem<GuardianCommand> system, RandomGenerator secrets) {
         Executor hashing = system.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.password-dispatcher"));
-        authenticator = new Authenticator(this, member, secrets, hashing);
+        authenticator = new Authenticator(this, machineState, member.identities(), secrets, hashing);
         guardian = system;
         endExports(EtcdError.LEADER_CHANGED); // the system that read for them is gone
     }
@@ -90,14 +100,14 @@ public final class MemberNode implements Member {
 
     /** Ends every watch stream: the actor system that serves them goes away. */
     void endWatches(EtcdError error) {
-        member.watches.tell(new SessionsCommand.EndAll(error));
+        member.watches().tell(new SessionsCommand.EndAll(error));
     }
 
     /** Gives leadership away if it is here; completes when it is gone. */
     public CompletableFuture<Void> handOver() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         ActorRef<RaftCommand> target = raft;
-        if (target == null || !member.leads()) {
+        if (target == null || !raftState.leads()) {
             done.complete(null);
         } else {
             target.tell(new RaftCommand.HandOver(() -> done.complete(null)));
@@ -117,11 +127,11 @@ public final class MemberNode implements Member {
 
     @Nullable
     Machine machine() {
-        return member.machine;
+        return machineState.machine;
     }
 
     long revision() {
-        return member.revision();
+        return machineState.revision();
     }
 
     Authenticator authenticator() {
@@ -134,18 +144,20 @@ public final class MemberNode implements Member {
 
     @Override
     public boolean isAuthEnabled() {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         return machine == null || machine.accounts().isEnabled();
     }
 
     /** Whether the caller's token was issued by an entry that is not applied here yet. */
     boolean isAhead(Caller caller) {
-        return caller.token() != null && isAuthEnabled() && member.identities.isAhead(caller, member.appliedIndex);
+        return caller.token() != null
+                && isAuthEnabled()
+                && member.identities().isAhead(caller, machineState.appliedIndex);
     }
 
     /** Finds out who calls, and goes on with that; or refuses who is not known. */
     void identified(Caller caller, Reply<Outcome> reply, BiConsumer<Machine, Asker> then) {
-        if (member.machine == null) {
+        if (machineState.machine == null) {
             whenOpen(caller, reply, () -> identified(caller, reply, then));
         } else if (isAhead(caller)) {
             linearize(outcome -> {
@@ -165,17 +177,17 @@ public final class MemberNode implements Member {
         if (caller == Caller.SELF) {
             refuse(reply, EtcdError.STOPPED);
         } else {
-            member.opening.hold(reply, then);
+            member.opening().hold(reply, then);
         }
     }
 
     private void identifiedNow(Caller caller, Reply<Outcome> reply, BiConsumer<Machine, Asker> then) {
-        Machine machine = member.machine;
-        if (machine == null || member.stopping) {
+        Machine machine = machineState.machine;
+        if (machine == null || inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
             return;
         }
-        Identities.Identity identity = member.identities.of(caller, machine.accounts());
+        Identities.Identity identity = member.identities().of(caller, machine.accounts());
         if (identity.error() != null) {
             refuse(reply, identity.error());
         } else {
@@ -209,12 +221,12 @@ public final class MemberNode implements Member {
     }
 
     void submit(Caller caller, Request request, Reply<Outcome> reply) {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         if (machine == null) {
             whenOpen(caller, reply, () -> submit(caller, request, reply));
             return;
         }
-        if (member.stopping) {
+        if (inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
             return;
         }
@@ -233,7 +245,7 @@ public final class MemberNode implements Member {
     /** etcd sends questions about users through its log, and without a leader they end as writes do. */
     private Reply<Outcome> endingAsProposal(Reply<Outcome> reply) {
         return outcome -> reply.complete(
-                outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT)) && member.raftView.leader() == 0
+                outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT)) && raftState.view.leader() == 0
                         ? new Outcome.Refused(EtcdError.DEADLINE_EXCEEDED)
                         : outcome);
     }
@@ -248,35 +260,37 @@ public final class MemberNode implements Member {
         if (isLocal && !isAhead(caller)) {
             withReaders(id, pool -> pool.read(List.of(read)));
         } else {
-            member.reads.offer(read, this::wakeReads);
+            inFlight.reads.offer(read, this::wakeReads);
         }
     }
 
     void propose(Machine machine, Asker asker, Request asked, Reply<Outcome> reply) {
         Request request = withChoices(asked);
-        if (member.raftView.committed() - member.appliedIndex
-                        > member.settings().limits().queues().unappliedEntries()
-                || LogPressure.refusesWrites(member)) {
+        if (raftState.view.committed() - machineState.appliedIndex
+                        > env.settings().limits().queues().unappliedEntries()
+                || LogPressure.refusesWrites(env, raftState, inFlight)) {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
             return;
         }
-        if (member.spaceLow() && Machine.cost(request) > 0) {
+        if (machineState.spaceLow() && Machine.cost(request) > 0) {
             raiseNoSpace();
             refuse(reply, EtcdError.NO_SPACE); // at once: on a full disk the alarm may have to wait
             return;
         }
         if (machine.overQuota(request)) {
             // As in etcd: who is refused finds the alarm in the list.
-            raise(Request.AlarmType.NOSPACE, member.settings().memberId(), () -> refuse(reply, EtcdError.NO_SPACE));
+            raise(Request.AlarmType.NOSPACE, env.settings().memberId(), () -> refuse(reply, EtcdError.NO_SPACE));
             return;
         }
-        long id = member.nextId();
+        long id = env.nextId();
         Bytes payload = EntryCodec.encode(id, asker, request);
-        if (payload.length() > member.settings().limits().requestBytesMax()) {
+        if (payload.length() > env.settings().limits().requestBytesMax()) {
             refuse(reply, EtcdError.REQUEST_TOO_LARGE);
             return;
         }
-        if (!(request instanceof Request.Put) && !EntryCodec.isReadable(payload, !member.allSpeak(Protocol.SECOND))) {
+        if (!(request instanceof Request.Put)
+                && !EntryCodec.isReadable(
+                        payload, !peerState.protocols.allSpeak(Protocol.SECOND, machineState.protocol()))) {
             refuse(reply, EtcdError.TOO_MANY_OPS); // nothing but its depth can make it so
             return;
         }
@@ -292,18 +306,18 @@ public final class MemberNode implements Member {
     private boolean allHaveTold(Machine machine, Protocol protocol) {
         return machine.members().stream()
                 .allMatch(other ->
-                        other.id() == member.settings().memberId() || member.protocols.speaks(other.id(), protocol));
+                        other.id() == env.settings().memberId() || peerState.protocols.speaks(other.id(), protocol));
     }
 
     private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
-        if (member.pending.register(new Pending.Waiting(
-                id, Pending.Kind.PROPOSAL, member.clock().monotonicMillis(), payload.length(), reply))) {
-            member.proposals.offer(new Proposal(id, payload), this::wakeProposals);
+        if (inFlight.pending.register(new Pending.Waiting(
+                id, Pending.Kind.PROPOSAL, env.clock().monotonicMillis(), payload.length(), reply))) {
+            inFlight.proposals.offer(new Proposal(id, payload), this::wakeProposals);
         }
     }
 
     void raiseNoSpace() {
-        raise(Request.AlarmType.NOSPACE, member.settings().memberId(), null);
+        raise(Request.AlarmType.NOSPACE, env.settings().memberId(), null);
     }
 
     /** Histories differ, and this member's is the odd one; 0 = which one, is not known. */
@@ -317,22 +331,22 @@ public final class MemberNode implements Member {
         if (!alarms.join(raised, then)) {
             return;
         }
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         if (machine == null || machine.alarms().contains(raised)) {
             alarms.answered(raised);
             return;
         }
         LOG.warn("raising alarm {} of member {}", type, Long.toHexString(memberId));
         Request alarm = new Request.Alarm(Request.Alarm.Action.ACTIVATE, memberId, type);
-        long id = member.nextId();
+        long id = env.nextId();
         enqueue(id, EntryCodec.encode(id, Asker.SELF, alarm), outcome -> alarms.answered(raised));
     }
 
     /** Choices that must be made once, before the log, so that all members apply the same. */
     private Request withChoices(Request request) {
         if (request instanceof Request.LeaseGrant grant) {
-            long id = grant.id() != 0 ? grant.id() : Math.max(1, member.nextId() & Long.MAX_VALUE);
-            long ttl = Math.max(grant.ttlSeconds(), member.settings().timing().leaseTtlSecondsMin());
+            long id = grant.id() != 0 ? grant.id() : Math.max(1, env.nextId() & Long.MAX_VALUE);
+            long ttl = Math.max(grant.ttlSeconds(), env.settings().timing().leaseTtlSecondsMin());
             return new Request.LeaseGrant(id, ttl);
         }
         return request;
@@ -342,7 +356,7 @@ public final class MemberNode implements Member {
     public void linearize(Reply<Outcome> reply) {
         long id = register(Pending.Kind.READ, reply);
         if (id != 0) {
-            member.reads.offer(new PendingRead(id, null), this::wakeReads);
+            inFlight.reads.offer(new PendingRead(id, null), this::wakeReads);
         }
     }
 
@@ -350,7 +364,7 @@ public final class MemberNode implements Member {
     public void keepAlive(long leaseId, Reply<Outcome> reply) {
         long id = register(Pending.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork.ask(new LeaseCommand.KeepAlive(id, leaseId, member.revision()));
+            member.leaseWork().ask(new LeaseCommand.KeepAlive(id, leaseId, machineState.revision()));
         }
     }
 
@@ -358,7 +372,7 @@ public final class MemberNode implements Member {
     public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
         long id = register(Pending.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork.ask(new LeaseCommand.TimeToLive(id, leaseId, keys));
+            member.leaseWork().ask(new LeaseCommand.TimeToLive(id, leaseId, keys));
         }
     }
 
@@ -366,7 +380,7 @@ public final class MemberNode implements Member {
     public void leases(Reply<Outcome> reply) {
         long id = register(Pending.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork.ask(new LeaseCommand.ListLeases(id));
+            member.leaseWork().ask(new LeaseCommand.ListLeases(id));
         }
     }
 
@@ -406,12 +420,12 @@ public final class MemberNode implements Member {
 
     @Override
     public MemberMeters meters() {
-        return member.meters;
+        return env.meters();
     }
 
     @Override
     public AnswerMemory answers() {
-        return member.answers;
+        return inFlight.answers;
     }
 
     @Override
@@ -420,7 +434,14 @@ public final class MemberNode implements Member {
     }
 
     WatchStream openWatch(Caller caller, WatchListener listener) {
-        return new GuardedWatch(this, member, caller, WatchStreamHandle.open(member.watches, listener));
+        return new GuardedWatch(
+                this,
+                machineState,
+                inFlight,
+                member.identities(),
+                member.opening(),
+                caller,
+                WatchStreamHandle.open(member.watches(), listener));
     }
 
     @Override
@@ -441,7 +462,7 @@ public final class MemberNode implements Member {
             return;
         }
         ActorRef<GuardianCommand> target = guardian;
-        if (target == null || member.stopping) {
+        if (target == null || inFlight.stopping) {
             handle.fail(EtcdError.STOPPED);
         } else {
             target.tell(new GuardianCommand.OpenExport(handle));
@@ -450,20 +471,20 @@ public final class MemberNode implements Member {
 
     @Override
     public MemberStatus status() {
-        MemberSettings settings = member.settings();
-        RaftView view = member.raftView;
-        Machine machine = member.machine;
+        MemberSettings settings = env.settings();
+        RaftView view = raftState.view;
+        Machine machine = machineState.machine;
         MemberStatus.Raft positions = new MemberStatus.Raft(
                 view.term(),
                 view.committed(),
-                member.appliedIndex,
+                machineState.appliedIndex,
                 view.leaderChanges(),
-                member.pending.size(),
-                member.meters.raft().proposalsFailed.sum());
-        CheckpointStore disk = member.store();
+                inFlight.pending.size(),
+                env.meters().raft().proposalsFailed.sum());
+        CheckpointStore disk = machineState.store();
         MemberStatus.Store store = new MemberStatus.Store(
-                member.revision(),
-                member.compactRevision(),
+                machineState.revision(),
+                machineState.compactRevision(),
                 disk == null ? 1 : disk.sizeBytes(),
                 disk == null ? 0 : disk.sizeInUseBytes(),
                 settings.limits().quotaBytes());
@@ -482,18 +503,18 @@ public final class MemberNode implements Member {
 
     @Override
     public List<MemberInfo> members() {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         return machine == null ? List.of() : MemberRecords.infos(machine.members());
     }
 
     private long register(Pending.Kind kind, Reply<Outcome> reply) {
-        if (member.stopping) {
+        if (inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
             return 0;
         }
-        long id = member.nextId();
-        return member.pending.register(
-                        new Pending.Waiting(id, kind, member.clock().monotonicMillis(), reply))
+        long id = env.nextId();
+        return inFlight.pending.register(
+                        new Pending.Waiting(id, kind, env.clock().monotonicMillis(), reply))
                 ? id
                 : 0;
     }
@@ -501,7 +522,7 @@ public final class MemberNode implements Member {
     private void withReaders(long id, java.util.function.Consumer<Readers> use) {
         Readers pool = readers;
         if (pool == null) {
-            member.refuse(id, EtcdError.STOPPED);
+            inFlight.refuse(id, EtcdError.STOPPED);
         } else {
             use.accept(pool);
         }

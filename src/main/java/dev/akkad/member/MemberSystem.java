@@ -130,7 +130,7 @@ public final class MemberSystem {
                 clock,
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());
-        hosted.context().source = directory.source();
+        hosted.context().peerState().source = directory.source();
         OwnAddress ownAddress;
         try (LevelStore store = directory.openStore()) {
             ownAddress = OwnAddress.of(settings.memberId(), store);
@@ -142,13 +142,13 @@ public final class MemberSystem {
     /** A proposal is written twice: to the journal, and to the store. */
     private long owedBytes() {
         LevelStore store = opened;
-        return 2 * member.pending.bytes() + (store == null ? 0 : store.pendingBytes());
+        return 2 * member.inFlight().pending.bytes() + (store == null ? 0 : store.pendingBytes());
     }
 
     private ActorSystem<GuardianCommand> boot() {
         ActorSystem<GuardianCommand> booted =
                 ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, RemoteConfig.setup(remote));
-        MemberSettings settings = member.settings();
+        MemberSettings settings = member.env().settings();
         RemoteListener listener = rebuildOnce();
         // Set before the guardian starts, which alone tells it anything.
         AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
@@ -158,10 +158,10 @@ public final class MemberSystem {
         ArteryPeerTransport transport = ArteryPeerTransport.start(
                 booted, supervision, settings.clusterId(), settings.memberId(), random.nextLong());
         PeerTraffic traffic = transport.traffic();
-        member.meters.peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
+        member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
         remote.greeted().forEach(transport::greet);
         RosterDesk.start(booted, supervision, settings.clusterId(), () -> {
-            Machine machine = member.machine;
+            Machine machine = member.machineState().machine;
             return machine == null ? List.of() : machine.members();
         });
         QuarantineWatch.start(booted, supervision, listener);
@@ -207,7 +207,8 @@ public final class MemberSystem {
 
     private void moveUnlessHeard(ArteryPeerTransport transport, PeerAddress other, RemoteListener listener) {
         PeerAddress here = remote.advertise();
-        boolean isAlone = member.raftView.leader() == member.settings().memberId();
+        boolean isAlone =
+                member.raftState().view.leader() == member.env().settings().memberId();
         if (!isAlone && transport.traffic().receivedBytes().isEmpty()) {
             remote = remote.withAdvertised(other, here);
             listener.rebuildNeeded("no member is heard at " + here + ", trying " + other);
@@ -216,7 +217,7 @@ public final class MemberSystem {
 
     /** Nobody restarts the guardian: when it fails all end with it, and the member must not look alive. */
     private void ended(ActorSystem<?> dead) {
-        if (!member.stopping && dead != replaced) {
+        if (!member.inFlight().stopping && dead != replaced) {
             fatal.accept(Ending.INVARIANT, "its actors ended");
         }
     }
@@ -270,7 +271,7 @@ public final class MemberSystem {
                 } finally {
                     LevelStore store = opened;
                     if (store != null) {
-                        store.reclaim(member.settings().limits().quotaBytes());
+                        store.reclaim(member.env().settings().limits().quotaBytes());
                     }
                 }
             }
@@ -290,7 +291,7 @@ public final class MemberSystem {
         return new RemoteListener() {
             @Override
             public void rebuildNeeded(String reason) {
-                if (!member.stopping && asked.compareAndSet(false, true)) {
+                if (!member.inFlight().stopping && asked.compareAndSet(false, true)) {
                     rebuild(reason);
                 }
             }
@@ -305,8 +306,8 @@ public final class MemberSystem {
     private void rebuild(String reason) {
         LOG.warn("rebuilding the actor system: {}", reason);
         ActorSystem<GuardianCommand> old = system;
-        member.proposals.pause();
-        retireWhenSettled(old, member.clock().monotonicMillis() + SETTLE_MILLIS_MAX);
+        member.inFlight().proposals.pause();
+        retireWhenSettled(old, member.env().clock().monotonicMillis() + SETTLE_MILLIS_MAX);
     }
 
     /**
@@ -314,11 +315,12 @@ public final class MemberSystem {
      * from one that arrived, so it cannot be proposed again, and its client would wait for the time-out.
      */
     private void retireWhenSettled(ActorSystem<GuardianCommand> old, long deadlineMillis) {
-        if (member.stopping) {
+        if (member.inFlight().stopping) {
             return;
         }
-        boolean isSettled = member.pending.handedBefore(Long.MAX_VALUE).isEmpty();
-        if (!isSettled && member.clock().monotonicMillis() < deadlineMillis) {
+        boolean isSettled =
+                member.inFlight().pending.handedBefore(Long.MAX_VALUE).isEmpty();
+        if (!isSettled && member.env().clock().monotonicMillis() < deadlineMillis) {
             var unused = old.scheduler()
                     .scheduleOnce(SETTLE_POLL, () -> retireWhenSettled(old, deadlineMillis), old.executionContext());
             return;
@@ -344,10 +346,10 @@ public final class MemberSystem {
     }
 
     private void bootAgain() {
-        if (member.stopping) {
+        if (member.inFlight().stopping) {
             return;
         }
-        member.proposals.resume(); // they wait on until the new system hears a leader
+        member.inFlight().proposals.resume(); // they wait on until the new system hears a leader
         try {
             system = boot();
         } catch (RuntimeException e) {
@@ -356,8 +358,8 @@ public final class MemberSystem {
     }
 
     private void followOwnAddress(List<MemberInfo> members, RemoteListener listener) {
-        Machine machine = member.machine;
-        if (machine == null || members == member.settings().founding()) {
+        Machine machine = member.machineState().machine;
+        if (machine == null || members == member.env().settings().founding()) {
             return; // what the flags say, told at each start before the log is read
         }
         ownAddress
@@ -414,11 +416,11 @@ public final class MemberSystem {
 
     /** Hands leadership over if it is here, then ends every actor and releases the data directory. */
     public CompletionStage<Void> stop() {
-        member.stopping = true;
+        member.inFlight().stopping = true;
         return yieldLeadership()
                 .thenRun(() -> {
-                    member.pending.failAll(EtcdError.STOPPED);
-                    member.changes.failAll(EtcdError.STOPPED);
+                    member.inFlight().pending.failAll(EtcdError.STOPPED);
+                    member.inFlight().changes.failAll(EtcdError.STOPPED);
                     node.endExports(EtcdError.STOPPED);
                 })
                 .thenCompose(done -> {
@@ -431,7 +433,7 @@ public final class MemberSystem {
     private void release() {
         try {
             journal.close();
-            member.closeStore();
+            member.machineState().closeStore();
             directory.close();
         } catch (IOException e) {
             LOG.warn("cannot close the data directory", e);

@@ -13,12 +13,25 @@ import org.jspecify.annotations.Nullable;
 final class MembershipCalls {
     private static final long MILLIS_PER_SECOND = 1000;
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
     private volatile @Nullable ActorRef<ForwarderCommand> desk;
     private volatile @Nullable ActorRef<RaftCommand> raft;
 
-    MembershipCalls(MemberContext member) {
-        this.member = member;
+    MembershipCalls(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState) {
+        this.env = env;
+        this.raftState = raftState;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+        this.peerState = peerState;
     }
 
     void connect(ActorRef<ForwarderCommand> membershipDesk, ActorRef<RaftCommand> raftMember) {
@@ -28,30 +41,30 @@ final class MembershipCalls {
 
     void change(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
         boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         ActorRef<ForwarderCommand> target = desk;
-        if (machine == null || target == null || member.stopping) {
+        if (machine == null || target == null || inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
         } else if (hasUrls && !PeerUrls.areValid(peerUrls)) {
             refuse(reply, EtcdError.MEMBER_URLS_INVALID);
         } else {
             boolean adds = kind == MemberChange.Kind.ADD || kind == MemberChange.Kind.ADD_LEARNER;
-            long now = member.clock().wallMillis() / MILLIS_PER_SECOND;
+            long now = env.clock().wallMillis() / MILLIS_PER_SECOND;
             long id = adds ? MemberIds.added(peerUrls, now) : memberId;
             bring(machine, target, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
         }
     }
 
     private void bring(Machine machine, ActorRef<ForwarderCommand> target, MemberChange change, Reply<Outcome> reply) {
-        boolean strict = member.settings().reconfiguration().strict();
+        boolean strict = env.settings().reconfiguration().strict();
         EtcdError refusal = strict ? strictRefusal(machine, change) : null;
         if (refusal != null) {
             refuse(reply, refusal);
             return;
         }
-        long after = Math.max(1, member.raftView.committed()); // the first entry is a leader's own
-        member.changes.register(new ChangeRequests.Waiting(
-                member.nextId(), change, strict, after, member.clock().monotonicMillis(), reply));
+        long after = Math.max(1, raftState.view.committed()); // the first entry is a leader's own
+        inFlight.changes.register(new ChangeRequests.Waiting(
+                env.nextId(), change, strict, after, env.clock().monotonicMillis(), reply));
         target.tell(ForwarderCommand.Look.NOW);
     }
 
@@ -65,23 +78,23 @@ final class MembershipCalls {
         }
         boolean isHealthy = HealthyPeers.areEnough(
                 machine.members(),
-                member.settings().memberId(),
-                member.connections,
-                member.clock().monotonicMillis(),
+                env.settings().memberId(),
+                peerState.connections,
+                env.clock().monotonicMillis(),
                 change);
         return isHealthy ? null : EtcdError.UNHEALTHY;
     }
 
     void moveLeader(long to, Reply<Outcome> reply) {
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         ActorRef<RaftCommand> target = raft;
-        if (machine == null || target == null || member.stopping) {
+        if (machine == null || target == null || inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
-        } else if (!member.leads()) {
+        } else if (!raftState.leads()) {
             refuse(reply, EtcdError.NOT_LEADER);
         } else if (!isVoter(machine, to)) {
             refuse(reply, EtcdError.BAD_TRANSFEREE);
-        } else if (to == member.settings().memberId()) {
+        } else if (to == env.settings().memberId()) {
             reply.complete(new Outcome.Done(new Response.Done(machine.revision())));
         } else {
             transfer(target, to, reply);
@@ -89,10 +102,10 @@ final class MembershipCalls {
     }
 
     private void transfer(ActorRef<RaftCommand> target, long to, Reply<Outcome> reply) {
-        long id = member.nextId();
+        long id = env.nextId();
         Pending.Waiting waiting =
-                new Pending.Waiting(id, Pending.Kind.TRANSFER, member.clock().monotonicMillis(), reply);
-        if (member.pending.register(waiting)) {
+                new Pending.Waiting(id, Pending.Kind.TRANSFER, env.clock().monotonicMillis(), reply);
+        if (inFlight.pending.register(waiting)) {
             target.tell(new RaftCommand.MoveLeader(to, id));
         }
     }

@@ -27,22 +27,40 @@ import java.util.TreeMap;
 final class MembershipDesk extends AbstractBehavior<ForwarderCommand> {
     private static final Duration LOOK = Duration.ofMillis(250);
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
     private final ActorRef<RaftCommand> raft;
     private final SortedMap<Long, PeerMessage.ChangeRefused> refusals = new TreeMap<>();
 
-    static Behavior<ForwarderCommand> create(MemberContext member, ActorRef<RaftCommand> raft) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new MembershipDesk(context, timers, member, raft)));
+    static Behavior<ForwarderCommand> create(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
+            ActorRef<RaftCommand> raft) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers ->
+                new MembershipDesk(context, timers, env, raftState, machineState, inFlight, peerState, raft)));
     }
 
     private MembershipDesk(
             ActorContext<ForwarderCommand> context,
             TimerScheduler<ForwarderCommand> timers,
-            MemberContext member,
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
             ActorRef<RaftCommand> raft) {
         super(context);
-        this.member = member;
+        this.env = env;
+        this.raftState = raftState;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+        this.peerState = peerState;
         this.raft = raft;
         timers.startTimerWithFixedDelay(Look.NOW, LOOK);
     }
@@ -56,9 +74,9 @@ final class MembershipDesk extends AbstractBehavior<ForwarderCommand> {
     }
 
     private Behavior<ForwarderCommand> onLook() {
-        member.changes.wanted().forEach(this::bring);
+        inFlight.changes.wanted().forEach(this::bring);
         refusals.keySet()
-                .retainAll(member.changes.wanted().stream()
+                .retainAll(inFlight.changes.wanted().stream()
                         .map(ChangeRequests.Waiting::id)
                         .toList());
         return this;
@@ -72,29 +90,25 @@ final class MembershipDesk extends AbstractBehavior<ForwarderCommand> {
     private void bring(ChangeRequests.Waiting waiting) {
         PeerMessage.ChangeRefused refusal = refusals.get(waiting.id());
         if (refusal == null && isOverdue(waiting)) {
-            member.changes.complete(waiting.id(), new Outcome.Refused(EtcdError.NO_LEADER));
+            inFlight.changes.complete(waiting.id(), new Outcome.Refused(EtcdError.NO_LEADER));
         } else if (refusal == null) {
             ask(waiting);
-        } else if (refusal.appliedIndex() <= member.appliedIndex) {
-            member.changes.complete(waiting.id(), new Outcome.Refused(refusal.error()));
+        } else if (refusal.appliedIndex() <= machineState.appliedIndex) {
+            inFlight.changes.complete(waiting.id(), new Outcome.Refused(refusal.error()));
         }
     }
 
     /** As in etcd, only a promotion gives up waiting for a leader. */
     private boolean isOverdue(ChangeRequests.Waiting waiting) {
-        long waited = member.clock().monotonicMillis() - waiting.startedMillis();
+        long waited = env.clock().monotonicMillis() - waiting.startedMillis();
         return waiting.change().kind() == MemberChange.Kind.PROMOTE
-                && member.raftView.leader() == 0
+                && raftState.view.leader() == 0
                 && waited
-                        >= member.settings()
-                                .timing()
-                                .requestTimeout()
-                                .minus(LOOK)
-                                .toMillis();
+                        >= env.settings().timing().requestTimeout().minus(LOOK).toMillis();
     }
 
     private void ask(ChangeRequests.Waiting waiting) {
-        long leader = member.raftView.leader();
+        long leader = raftState.view.leader();
         PeerMessage.ChangeAsked asked = new PeerMessage.ChangeAsked(
                 waiting.id(),
                 waiting.change().kind(),
@@ -102,10 +116,10 @@ final class MembershipDesk extends AbstractBehavior<ForwarderCommand> {
                 waiting.change().peerUrls(),
                 waiting.strict(),
                 waiting.after());
-        if (leader == member.settings().memberId()) {
+        if (leader == env.settings().memberId()) {
             raft.tell(new RaftCommand.AskChange(leader, asked));
         } else if (leader != 0) {
-            member.transport().send(leader, PeerTransport.Lane.RAFT, PeerCodec.encode(asked));
+            peerState.transport().send(leader, PeerTransport.Lane.RAFT, PeerCodec.encode(asked));
         }
     }
 }

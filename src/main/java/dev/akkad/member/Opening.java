@@ -13,20 +13,24 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Opening {
     private static final Outcome OPEN = new Outcome.Done(new Response.Done(0));
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
     private final Set<Runnable> streams = ConcurrentHashMap.newKeySet();
 
-    Opening(MemberContext member) {
-        this.member = member;
+    Opening(MemberEnvironment env, MachineState machineState, InFlight inFlight) {
+        this.env = env;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
     }
 
     /** Goes on with a call once the machine is there; a call that waits too long is refused. */
     void hold(Reply<Outcome> reply, Runnable then) {
-        if (member.stopping) {
+        if (inFlight.stopping) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
             return;
         }
-        long id = member.nextId();
+        long id = env.nextId();
         Reply<Outcome> held = new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
@@ -43,16 +47,16 @@ final class Opening {
             }
         };
         Pending.Waiting waiting =
-                new Pending.Waiting(id, Pending.Kind.OPENING, member.clock().monotonicMillis(), held);
-        if (member.pending.register(waiting) && member.machine != null) {
-            member.pending.complete(id, OPEN); // it came in between
+                new Pending.Waiting(id, Pending.Kind.OPENING, env.clock().monotonicMillis(), held);
+        if (inFlight.pending.register(waiting) && machineState.machine != null) {
+            inFlight.pending.complete(id, OPEN); // it came in between
         }
     }
 
     /** Calls {@code onOpen} once the machine is there, however long that takes, unless it is let go before. */
     void hold(Runnable onOpen) {
         streams.add(onOpen);
-        if (member.machine != null) {
+        if (machineState.machine != null) {
             goOn(onOpen);
         }
     }
@@ -63,7 +67,7 @@ final class Opening {
 
     /** Called when the machine was put in its place. */
     void opened() {
-        member.pending.completeAll(Pending.Kind.OPENING, OPEN);
+        inFlight.pending.completeAll(Pending.Kind.OPENING, OPEN);
         streams.forEach(this::goOn);
     }
 

@@ -25,9 +25,9 @@ final class OverflowKeeper extends AbstractBehavior<OverflowCommand> {
     private final ActorRef<RaftCommand> owner;
     private final LogOverflow overflow;
 
-    static Behavior<OverflowCommand> create(MemberContext member, ActorRef<RaftCommand> owner) {
+    static Behavior<OverflowCommand> create(MachineState machineState, ActorRef<RaftCommand> owner) {
         return Behaviors.setup(context -> {
-            CheckpointStore store = member.store();
+            CheckpointStore store = machineState.store();
             if (store == null) {
                 owner.tell(new RaftMember.FromOverflow(Plain.LOST));
                 return Behaviors.stopped();

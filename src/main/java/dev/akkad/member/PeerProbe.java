@@ -27,17 +27,21 @@ final class PeerProbe {
     /** What was sent at {@code sentNanos} came back. */
     record Echoed(long from, long sentNanos, long wallMillis) implements Command {}
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final PeerState peerState;
     private final SortedMap<Long, ProbedLink> links = new TreeMap<>();
     private final SortedMap<Long, Boolean> active = new TreeMap<>();
 
-    private PeerProbe(MemberContext member) {
-        this.member = member;
+    private PeerProbe(MemberEnvironment env, MachineState machineState, PeerState peerState) {
+        this.env = env;
+        this.machineState = machineState;
+        this.peerState = peerState;
     }
 
-    static Behavior<Command> create(MemberContext member) {
+    static Behavior<Command> create(MemberEnvironment env, MachineState machineState, PeerState peerState) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            PeerProbe probe = new PeerProbe(member);
+            PeerProbe probe = new PeerProbe(env, machineState, peerState);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Probe.NOW, probe::onProbe)
@@ -51,33 +55,33 @@ final class PeerProbe {
         active.keySet().removeIf(id -> {
             boolean gone = !peers.containsKey(id);
             if (gone) {
-                member.meters.peers().forget(Long.toHexString(id));
+                env.meters().peers().forget(Long.toHexString(id));
             }
             return gone;
         });
         links.keySet().retainAll(peers.keySet());
-        member.connections.keepOnly(peers.keySet());
-        member.protocols.keepOnly(peers.keySet());
+        peerState.connections.keepOnly(peers.keySet());
+        peerState.protocols.keepOnly(peers.keySet());
         peers.keySet().forEach(this::probe);
         return Behaviors.same();
     }
 
     /** Says by the way which protocol this member speaks, and what it was restored from. */
-    static PeerMessage.RoundTrip roundTrip(MemberContext member, long sentNanos, boolean echo) {
+    static PeerMessage.RoundTrip roundTrip(MemberEnvironment env, PeerState peerState, long sentNanos, boolean echo) {
         return new PeerMessage.RoundTrip(
                 sentNanos,
                 echo,
                 Protocol.CURRENT.number(),
-                member.source,
-                member.clock().wallMillis());
+                peerState.source,
+                env.clock().wallMillis());
     }
 
     private SortedMap<Long, String> peers() {
-        var machine = member.machine;
+        var machine = machineState.machine;
         SortedMap<Long, String> peers = new TreeMap<>();
         if (machine != null) {
             MemberRecords.infos(machine.members()).forEach(info -> peers.put(info.id(), info.name()));
-            peers.remove(member.settings().memberId());
+            peers.remove(env.settings().memberId());
         }
         return peers;
     }
@@ -85,21 +89,22 @@ final class PeerProbe {
     private void probe(long peer) {
         ProbedLink link = links.computeIfAbsent(peer, ProbedLink::new);
         if (link.isSilent()) {
-            member.meters.peers().sendFailures.of(Long.toHexString(peer)).increment();
+            env.meters().peers().sendFailures.of(Long.toHexString(peer)).increment();
             show(peer, false);
         }
-        long now = member.clock().monotonicNanos();
+        long now = env.clock().monotonicNanos();
         link.sent(now);
-        member.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(member, now, false)));
+        peerState
+                .transport()
+                .send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(env, peerState, now, false)));
     }
 
     private Behavior<Command> onEchoed(Echoed echo) {
         ProbedLink link = links.get(echo.from());
         if (link != null
-                && link.answered(
-                        echo, member.clock().monotonicNanos(), member.clock().wallMillis())) {
-            member.meters.peers().roundTrips.of(Long.toHexString(echo.from())).add(link.roundTripNanos());
-            member.connections.heard(echo.from(), member.clock().monotonicMillis());
+                && link.answered(echo, env.clock().monotonicNanos(), env.clock().wallMillis())) {
+            env.meters().peers().roundTrips.of(Long.toHexString(echo.from())).add(link.roundTripNanos());
+            peerState.connections.heard(echo.from(), env.clock().monotonicMillis());
             show(echo.from(), true);
         }
         return Behaviors.same();
@@ -107,7 +112,7 @@ final class PeerProbe {
 
     private void show(long peer, boolean isActive) {
         Boolean before = active.put(peer, isActive);
-        member.meters.peers().active(Long.toHexString(peer), isActive);
+        env.meters().peers().active(Long.toHexString(peer), isActive);
         if (before == null || before != isActive) {
             tell(peer, isActive);
         }
@@ -115,8 +120,7 @@ final class PeerProbe {
 
     private void tell(long peer, boolean isActive) {
         (isActive ? LOG.atInfo() : LOG.atWarn())
-                .addKeyValue(
-                        "local-member-id", Long.toHexString(member.settings().memberId()))
+                .addKeyValue("local-member-id", Long.toHexString(env.settings().memberId()))
                 .addKeyValue("peer-id", Long.toHexString(peer))
                 .log(isActive ? "peer became active" : "peer became inactive");
     }

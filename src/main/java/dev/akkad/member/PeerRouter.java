@@ -32,18 +32,21 @@ final class PeerRouter implements PeerTransport.Receiver {
     private final long self;
     private final ActorRef<RaftCommand> raft;
     private final ActorRef<GuardianCommand> guardian;
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final PeerState peerState;
     private final ActorRef<PeerProbe.Command> probe;
 
     PeerRouter(
-            MemberContext member,
+            MemberEnvironment env,
+            PeerState peerState,
             ActorRef<RaftCommand> raft,
             ActorRef<GuardianCommand> guardian,
             ActorRef<PeerProbe.Command> probe) {
-        this.self = member.settings().memberId();
+        this.self = env.settings().memberId();
         this.raft = raft;
         this.guardian = guardian;
-        this.member = member;
+        this.env = env;
+        this.peerState = peerState;
         this.probe = probe;
     }
 
@@ -53,16 +56,16 @@ final class PeerRouter implements PeerTransport.Receiver {
         try {
             message = PeerCodec.decode(payload);
         } catch (CodecException e) {
-            member.meters.peers().receiveFailures.of(Long.toHexString(from)).increment();
+            env.meters().peers().receiveFailures.of(Long.toHexString(from)).increment();
             LOG.warn("dropped {} damaged bytes from {}: {}", payload.length(), Long.toHexString(from), e.getMessage());
             return;
         }
-        member.connections.met(from, member.clock());
+        peerState.connections.met(from, env.clock());
         if (message instanceof PeerMessage.RaftBatch batch) {
             List<Message> genuine = batch.messages().stream()
                     .filter(m -> m.from() == from && m.to() == self)
                     .toList();
-            if (member.source == 0 || sharesSource(from, genuine)) {
+            if (peerState.source == 0 || sharesSource(from, genuine)) {
                 raft.tell(new RaftCommand.FromPeer(genuine));
             }
         } else if (message instanceof PeerMessage.RoundTrip trip) {
@@ -75,12 +78,12 @@ final class PeerRouter implements PeerTransport.Receiver {
     /** Who was removed while it was away learns of it from whomever it speaks to. */
     @Override
     public void turnedAway(long from) {
-        member.transport().send(from, PeerTransport.Lane.RAFT, GONE);
+        peerState.transport().send(from, PeerTransport.Lane.RAFT, GONE);
     }
 
     /** Sent back from here: what is measured is the way, not how busy an actor is. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
-        member.protocols.told(from, trip.protocol());
+        peerState.protocols.told(from, trip.protocol());
         Long before = sources.put(from, trip.source());
         if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
             LOG.error(
@@ -97,25 +100,27 @@ final class PeerRouter implements PeerTransport.Receiver {
         if (trip.echo()) {
             probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), trip.wallMillis()));
         } else {
-            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(member, trip.sentNanos(), true));
-            member.transport().send(from, PeerTransport.Lane.RAFT, echo);
+            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(env, peerState, trip.sentNanos(), true));
+            peerState.transport().send(from, PeerTransport.Lane.RAFT, echo);
         }
     }
 
     private boolean differs(long source) {
-        return source != 0 && member.source != 0 && source != member.source;
+        return source != 0 && peerState.source != 0 && source != peerState.source;
     }
 
     /** Members of different snapshots would apply one log to different data. Raft hears nobody who may be one. */
     private boolean sharesSource(long from, List<Message> messages) {
         Long source = sources.get(from);
-        if (source == null ? member.source == Identity.NO_SNAPSHOT : !differs(source)) {
+        if (source == null ? peerState.source == Identity.NO_SNAPSHOT : !differs(source)) {
             return true;
         }
         if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {
             outvotedBy.add(from);
         }
-        member.transport().send(from, PeerTransport.Lane.RAFT, PeerCodec.encode(PeerProbe.roundTrip(member, 0, false)));
+        peerState
+                .transport()
+                .send(from, PeerTransport.Lane.RAFT, PeerCodec.encode(PeerProbe.roundTrip(env, peerState, 0, false)));
         return false;
     }
 }

@@ -46,7 +46,10 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     }
 
     private final TimerScheduler<Command> timers;
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final PeerState peerState;
     private final Member requests;
     private final Runnable ready;
     private final long startedAtMillis;
@@ -61,23 +64,35 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     private long askedAtMillis = Long.MIN_VALUE / 2;
 
     /** @param ready called once, when the publication is applied */
-    static Behavior<Command> create(MemberContext member, Member requests, Runnable ready) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new Publisher(context, timers, member, requests, ready)));
+    static Behavior<Command> create(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            PeerState peerState,
+            Member requests,
+            Runnable ready) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new Publisher(context, timers, env, raftState, machineState, peerState, requests, ready)));
     }
 
     private Publisher(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            MemberContext member,
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            PeerState peerState,
             Member requests,
             Runnable ready) {
         super(context);
         this.timers = timers;
-        this.member = member;
+        this.env = env;
+        this.raftState = raftState;
+        this.machineState = machineState;
+        this.peerState = peerState;
         this.requests = requests;
         this.ready = ready;
-        this.startedAtMillis = member.clock().monotonicMillis();
+        this.startedAtMillis = env.clock().monotonicMillis();
         this.agreedAtMillis = startedAtMillis;
         timers.startTimerWithFixedDelay(Look.INSTANCE, LOOK);
     }
@@ -88,25 +103,25 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     }
 
     private Behavior<Command> onLook() {
-        Machine machine = member.machine;
-        long now = member.clock().monotonicMillis();
-        if (machine == null || member.raftView.leader() == 0 || now - askedAtMillis < REPEAT_MILLIS) {
+        Machine machine = machineState.machine;
+        long now = env.clock().monotonicMillis();
+        if (machine == null || raftState.view.leader() == 0 || now - askedAtMillis < REPEAT_MILLIS) {
             // An answer may be there already: look at the state, not at the request.
             return machine == null ? this : check(machine);
         }
         boolean isPublished = isPublished(machine);
-        if (!isPublished && member.appliedIndex == 0 && !Defect.PUBLISHED_UNWRITTEN.isOn()) {
+        if (!isPublished && machineState.appliedIndex == 0 && !Defect.PUBLISHED_UNWRITTEN.isOn()) {
             // Who is known has a log: a member that comes back without one is turned away (FoundingCheck).
             return this;
         }
         Optional<Request.SetClusterVersion> next = next(machine, now);
         if (next.isEmpty()) {
             agreedAtMillis = now;
-        } else if (member.leads() || now - agreedAtMillis > OVERDUE_MILLIS) {
+        } else if (raftState.leads() || now - agreedAtMillis > OVERDUE_MILLIS) {
             ask(next.get(), now); // before the publication: a member that is alone and ready shows its version
         }
         if (!isPublished) {
-            MemberSettings settings = member.settings();
+            MemberSettings settings = env.settings();
             ask(new Request.PublishMember(settings.memberId(), settings.name(), settings.clientUrls()), now);
         }
         return check(machine);
@@ -119,7 +134,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
 
     private Behavior<Command> check(Machine machine) {
         tellNews(machine);
-        if (!published && isPublished(machine) && member.raftView.leader() != 0) {
+        if (!published && isPublished(machine) && raftState.view.leader() != 0) {
             published = true;
             ready.run();
         }
@@ -142,7 +157,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     }
 
     private Optional<Request.SetClusterVersion> next(Machine machine, long now) {
-        long self = member.settings().memberId();
+        long self = env.settings().memberId();
         List<Long> others = machine.members().stream()
                 .map(MemberRecord::id)
                 .filter(id -> id != self)
@@ -151,12 +166,12 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
                 machine.clusterVersion(),
                 machine.protocol(),
                 machine.downgrade(),
-                member.protocols.lowest(others).map(Protocol::logged),
+                peerState.protocols.lowest(others).map(Protocol::logged),
                 now - startedAtMillis > HEARD_MILLIS);
     }
 
     private boolean isPublished(Machine machine) {
-        MemberSettings settings = member.settings();
+        MemberSettings settings = env.settings();
         Optional<MemberRecord> self = machine.members().stream()
                 .filter(record -> record.id() == settings.memberId())
                 .findFirst();

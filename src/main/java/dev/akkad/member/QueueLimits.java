@@ -18,11 +18,14 @@ public record QueueLimits(
         long unappliedEntries,
         int batchBytes,
         long unstoredBytes) {
+    /** The log in memory is full at this multiple of {@code logBytesMax}. */
+    static final int LOG_FULL = 8;
+
     private static final long PROPOSAL_BYTES_MIN = 64L << 20;
 
     /** The limits of a real member. Waiting writes may take as much as a full log, but not beside one. */
     public static QueueLimits forLog(long logBytesMax) {
-        long proposalBytes = Math.max(PROPOSAL_BYTES_MIN, LogPressure.FULL * logBytesMax);
+        long proposalBytes = Math.max(PROPOSAL_BYTES_MIN, LOG_FULL * logBytesMax);
         return new QueueLimits(50_000, proposalBytes, 20_000, 5_000, 1 << 20, 64L << 20);
     }
 

@@ -31,6 +31,7 @@ import dev.akkad.member.RaftCommand.SnapshotDelivered;
 import dev.akkad.member.RaftCommand.SnapshotOpened;
 import dev.akkad.member.RaftCommand.SnapshotReceived;
 import dev.akkad.member.RaftCommand.StoreDurable;
+import dev.akkad.member.auth.Identities;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.journal.JournalCommand;
 import dev.akkad.member.journal.JournalReply;
@@ -53,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * every {@link Step}. It decides nothing that Raft decides.
  *
  * <p>It falls together with its {@link RaftJournal}: whichever dies, both are rebuilt from the journal. What clients
- * wait for survives in {@link MemberContext}.
+ * wait for survives in {@link InFlight}.
  */
 public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
@@ -86,7 +87,19 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     .on(Step.Diverged.class, (raft, diverged) -> raft.promises.diverged(diverged))
                     .build();
 
-    private final MemberContext member;
+    /** The state that this actor shares with others, and that outlives it. */
+    record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
+            Identities identities) {}
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
     private final ActorRef<GuardianCommand> guardian;
     private final ActorRef<JournalCommand> journal;
     private final ActorRef<JournalReply> journalReplies;
@@ -113,29 +126,31 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private long received;
 
     /** Rebuilds from the journal, then runs. Supervise with restart: children die with it. */
-    static Behavior<RaftCommand> create(
-            MemberContext member, ActorRef<GuardianCommand> guardian, Supervision supervision) {
+    static Behavior<RaftCommand> create(Shared shared, ActorRef<GuardianCommand> guardian, Supervision supervision) {
         return Behaviors.setup(context -> {
             ActorRef<JournalReply> replies = context.messageAdapter(JournalReply.class, FromJournal::new);
             ActorRef<JournalCommand> journal = context.spawn(
                     supervision.escalating(
-                            "journal", RaftJournal.create(member.settings().journalId(), replies)),
+                            "journal",
+                            RaftJournal.create(shared.env().settings().journalId(), replies)),
                     "journal",
                     RaftJournal.props());
             context.watch(journal);
             return RaftRecovery.create(
-                    member,
+                    shared.env(),
+                    shared.raftState(),
+                    shared.peerState(),
                     guardian,
                     events -> journal.tell(new JournalCommand.Persist(0, events, replies)),
                     log -> Behaviors.setup(running -> Behaviors.withTimers(timers ->
-                            new RaftMember(running, timers, member, guardian, supervision, journal, replies, log))));
+                            new RaftMember(running, timers, shared, guardian, supervision, journal, replies, log))));
         });
     }
 
     private RaftMember(
             ActorContext<RaftCommand> context,
             TimerScheduler<RaftCommand> timers,
-            MemberContext member,
+            Shared shared,
             ActorRef<GuardianCommand> guardian,
             Supervision supervision,
             ActorRef<JournalCommand> journal,
@@ -143,13 +158,16 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             RaftLog log) {
         super(context);
         context.setLoggerName(RaftMember.class); // Akka guesses wrong when another behavior became this one
-        this.member = member;
-        this.rounds = new ReadRounds(member.meters.reads(), member::nextId);
+        this.env = shared.env();
+        this.raftState = shared.raftState();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.rounds = new ReadRounds(env.meters().reads(), env::nextId);
         this.guardian = guardian;
         this.journal = journal;
         this.journalReplies = journalReplies;
         this.timers = timers;
-        MemberSettings settings = member.settings();
+        MemberSettings settings = env.settings();
         boolean founding = log.lastIndex() == 0
                 && log.membership().voters().isEmpty()
                 && !settings.founding().isEmpty();
@@ -159,18 +177,19 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             log.apply(founded);
             journal.tell(new JournalCommand.Persist(0, List.of(founded), journalReplies));
         }
-        long stored = Math.max(member.appliedIndex, member.durableIndex());
+        long stored = Math.max(machineState.appliedIndex, machineState.durableIndex());
         long applied = Math.max(stored, log.baseIndex());
-        this.raft = Raft.recover(RaftTuning.of(settings), member.random(), log, applied);
-        this.outbox = new Outbox(member.transport(), PeerCodec::encode, member.clock());
+        this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
+        this.outbox = new Outbox(shared.peerState().transport(), PeerCodec::encode, env.clock());
         this.feed = new ApplyFeed(applied);
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
-        this.pressure = new LogPressure(member);
+        this.pressure = new LogPressure(env, machineState);
         this.trimmer = new LogTrimmer(settings.limits());
-        this.senders = new SnapshotSenders(context, member, supervision);
-        this.leadership = new LeadershipLog(member, guardian);
-        this.changes = new MemberChanges(member, guardian);
-        this.lost = new LostProposals(member);
+        this.senders =
+                new SnapshotSenders(context, env, machineState, shared.peerState(), shared.identities(), supervision);
+        this.leadership = new LeadershipLog(env, raftState, machineState, guardian);
+        this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
+        this.lost = new LostProposals(inFlight);
         this.promises = new LostPromises(guardian);
         this.adoption = new SnapshotAdoption(guardian);
         // Fixed delay: after a long pause a burst of ticks would look like a lost leader.
@@ -233,7 +252,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     /** The next life asks for them again. */
     private Behavior<RaftCommand> returnReads() {
-        rounds.drain().forEach(member.reads::putBack);
+        rounds.drain().forEach(inFlight.reads::putBack);
         return this;
     }
 
@@ -266,37 +285,37 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     /** Those that will not be adopted. One that the journal names is, as soon as the machine is ready for it. */
     private void discardSnapshots() {
-        if (!adoption.isUnderWay() && raft.firstIndex() - 1 <= member.durableIndex()) {
+        if (!adoption.isUnderWay() && raft.firstIndex() - 1 <= machineState.durableIndex()) {
             guardian.tell(new GuardianCommand.DiscardSnapshots(received));
         }
     }
 
     private Behavior<RaftCommand> onDrain() {
-        member.proposals.rearm();
+        inFlight.proposals.rearm();
         drain();
         return settle();
     }
 
     private void drain() {
         boolean isTaken = raft.leader() != 0 && raft.transferring() == 0;
-        if (!isTaken || member.proposals.isEmpty() || !pressure.admitsBatch(raft)) {
+        if (!isTaken || inFlight.proposals.isEmpty() || !pressure.admitsBatch(raft)) {
             return; // they stay queued; a new leader or the next tick comes back here
         }
-        List<Proposal> taken = member.proposals.take(
-                member.settings().limits().queues().batchBytes(),
+        List<Proposal> taken = inFlight.proposals.take(
+                env.settings().limits().queues().batchBytes(),
                 p -> p.payload().length(),
-                p -> member.pending.handOver(new Pending.Handed(p, raft.term(), raft.committed())));
+                p -> inFlight.pending.handOver(new Pending.Handed(p, raft.term(), raft.committed())));
         if (!taken.isEmpty()) {
             perform(raft.step(
                     new Input.Propose(taken.stream().map(Proposal::payload).toList())));
         }
-        if (!member.proposals.isEmpty()) {
+        if (!inFlight.proposals.isEmpty()) {
             getContext().getSelf().tell(Drain.INSTANCE);
         }
     }
 
     private Behavior<RaftCommand> onDrainReads() {
-        member.reads.rearm();
+        inFlight.reads.rearm();
         drainReads();
         return settle();
     }
@@ -305,9 +324,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (raft.leader() == 0) {
             return; // a new leader comes back here
         }
-        long now = member.clock().monotonicMillis();
+        long now = env.clock().monotonicMillis();
         List<PendingRead> reads =
-                member.reads.take(Integer.MAX_VALUE, read -> 1, read -> member.pending.isWaiting(read.id()));
+                inFlight.reads.take(Integer.MAX_VALUE, read -> 1, read -> inFlight.pending.isWaiting(read.id()));
         if (!reads.isEmpty() || rounds.isOverdue(now)) {
             perform(raft.step(new Input.ReadIndex(rounds.begin(reads, now))));
         }
@@ -328,17 +347,17 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onTick() {
-        long now = member.clock().monotonicMillis();
+        long now = env.clock().monotonicMillis();
         leadership.ticked(raft, now);
         perform(raft.step(isLoneVoterAtStart() ? Input.Campaign.INSTANCE : Input.Tick.INSTANCE));
         hasTicked = true;
         // Whoever woke a former life of this actor thinks that it has woken this one.
-        member.proposals.rearm();
+        inFlight.proposals.rearm();
         if (!Defect.READS_WAKE_NOBODY.isOn()) {
-            member.reads.rearm();
+            inFlight.reads.rearm();
         }
         drain();
-        rounds.tick(now, member.pending::isWaiting);
+        rounds.tick(now, inFlight.pending::isWaiting);
         drainReads();
         long successor = pressure.successor(raft, now);
         if (successor != 0) {
@@ -390,8 +409,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> onMoveLeader(MoveLeader move) {
         transfers.await(
                 leader -> leader == move.to(),
-                () -> member.pending.isWaiting(move.id()),
-                () -> member.pending.complete(move.id(), new Outcome.Done(new Response.Done(member.revision()))));
+                () -> inFlight.pending.isWaiting(move.id()),
+                () -> inFlight.pending.complete(
+                        move.id(), new Outcome.Done(new Response.Done(machineState.revision()))));
         perform(raft.step(new Input.TransferLeadership(move.to())));
         return settle();
     }
@@ -438,9 +458,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private void release(ConfirmedRound ready) {
-        List<PendingRead> reads = proofs.answer(member, raft, ready);
+        List<PendingRead> reads = proofs.answer(machineState, inFlight, raft, ready);
         if (!reads.isEmpty()) {
-            member.confirmedReads.add(new ConfirmedRound(ready.index(), reads));
+            inFlight.confirmedReads.add(new ConfirmedRound(ready.index(), reads));
             keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
         }
     }
@@ -449,10 +469,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> settle() {
         changeMembership();
         compactLog();
-        member.logBytes = raft.logBytes();
+        raftState.logBytes = raft.logBytes();
         if (writes.isDue()) {
             WriteQueue.Write write = writes.begin();
-            member.meters.raft().journalEntries.add(write.entries());
+            env.meters().raft().journalEntries.add(write.entries());
             journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
         }
         leadership.noteConfirmedChange(raft);

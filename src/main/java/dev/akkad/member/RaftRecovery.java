@@ -27,13 +27,15 @@ final class RaftRecovery {
      * @param becoming what to become with the log
      */
     static Behavior<RaftCommand> create(
-            MemberContext member,
+            MemberEnvironment env,
+            RaftState raftState,
+            PeerState peerState,
             ActorRef<GuardianCommand> guardian,
             Consumer<List<RaftEvent>> persist,
             Function<RaftLog, Behavior<RaftCommand>> becoming) {
         Function<RaftLog, Behavior<RaftCommand>> running = log -> {
             if (!Defect.FORCED_ALONE_AGAIN.isOn()) {
-                member.isForcedAlone = false; // whoever joins from now on stays, however often this actor dies
+                raftState.isForcedAlone = false; // whoever joins from now on stays, however often this actor dies
             }
             return becoming.apply(log);
         };
@@ -43,9 +45,9 @@ final class RaftRecovery {
                         RaftLog log = recovered.log();
                         boolean isNew = log.lastIndex() == 0 && log.hardState().term() == 0;
                         if (isNew) {
-                            return FoundingCheck.create(member, guardian, () -> running.apply(log));
+                            return FoundingCheck.create(env, raftState, peerState, guardian, () -> running.apply(log));
                         }
-                        List<RaftEvent> alone = alone(member, log);
+                        List<RaftEvent> alone = alone(env, raftState, log);
                         if (alone.isEmpty()) {
                             return running.apply(log);
                         }
@@ -68,11 +70,11 @@ final class RaftRecovery {
                 .build();
     }
 
-    private static List<RaftEvent> alone(MemberContext member, RaftLog log) {
-        if (!member.isForcedAlone) {
+    private static List<RaftEvent> alone(MemberEnvironment env, RaftState raftState, RaftLog log) {
+        if (!raftState.isForcedAlone) {
             return List.of();
         }
-        List<RaftEvent> events = LoneCluster.events(log, member.settings().memberId());
+        List<RaftEvent> events = LoneCluster.events(log, env.settings().memberId());
         LOG.warn("forcing a cluster of this member alone; others before: {}", log.membership());
         return events;
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadMeter {
     private static final int RUN = 8;
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
     private final ReadMeters meters;
     private final SlowApply slow;
     private long sinceNanos;
@@ -18,10 +18,10 @@ final class ReadMeter {
     private @Nullable Request lastOfRun;
     private @Nullable Outcome lastOutcome;
 
-    ReadMeter(MemberContext member) {
-        this.member = member;
-        this.meters = member.meters.reads();
-        this.slow = new SlowApply(member);
+    ReadMeter(MemberEnvironment env, RaftState raftState) {
+        this.env = env;
+        this.meters = env.meters().reads();
+        this.slow = new SlowApply(env, raftState);
     }
 
     /** Reads begin, perhaps after those of a run that broke off. */
@@ -29,7 +29,7 @@ final class ReadMeter {
         meters.began.increment();
         run = 0;
         refused = 0;
-        sinceNanos = member.clock().monotonicNanos();
+        sinceNanos = env.clock().monotonicNanos();
     }
 
     /** @param request null: a barrier only */
@@ -37,7 +37,7 @@ final class ReadMeter {
         if (request == null) {
             return;
         }
-        member.meters.keys().ranges.add(ranges(request));
+        env.meters().keys().ranges.add(ranges(request));
         run++;
         refused += outcome instanceof Outcome.Refused ? 1 : 0;
         lastOfRun = request;
@@ -65,7 +65,7 @@ final class ReadMeter {
     }
 
     private void endRun() {
-        long now = member.clock().monotonicNanos();
+        long now = env.clock().monotonicNanos();
         long took = now - sinceNanos;
         sinceNanos = now;
         Request request = lastOfRun;
@@ -85,7 +85,7 @@ final class ReadMeter {
 
     /** @param byRevision a HashKV, else the hash of the whole store */
     void hashed(boolean byRevision, long startedNanos) {
-        long took = member.clock().monotonicNanos() - startedNanos;
+        long took = env.clock().monotonicNanos() - startedNanos;
         (byRevision ? meters.keyHashes : meters.hashes).add(took);
     }
 }

@@ -35,24 +35,38 @@ final class Reader {
 
     private static final Duration AGAIN = Duration.ofMillis(50);
 
+    /** The state that this actor shares with others, and that outlives it. */
+    record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            Identities identities) {}
+
     private final ActorContext<Command> context;
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final Identities identities;
     private final Queue<ReadWork> work;
     private final ReadMeter meter;
 
-    private Reader(ActorContext<Command> context, MemberContext member, Queue<ReadWork> work) {
+    private Reader(ActorContext<Command> context, Shared shared, Queue<ReadWork> work) {
         this.context = context;
-        this.member = member;
+        this.env = shared.env();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.identities = shared.identities();
         this.work = work;
-        this.meter = new ReadMeter(member);
+        this.meter = new ReadMeter(env, shared.raftState());
     }
 
     /** @param work what there is to do, outliving each reader; a {@link Next} follows each piece */
-    static Behavior<Command> create(MemberContext member, Queue<ReadWork> work) {
+    static Behavior<Command> create(Shared shared, Queue<ReadWork> work) {
         return Behaviors.setup(context -> {
             // What a reader before this one was told of it may be lost: with that reader, or with its actor system.
             work.forEach(left -> context.getSelf().tell(Next.INSTANCE));
-            Reader reader = new Reader(context, member, work);
+            Reader reader = new Reader(context, shared, work);
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Next.INSTANCE, reader::onNext)
                     .build();
@@ -85,10 +99,10 @@ final class Reader {
     private Behavior<Command> onReads(Reads batch) {
         meter.begin();
         for (PendingRead read : batch.reads()) {
-            if (!member.pending.begin(read.id())) {
+            if (!inFlight.pending.begin(read.id())) {
                 continue; // timed out while long lists were read
             }
-            Machine machine = member.machine;
+            Machine machine = machineState.machine;
             if (machine == null) {
                 again(read);
                 continue;
@@ -96,7 +110,7 @@ final class Reader {
             try {
                 Outcome outcome = answer(machine, read);
                 meter.read(read.request(), outcome);
-                member.pending.complete(read.id(), outcome);
+                inFlight.pending.complete(read.id(), outcome);
             } catch (RuntimeException e) {
                 // The store was replaced under this read; the next machine can answer it.
                 LOG.warn("read again: {}", e.toString());
@@ -112,11 +126,11 @@ final class Reader {
         if (request == null) {
             return new Outcome.Done(new Response.Done(machine.revision()));
         }
-        Identities.Identity identity = member.identities.of(read.caller(), machine.accounts());
+        Identities.Identity identity = identities.of(read.caller(), machine.accounts());
         if (identity.error() != null) {
             return new Outcome.Refused(identity.error());
         }
-        AnswerMemory.Loan loan = member.answers.loan(request);
+        AnswerMemory.Loan loan = inFlight.answers.loan(request);
         try {
             return machine.read(identity.asker(), request, loan);
         } finally {
@@ -126,28 +140,28 @@ final class Reader {
 
     /** Back into the queue; the next tick drains it. Bounded by the read's time-out. */
     private void again(PendingRead read) {
-        member.pending.putBack(read.id());
-        member.reads.putBack(read);
+        inFlight.pending.putBack(read.id());
+        inFlight.reads.putBack(read);
     }
 
     private Behavior<Command> hash(ReadWork query, long id, Function<Machine, Outcome> hashing) {
-        if (!member.pending.begin(id)) {
+        if (!inFlight.pending.begin(id)) {
             return Behaviors.same();
         }
-        Machine machine = member.machine;
+        Machine machine = machineState.machine;
         try {
             if (machine != null) {
-                long started = member.clock().monotonicNanos();
+                long started = env.clock().monotonicNanos();
                 Outcome outcome = hashing.apply(machine);
                 meter.hashed(query instanceof HashKv, started);
-                member.pending.complete(id, outcome);
+                inFlight.pending.complete(id, outcome);
                 return Behaviors.same();
             }
         } catch (RuntimeException e) {
             // The store was replaced under the hashing; the next machine can answer.
             LOG.warn("hash again: {}", e.toString());
         }
-        member.pending.putBack(id);
+        inFlight.pending.putBack(id);
         ActorRef<Command> self = context.getSelf();
         Runnable again = () -> {
             work.add(query); // not in a message, which a reader that dies takes with it
@@ -169,7 +183,7 @@ final class Reader {
     }
 
     private Behavior<Command> onHashToCompare(HashToCompare query) {
-        Machine machine = member.opened;
+        Machine machine = machineState.opened;
         Outcome outcome = new Outcome.Refused(EtcdError.STOPPED);
         try {
             if (machine != null) {

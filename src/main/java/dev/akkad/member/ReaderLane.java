@@ -2,8 +2,6 @@ package dev.akkad.member;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
-import akka.actor.typed.javadsl.ActorContext;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +15,8 @@ final class ReaderLane {
     private final Queue<ReadWork> work = new ConcurrentLinkedQueue<>();
     private volatile @Nullable ActorRef<Reader.Command> reader;
 
-    static ReaderLane spawn(
-            ActorContext<?> context, Supervision supervision, String name, MemberContext member, Props props) {
-        ReaderLane lane = member.readerLanes.computeIfAbsent(name, unused -> new ReaderLane());
-        lane.servedBy(supervision.spawn(context, name, lane.reader(member), props));
-        return lane;
-    }
-
-    Behavior<Reader.Command> reader(MemberContext member) {
-        return Reader.create(member, work);
+    Behavior<Reader.Command> reader(Reader.Shared shared) {
+        return Reader.create(shared, work);
     }
 
     /** From now on this one is told. Each piece needs its message: one too few, and every read waits for the next. */

@@ -1,11 +1,14 @@
 package dev.akkad.member;
 
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import dev.akkad.machine.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 
 /**
  * Where reads run: those of few keys in one lane with its own thread, so that a large list never delays them, nor a
@@ -33,15 +36,21 @@ final class Readers {
         this.pending = pending;
     }
 
-    /** Starts the lanes as children of {@code context}. */
-    static Readers spawn(ActorContext<?> context, MemberContext member, Supervision supervision) {
+    /** Starts the readers as children of {@code context}; {@code lanes} keeps their queues by name. */
+    static Readers spawn(
+            ActorContext<?> context, Reader.Shared shared, Map<String, ReaderLane> lanes, Supervision supervision) {
+        BiFunction<String, Props, ReaderLane> start = (name, props) -> {
+            ReaderLane lane = lanes.computeIfAbsent(name, unused -> new ReaderLane());
+            lane.servedBy(supervision.spawn(context, name, lane.reader(shared), props));
+            return lane;
+        };
         List<ReaderLane> lists = new ArrayList<>();
         for (int i = 0; i < LISTS; i++) {
-            lists.add(ReaderLane.spawn(context, supervision, "reader-" + i, member, READ));
+            lists.add(start.apply("reader-" + i, READ));
         }
-        ReaderLane hashes = ReaderLane.spawn(context, supervision, "reader-hashes", member, READ);
-        ReaderLane points = ReaderLane.spawn(context, supervision, "reader-points", member, POINT);
-        return new Readers(points, lists, hashes, member.pending);
+        ReaderLane hashes = start.apply("reader-hashes", READ);
+        ReaderLane points = start.apply("reader-points", POINT);
+        return new Readers(points, lists, hashes, shared.inFlight().pending);
     }
 
     void read(List<PendingRead> reads) {

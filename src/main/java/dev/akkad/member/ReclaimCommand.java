@@ -8,7 +8,7 @@ sealed interface ReclaimCommand {
 
     /**
      * Rewrites the store without what was removed; those who {@code asked} are answered, and then the sender. Stands in
-     * {@link MemberContext#rewritings} too.
+     * {@link MaintenanceQueues#rewritings} too.
      */
     record Defragment(List<Long> asked, ActorRef<KeyspaceCommand> replyTo) implements ReclaimCommand {}
 

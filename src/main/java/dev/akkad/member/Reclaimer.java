@@ -33,26 +33,45 @@ final class Reclaimer {
     }
 
     private final TimerScheduler<ReclaimCommand> timers;
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final MaintenanceQueues maintenance;
     private final MemberPorts.Reclaim work;
     private final Runnable alarm;
     private final QuotaWarning quota = new QuotaWarning();
 
     private Reclaimer(
-            TimerScheduler<ReclaimCommand> timers, MemberContext member, MemberPorts.Reclaim work, Runnable alarm) {
+            TimerScheduler<ReclaimCommand> timers,
+            MemberEnvironment env,
+            MachineState machineState,
+            InFlight inFlight,
+            MaintenanceQueues maintenance,
+            MemberPorts.Reclaim work,
+            Runnable alarm) {
         this.timers = timers;
-        this.member = member;
+        this.env = env;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+        this.maintenance = maintenance;
         this.work = work;
         this.alarm = alarm;
     }
 
     /** @param alarm called while space is low */
-    static Behavior<ReclaimCommand> create(MemberContext member, MemberPorts.Reclaim work, Runnable alarm) {
+    static Behavior<ReclaimCommand> create(
+            MemberEnvironment env,
+            MachineState machineState,
+            InFlight inFlight,
+            MaintenanceQueues maintenance,
+            MemberPorts.Reclaim work,
+            Runnable alarm) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            member.rewritings.forEach(context.getSelf()::tell); // their messages may be lost with a former incarnation
+            maintenance.rewritings.forEach(
+                    context.getSelf()::tell); // their messages may be lost with a former incarnation
             timers.startSingleTimer(Look.AT_SPACE, SPACE_INTERVAL);
             timers.startTimerWithFixedDelay(Look.AT_GARBAGE, INTERVAL);
-            Reclaimer reclaimer = new Reclaimer(timers, member, work, alarm);
+            Reclaimer reclaimer = new Reclaimer(timers, env, machineState, inFlight, maintenance, work, alarm);
             return Behaviors.receive(ReclaimCommand.class)
                     .onMessageEquals(Look.AT_SPACE, reclaimer::onSpace)
                     .onMessageEquals(Look.AT_GARBAGE, reclaimer::onGarbage)
@@ -67,20 +86,20 @@ final class Reclaimer {
         } catch (IOException e) {
             LOG.warn("space not set aside: {}", e.getMessage());
         }
-        if (member.spaceLow()) {
+        if (machineState.spaceLow()) {
             alarm.run(); // soon: until then the other members take puts that this one must write
         }
-        timers.startSingleTimer(Look.AT_SPACE, member.spaceLow() ? LOW_SPACE_INTERVAL : SPACE_INTERVAL);
+        timers.startSingleTimer(Look.AT_SPACE, machineState.spaceLow() ? LOW_SPACE_INTERVAL : SPACE_INTERVAL);
         return Behaviors.same();
     }
 
     private Behavior<ReclaimCommand> onGarbage() {
-        CheckpointStore store = member.store();
+        CheckpointStore store = machineState.store();
         if (store != null) {
             quota.look(
                             store.sizeBytes(),
                             store.sizeInUseBytes(),
-                            member.settings().limits().quotaBytes())
+                            env.settings().limits().quotaBytes())
                     .ifPresent(warning -> LOG.warn(warning));
         }
         try {
@@ -93,23 +112,23 @@ final class Reclaimer {
     }
 
     private Behavior<ReclaimCommand> onDefragment(Defragment defragment) {
-        if (!member.rewritings.remove(defragment)) {
+        if (!maintenance.rewritings.remove(defragment)) {
             return Behaviors.same(); // told twice
         }
         Outcome outcome = defragmented();
-        defragment.asked().forEach(id -> member.pending.complete(id, outcome));
+        defragment.asked().forEach(id -> inFlight.pending.complete(id, outcome));
         defragment.replyTo().tell(KeyspaceCommand.Defragmented.INSTANCE);
         return Behaviors.same();
     }
 
     private Outcome defragmented() {
-        long started = member.clock().monotonicNanos();
-        member.meters.store().isDefragmenting = true;
+        long started = env.clock().monotonicNanos();
+        env.meters().store().isDefragmenting = true;
         try {
             LOG.info("starting to defragment the store: {}", sizes());
             work.defragment();
             LOG.info("finished defragmenting the store: {}", sizes());
-            return new Outcome.Done(new Response.Done(member.revision()));
+            return new Outcome.Done(new Response.Done(machineState.revision()));
         } catch (NoSpaceException e) {
             LOG.warn("the store is not defragmented: {}", e.getMessage());
             return new Outcome.Refused(EtcdError.NO_SPACE);
@@ -117,13 +136,13 @@ final class Reclaimer {
             LOG.error("the store is not defragmented", e);
             return new Outcome.Refused(EtcdError.NOT_DEFRAGMENTED);
         } finally {
-            member.meters.store().isDefragmenting = false;
-            member.meters.store().defragmentations.add(member.clock().monotonicNanos() - started);
+            env.meters().store().isDefragmenting = false;
+            env.meters().store().defragmentations.add(env.clock().monotonicNanos() - started);
         }
     }
 
     private String sizes() {
-        CheckpointStore store = member.store();
+        CheckpointStore store = machineState.store();
         return store == null ? "" : store.sizeBytes() + " bytes, " + store.sizeInUseBytes() + " in use";
     }
 }

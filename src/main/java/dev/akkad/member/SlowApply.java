@@ -14,13 +14,15 @@ import org.slf4j.LoggerFactory;
 final class SlowApply {
     private static final Logger LOG = LoggerFactory.getLogger(SlowApply.class);
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
     private final Duration expected;
     private final long expectedNanos;
 
-    SlowApply(MemberContext member) {
-        this.member = member;
-        this.expected = member.settings().timing().slowApply();
+    SlowApply(MemberEnvironment env, RaftState raftState) {
+        this.env = env;
+        this.raftState = raftState;
+        this.expected = env.settings().timing().slowApply();
         this.expectedNanos = expected.toNanos();
     }
 
@@ -39,7 +41,7 @@ final class SlowApply {
     }
 
     private void warn(String prefix, String request, Outcome outcome, long nowNanos, long tookNanos) {
-        member.meters.keys().slowApplies.increment();
+        env.meters().keys().slowApplies.increment();
         var line = LOG.atWarn()
                 .addKeyValue("took", Duration.ofNanos(tookNanos))
                 .addKeyValue("expected-duration", expected)
@@ -49,13 +51,12 @@ final class SlowApply {
         if (outcome instanceof Outcome.Refused refused) {
             line = line.addKeyValue("error", refused.error().text());
         }
-        String cause = member.meters.pauses().during(nowNanos, tookNanos);
+        String cause = env.meters().pauses().during(nowNanos, tookNanos);
         line.addKeyValue("cause", cause.isEmpty() ? "its own work" : cause).log("apply request took too long");
     }
 
     private String text(Response response) {
-        Origin origin =
-                new Origin(member.settings().clusterId(), member.settings().memberId(), member.raftView.term());
+        Origin origin = new Origin(env.settings().clusterId(), env.settings().memberId(), raftState.view.term());
         if (response instanceof Response.Range range) {
             return "range_response_count:" + range.kvs().size() + " size:" + AnswerSize.of(origin, range);
         }

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.member.SnapshotReceiverCommand.Chunk;
 import dev.akkad.member.SnapshotReceiverCommand.Discard;
+import dev.akkad.member.auth.Identities;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.store.CheckpointStore;
@@ -50,7 +51,9 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCommand> {
     }
 
     private final TimerScheduler<SnapshotReceiverCommand> timers;
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final PeerState peerState;
+    private final Identities identities;
     private final MemberPorts.Incoming incoming;
     private final ActorRef<RaftCommand> raft;
     private @Nullable Transfer transfer;
@@ -66,23 +69,31 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCommand> {
     private Duration spaceRetry = SPACE_RETRY;
 
     static Behavior<SnapshotReceiverCommand> create(
-            MemberContext member, MemberPorts.Incoming incoming, ActorRef<RaftCommand> raft) {
+            MemberEnvironment env,
+            PeerState peerState,
+            Identities identities,
+            MemberPorts.Incoming incoming,
+            ActorRef<RaftCommand> raft) {
         List<Long> whole = new ArrayList<>();
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new SnapshotReceiver(context, timers, member, incoming, raft, whole)));
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new SnapshotReceiver(context, timers, env, peerState, identities, incoming, raft, whole)));
     }
 
     private SnapshotReceiver(
             ActorContext<SnapshotReceiverCommand> context,
             TimerScheduler<SnapshotReceiverCommand> timers,
-            MemberContext member,
+            MemberEnvironment env,
+            PeerState peerState,
+            Identities identities,
             MemberPorts.Incoming incoming,
             ActorRef<RaftCommand> raft,
             List<Long> whole) {
         super(context);
         this.whole = whole;
         this.timers = timers;
-        this.member = member;
+        this.env = env;
+        this.peerState = peerState;
+        this.identities = identities;
         this.incoming = incoming;
         this.raft = raft;
     }
@@ -112,7 +123,7 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCommand> {
                         chunk.index(),
                         incoming.open(chunk.index()),
                         new CRC32C(),
-                        member.clock().monotonicNanos());
+                        env.clock().monotonicNanos());
                 meters().inFlight.of(transfer.peer()).increment();
                 nextOffset = 0;
             }
@@ -174,13 +185,13 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCommand> {
         }
         nextOffset++;
         if (chunk.last()) {
-            long received = member.clock().monotonicNanos();
+            long received = env.clock().monotonicNanos();
             current.target().complete(chunk.index(), chunk.term());
             transfer = null;
             spaceRetry = SPACE_RETRY;
             measure(current, received);
             whole.add(chunk.index());
-            member.identities.tokens().cameWithSnapshot(chunk.index(), chunk.tokens());
+            identities.tokens().cameWithSnapshot(chunk.index(), chunk.tokens());
             raft.tell(new RaftCommand.SnapshotReceived(chunk.index()));
             getContext().getLog().info("received snapshot at {} in {} pieces", chunk.index(), nextOffset);
         }
@@ -189,20 +200,21 @@ final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCommand> {
 
     /** @param receivedNanos when all was there but not synced */
     private void measure(Transfer received, long receivedNanos) {
-        long now = member.clock().monotonicNanos();
+        long now = env.clock().monotonicNanos();
         meters().inFlight.of(received.peer()).decrement();
         meters().successes.of(received.peer()).increment();
         meters().durations.of(received.peer()).add(now - received.startedNanos());
-        member.meters.store().snapshotsReceived.add(now - received.startedNanos());
-        member.meters.store().snapshotSyncs.add(now - receivedNanos);
+        env.meters().store().snapshotsReceived.add(now - received.startedNanos());
+        env.meters().store().snapshotSyncs.add(now - receivedNanos);
     }
 
     private PeerMeters.SnapshotMeters meters() {
-        return member.meters.peers().receivedSnapshots;
+        return env.meters().peers().receivedSnapshots;
     }
 
     private void ack(long to, long index, boolean rejected) {
-        member.transport()
+        peerState
+                .transport()
                 .send(
                         to,
                         PeerTransport.Lane.RAFT,

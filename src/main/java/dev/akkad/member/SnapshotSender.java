@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.auth.Identities;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.store.CheckpointStore;
@@ -41,7 +42,9 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
         INSTANCE
     }
 
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final PeerState peerState;
+    private final Identities identities;
     private final long to;
     private final ActorRef<RaftCommand> owner;
     private final TimerScheduler<Command> timers;
@@ -54,14 +57,21 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private final PeerMeters.SnapshotMeters meters;
     private long startedNanos;
 
-    static Behavior<Command> create(MemberContext member, long to, ActorRef<RaftCommand> owner) {
+    static Behavior<Command> create(
+            MemberEnvironment env,
+            MachineState machineState,
+            PeerState peerState,
+            Identities identities,
+            long to,
+            ActorRef<RaftCommand> owner) {
         return Behaviors.setup(context -> {
-            CheckpointStore store = member.store();
+            CheckpointStore store = machineState.store();
             try {
                 if (store != null) {
                     CheckpointStore.Snapshot snapshot = store.snapshot();
-                    return Behaviors.withTimers(
-                            timers -> new SnapshotSender(context, timers, member, to, owner, snapshot).begin());
+                    return Behaviors.withTimers(timers -> new SnapshotSender(
+                                    context, timers, env, peerState, identities, to, owner, snapshot)
+                            .begin());
                 }
             } catch (UncheckedIOException e) {
                 context.getLog().warn("no snapshot for member {}: {}", Long.toHexString(to), e.toString());
@@ -74,17 +84,21 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private SnapshotSender(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            MemberContext member,
+            MemberEnvironment env,
+            PeerState peerState,
+            Identities identities,
             long to,
             ActorRef<RaftCommand> owner,
             CheckpointStore.Snapshot snapshot) {
         super(context);
-        this.member = member;
+        this.env = env;
+        this.peerState = peerState;
+        this.identities = identities;
         this.to = to;
         this.owner = owner;
         this.timers = timers;
         this.snapshot = snapshot;
-        this.meters = member.meters.peers().sentSnapshots;
+        this.meters = env.meters().peers().sentSnapshots;
     }
 
     private String peer() {
@@ -108,7 +122,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private Behavior<Command> begin() {
         getContext().getLog().info("sending snapshot at {} to member {}", snapshot.index(), Long.toHexString(to));
         owner.tell(new RaftCommand.SnapshotOpened(to, snapshot.index()));
-        startedNanos = member.clock().monotonicNanos();
+        startedNanos = env.clock().monotonicNanos();
         meters.inFlight.of(peer()).increment();
         // Not from here: an actor that ends while it is set up gets no PostStop, and would keep the store open.
         getContext().getSelf().tell(Begin.INSTANCE);
@@ -143,7 +157,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private void sendPieces(long written) {
         silences = 0;
         timers.startTimerWithFixedDelay(
-                Silence.INSTANCE, member.settings().timing().electionTimeout());
+                Silence.INSTANCE, env.settings().timing().electionTimeout());
         if (ahead == null && sent == 0) {
             ahead = snapshot.next(PIECE_BYTES_MAX);
         }
@@ -164,8 +178,8 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
                 isLast,
                 (int) checksum.getValue(),
                 piece,
-                isLast ? member.identities.tokens().issuedUpTo(snapshot.index()) : List.of());
-        member.transport().send(to, PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
+                isLast ? identities.tokens().issuedUpTo(snapshot.index()) : List.of());
+        peerState.transport().send(to, PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
     }
 
     /**
@@ -184,9 +198,9 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
         owner.tell(new RaftCommand.SnapshotDelivered(to, index, snapshot.term()));
         (index > 0 ? meters.successes : meters.failures).of(peer()).increment();
         if (index > 0) {
-            long took = member.clock().monotonicNanos() - startedNanos;
+            long took = env.clock().monotonicNanos() - startedNanos;
             meters.durations.of(peer()).add(took);
-            member.meters.store().snapshots.add(took);
+            env.meters().store().snapshots.add(took);
             Milestones.sentSnapshot(index, peer());
         }
         return Behaviors.stopped();

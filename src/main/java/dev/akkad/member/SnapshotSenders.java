@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import dev.akkad.base.Defect;
+import dev.akkad.member.auth.Identities;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.PeerProgress;
@@ -33,24 +34,36 @@ final class SnapshotSenders {
     private record Transfer(ActorRef<SnapshotSender.Command> sender, long index, Membership membership, long target) {}
 
     private final ActorContext<RaftCommand> context;
-    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final PeerState peerState;
+    private final Identities identities;
     private final Supervision supervision;
     private final LogOverflows overflows;
     private final SortedMap<Long, Transfer> byPeer = new TreeMap<>();
 
-    SnapshotSenders(ActorContext<RaftCommand> context, MemberContext member, Supervision supervision) {
+    SnapshotSenders(
+            ActorContext<RaftCommand> context,
+            MemberEnvironment env,
+            MachineState machineState,
+            PeerState peerState,
+            Identities identities,
+            Supervision supervision) {
         this.context = context;
-        this.member = member;
+        this.env = env;
+        this.machineState = machineState;
+        this.peerState = peerState;
+        this.identities = identities;
         this.supervision = supervision;
         this.overflows = new LogOverflows(
                 () -> supervision.spawnOnce(
                         context,
                         "overflow",
-                        OverflowKeeper.create(member, context.getSelf()),
+                        OverflowKeeper.create(machineState, context.getSelf()),
                         BLOCKING,
                         () -> context.getSelf().tell(new RaftMember.FromOverflow(OverflowReply.Plain.LOST))),
-                member.settings().timing().electionTimeout().toMillis() / 3,
-                member.settings().limits().queues().batchBytes());
+                env.settings().timing().electionTimeout().toMillis() / 3,
+                env.settings().limits().queues().batchBytes());
     }
 
     void start(long to) {
@@ -59,7 +72,11 @@ final class SnapshotSenders {
             return;
         }
         ActorRef<SnapshotSender.Command> sender = supervision.spawnOnce(
-                context, "snapshot-sender", SnapshotSender.create(member, to, context.getSelf()), BLOCKING, () -> {
+                context,
+                "snapshot-sender",
+                SnapshotSender.create(env, machineState, peerState, identities, to, context.getSelf()),
+                BLOCKING,
+                () -> {
                     if (!Defect.SENDER_UNWATCHED.isOn()) {
                         context.getSelf().tell(new RaftCommand.SnapshotDelivered(to, 0, 0));
                     }
@@ -135,7 +152,7 @@ final class SnapshotSenders {
         byPeer.forEach((to, transfer) -> {
             long match = raft.matchIndex(to);
             boolean isInstalled = transfer.target() > 0 && match >= transfer.index();
-            if (isInstalled && overflows.advance(raft, to, match, member.clock().monotonicMillis())) {
+            if (isInstalled && overflows.advance(raft, to, match, env.clock().monotonicMillis())) {
                 waiting.add(to);
             }
         });

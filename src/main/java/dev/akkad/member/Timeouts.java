@@ -21,39 +21,39 @@ final class Timeouts {
 
     private Timeouts() {}
 
-    static Behavior<Check> create(MemberContext member) {
+    static Behavior<Check> create(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Check.INSTANCE, Duration.ZERO, INTERVAL);
             return Behaviors.receiveMessage(check -> {
-                refuseOverdue(member);
+                refuseOverdue(env, raftState, inFlight);
                 return Behaviors.same();
             });
         });
     }
 
-    static void refuseOverdue(MemberContext member) {
-        Pending pending = member.pending;
-        long timeout = member.settings().timing().requestTimeout().toMillis();
+    static void refuseOverdue(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
+        Pending pending = inFlight.pending;
+        long timeout = env.settings().timing().requestTimeout().toMillis();
         List<Pending.Kind> expired =
-                pending.expire(member.clock().monotonicMillis() - timeout, waiting -> reason(member, waiting));
+                pending.expire(env.clock().monotonicMillis() - timeout, waiting -> reason(env, raftState, waiting));
         for (int failed = Collections.frequency(expired, Pending.Kind.PROPOSAL) + pending.takeGivenUp();
                 failed > 0;
                 failed--) {
-            member.meters.raft().proposalsFailed.increment();
+            env.meters().raft().proposalsFailed.increment();
         }
         // Without a leader nobody takes from these queues.
         if (!Defect.EXPIRED_STAY_QUEUED.isOn()) {
-            member.proposals.keepOnly(proposal -> pending.isWaiting(proposal.id()));
-            member.reads.keepOnly(read -> pending.isWaiting(read.id()));
-            member.confirmedReads.keepOnly(pending::isWaiting);
+            inFlight.proposals.keepOnly(proposal -> pending.isWaiting(proposal.id()));
+            inFlight.reads.keepOnly(read -> pending.isWaiting(read.id()));
+            inFlight.confirmedReads.keepOnly(pending::isWaiting);
         }
     }
 
     /** Why a request was not answered in time, in etcd's words (semantics 9.2). */
-    static EtcdError reason(MemberContext member, Pending.Waiting waiting) {
-        RaftView view = member.raftView;
+    static EtcdError reason(MemberEnvironment env, RaftState raftState, Pending.Waiting waiting) {
+        RaftView view = raftState.view;
         long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();
-        long electionMillis = member.settings().timing().electionTimeout().toMillis();
+        long electionMillis = env.settings().timing().electionTimeout().toMillis();
         boolean crossedElection = beforeElection > 0 && beforeElection < 2 * electionMillis;
         return switch (waiting.kind()) {
             case LEASE -> view.leader() == 0 ? EtcdError.NO_LEADER : EtcdError.TIMEOUT;

@@ -34,6 +34,7 @@ final class Upkeeper {
     private boolean defragmenting;
 
     Upkeeper(
+            MaintenanceQueues maintenance,
             KeyspaceActor.Parts parts,
             Machine machine,
             CheckpointStore store,
@@ -45,7 +46,7 @@ final class Upkeeper {
         this.keyspace = keyspace;
         this.readers = parts.readers();
         this.reclaimer = parts.reclaimer();
-        this.rewritings = parts.member().rewritings;
+        this.rewritings = maintenance.rewritings;
     }
 
     /** A compaction was applied. @param previous compact revision before it */

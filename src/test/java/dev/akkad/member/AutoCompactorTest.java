@@ -64,18 +64,23 @@ final class AutoCompactorTest {
                 return nowMillis.get();
             }
         };
-        MemberContext member = new MemberContext(settings, () -> false, clock, () -> ++index, new SplittableRandom(1));
-        member.machine = machine;
+        MemberContext member =
+                MemberContext.create(settings, () -> false, clock, () -> ++index, new SplittableRandom(1));
+        member.machineState().machine = machine;
         lead(member, true);
         // Each look is over when the time at which it comes has passed.
         kit.spawn(
-                AutoCompactor.create(member, (request, reply) -> asked.getRef().tell(new Asked(request, reply))),
+                AutoCompactor.create(
+                        member.env(),
+                        member.raftState(),
+                        member.machineState(),
+                        (request, reply) -> asked.getRef().tell(new Asked(request, reply))),
                 DispatcherSelector.fromConfig("akka.test.calling-thread-dispatcher"));
         return member;
     }
 
     private static void lead(MemberContext member, boolean leads) {
-        member.raftView = new RaftView(1, leads ? SELF : SELF + 1, 1, 1, 0, false);
+        member.raftState().view = new RaftView(1, leads ? SELF : SELF + 1, 1, 1, 0, false);
     }
 
     private void writeUpTo(long revision) {

@@ -29,11 +29,11 @@ final class CorruptionChecksTest {
     private final MemberContext member = MemberContexts.of(SELF, sent);
     private final MemberNode node = new MemberNode(member);
     private final ReaderLane lane = new ReaderLane();
-    private final BehaviorTestKit<Reader.Command> reader = BehaviorTestKit.create(lane.reader(member));
+    private final BehaviorTestKit<Reader.Command> reader = BehaviorTestKit.create(lane.reader(member.forReaders()));
     private final BehaviorTestKit<CheckCommand> checks = BehaviorTestKit.create(CorruptionChecks.create(
-            member,
+            member.forChecks(),
             TestInbox.<GuardianCommand>create().getRef(),
-            new Readers(lane, List.of(lane), lane, member.pending),
+            new Readers(lane, List.of(lane), lane, member.inFlight().pending),
             node::linearize,
             node::raiseCorrupt));
 
@@ -47,7 +47,7 @@ final class CorruptionChecksTest {
     @Test
     void nobodyIsBlamedForBeingAheadOfAMachineThatWasReopened() {
         compareWith(machineAfter(5));
-        member.opened = machineAfter(2);
+        member.machineState().opened = machineAfter(2);
         assertThat(verdict()).isEmpty();
 
         compareWith(machineAfter(6));
@@ -68,9 +68,9 @@ final class CorruptionChecksTest {
 
     /** Up to the read barrier, after five puts here. */
     private void compareWith(Machine peer) {
-        member.machine = machineAfter(5);
-        member.opened = member.machine;
-        member.raftView = new RaftView(1, SELF, 0, 0, 0, false);
+        member.machineState().machine = machineAfter(5);
+        member.machineState().opened = member.machineState().machine;
+        member.raftState().view = new RaftView(1, SELF, 0, 0, 0, false);
         checks.run(CorruptionChecks.Timer.COMPARE);
         hash();
         HashQuestion question = (HashQuestion) sent.remove(0);
@@ -79,9 +79,10 @@ final class CorruptionChecksTest {
                 PEER,
                 HashAnswer.ofKeys(
                         question.correlation(), HashState.HASHED, kv.revision(), kv.hash(), kv.compactRevision())));
-        member.reads
+        member.inFlight()
+                .reads
                 .take(1, read -> 1, read -> true)
-                .forEach(read -> member.pending.complete(read.id(), new Outcome.Done(new Response.Done(1))));
+                .forEach(read -> member.inFlight().pending.complete(read.id(), new Outcome.Done(new Response.Done(1))));
         checks.runOne();
     }
 
@@ -92,7 +93,7 @@ final class CorruptionChecksTest {
 
     private List<Request> verdict() {
         hash();
-        return member.proposals.take(10, proposal -> 1, proposal -> true).stream()
+        return member.inFlight().proposals.take(10, proposal -> 1, proposal -> true).stream()
                 .map(proposal -> EntryCodec.decode(proposal.payload()).request())
                 .toList();
     }

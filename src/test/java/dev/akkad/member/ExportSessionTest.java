@@ -18,7 +18,7 @@ final class ExportSessionTest {
     private final ExportHandle handle = new ExportHandle(new Nobody(), closed -> {});
 
     private BehaviorTestKit<ExportCommand> started() {
-        return BehaviorTestKit.create(ExportSession.create(member, handle, () -> {}));
+        return BehaviorTestKit.create(ExportSession.create(member.env(), member.machineState(), handle, () -> {}));
     }
 
     /** Whoever spawned it may be held up for as long as the copy takes to open. */
@@ -43,7 +43,7 @@ final class ExportSessionTest {
     @Test
     void aStoreThatCannotBeReadFailsTheCopyAndSaysSo() {
         List<EtcdError> told = new ArrayList<>();
-        member.store(unreadable());
+        member.machineState().store(unreadable());
         ExportHandle copy = new ExportHandle(
                 new Nobody() {
                     @Override
@@ -52,7 +52,8 @@ final class ExportSessionTest {
                     }
                 },
                 closed -> {});
-        BehaviorTestKit<ExportCommand> session = BehaviorTestKit.create(ExportSession.create(member, copy, () -> {}));
+        BehaviorTestKit<ExportCommand> session =
+                BehaviorTestKit.create(ExportSession.create(member.env(), member.machineState(), copy, () -> {}));
 
         session.runOne();
 

@@ -25,10 +25,11 @@ final class FoundingCheckTest {
                 .mapToObj(id -> new MemberInfo(id, "m" + id, List.of("http://m" + id), List.of(), false))
                 .toList();
         member = MemberContexts.founding(SELF, infos, sent);
-        return BehaviorTestKit.create(FoundingCheck.create(member, guardian.getRef(), () -> {
-            founded = true;
-            return Behaviors.empty();
-        }));
+        return BehaviorTestKit.create(
+                FoundingCheck.create(member.env(), member.raftState(), member.peerState(), guardian.getRef(), () -> {
+                    founded = true;
+                    return Behaviors.empty();
+                }));
     }
 
     private static void askAgain(BehaviorTestKit<RaftCommand> check, int times) {
@@ -91,7 +92,7 @@ final class FoundingCheckTest {
     @Test
     void aRemovedMemberFoundsNothingWhateverTheOthersSay() {
         var check = check(3);
-        member.isRemoved = true;
+        member.raftState().isRemoved = true;
 
         check.run(new RaftCommand.PeerKnows(2, false));
         askAgain(check, MANY);

@@ -35,18 +35,19 @@ final class LeaderProofsTest {
 
     private void commit(Request... requests) {
         carryOut(new Input.Propose(Arrays.stream(requests)
-                .map(request -> EntryCodec.encode(member.nextId(), request))
+                .map(request -> EntryCodec.encode(member.env().nextId(), request))
                 .toList()));
     }
 
     private PendingRead read(LeaderProof proof) {
-        long id = member.nextId();
-        member.pending.register(new Pending.Waiting(id, Pending.Kind.READ, 0, answers::add));
+        long id = member.env().nextId();
+        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.READ, 0, answers::add));
         return new PendingRead(id, null, Caller.NOBODY, proof);
     }
 
     private List<PendingRead> waiting(PendingRead... reads) {
-        return proofs.answer(member, raft, new ConfirmedRound(raft.committed(), List.of(reads)));
+        return proofs.answer(
+                member.machineState(), member.inFlight(), raft, new ConfirmedRound(raft.committed(), List.of(reads)));
     }
 
     private PendingRead renewal(long lease) {
@@ -78,9 +79,9 @@ final class LeaderProofsTest {
         PendingRead again = renewal(LEASE);
         assertThat(waiting(other, again)).containsExactly(other, again);
 
-        member.appliedIndex = raft.committed() - 1;
+        member.machineState().appliedIndex = raft.committed() - 1;
         assertThat(waiting(other, renewal(LEASE))).containsExactly(other);
-        member.appliedIndex = raft.committed();
+        member.machineState().appliedIndex = raft.committed();
         assertThat(waiting(renewal(OTHER))).isEmpty();
 
         assertThat(answers).hasSize(2);

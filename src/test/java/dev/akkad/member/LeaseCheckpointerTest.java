@@ -115,7 +115,7 @@ final class LeaseCheckpointerTest {
 
     @Test
     void aRenewalIsNotAnsweredInATermThatTheManagerHasNotHeardOf() {
-        member.raftView = new RaftView(term + 2, SELF, 0, 0, 0, false);
+        member.raftState().view = new RaftView(term + 2, SELF, 0, 0, 0, false);
         renew();
         assertThat(renewals).isEmpty();
     }
@@ -136,7 +136,7 @@ final class LeaseCheckpointerTest {
     void besideTheFirstReleaseCheckpointsAreOnlyCleared() {
         pass(10);
         commit();
-        member.protocols.told(8, Protocol.FIRST.number());
+        member.peerState().protocols.told(8, Protocol.FIRST.number());
         pass(20);
         assertThat(commit()).isZero();
         renew();
@@ -165,24 +165,25 @@ final class LeaseCheckpointerTest {
         var upkeep = new MemberSettings.Upkeep(false, Duration.ZERO, Duration.ZERO, 1, Duration.ZERO, 0, interval);
         member = MemberContexts.of(SELF, new ArrayList<>(), clock, upkeep);
         machine.skip(machine.appliedIndex() + 1, ++term);
-        member.machine = machine;
-        member.appliedIndex = machine.appliedIndex();
-        member.raftView = new RaftView(term, SELF, 0, 0, 0, false);
+        member.machineState().machine = machine;
+        member.machineState().appliedIndex = machine.appliedIndex();
+        member.raftState().view = new RaftView(term, SELF, 0, 0, 0, false);
         restartManager(established);
     }
 
     private void restartManager(boolean established) {
         TestInbox<GuardianCommand> guardian = TestInbox.create();
-        manager = BehaviorTestKit.create(LeaseManager.create(member, guardian.getRef(), raft.getRef()));
+        manager = BehaviorTestKit.create(LeaseManager.create(member.forLeases(), guardian.getRef(), raft.getRef()));
         manager.run(new LeaseCommand.LeadershipChanged(term, true, established));
         manager.run(new LeaseCommand.Facts(machine.leases()));
         settle();
     }
 
     private void settle() {
-        member.reads
+        member.inFlight()
+                .reads
                 .take(100, read -> 1, read -> true)
-                .forEach(read -> member.pending.complete(read.id(), new Outcome.Done(new Response.Done(1))));
+                .forEach(read -> member.inFlight().pending.complete(read.id(), new Outcome.Done(new Response.Done(1))));
         while (manager.selfInbox().hasMessages()) {
             manager.runOne();
         }
@@ -216,14 +217,14 @@ final class LeaseCheckpointerTest {
         EntryCodec.Decoded entry = EntryCodec.decode(payload);
         Outcome outcome =
                 machine.apply(machine.appliedIndex() + 1, term, entry.request()).outcome();
-        member.appliedIndex = machine.appliedIndex();
-        member.pending.complete(entry.requestId(), outcome);
+        member.machineState().appliedIndex = machine.appliedIndex();
+        member.inFlight().pending.complete(entry.requestId(), outcome);
         settle();
     }
 
     private long register(List<Outcome> answers) {
-        long id = member.nextId();
-        member.pending.register(new Pending.Waiting(id, Pending.Kind.LEASE, nowMillis, answers::add));
+        long id = member.env().nextId();
+        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.LEASE, nowMillis, answers::add));
         return id;
     }
 

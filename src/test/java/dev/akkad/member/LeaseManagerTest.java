@@ -58,7 +58,7 @@ final class LeaseManagerTest {
     private ActorRef<LeaseCommand> leases = nextLife();
 
     private ActorRef<LeaseCommand> nextLife() {
-        return kit.spawn(LeaseManager.create(member, guardian.ref(), raft.ref()));
+        return kit.spawn(LeaseManager.create(member.forLeases(), guardian.ref(), raft.ref()));
     }
 
     @AfterEach
@@ -67,7 +67,7 @@ final class LeaseManagerTest {
     }
 
     private void leads(boolean established) {
-        member.raftView = new RaftView(TERM, SELF, 0, 0, 0, false);
+        member.raftState().view = new RaftView(TERM, SELF, 0, 0, 0, false);
         leases.tell(new LeaseCommand.LeadershipChanged(TERM, true, established));
     }
 
@@ -93,8 +93,8 @@ final class LeaseManagerTest {
     }
 
     private long register(TestProbe<Outcome> probe) {
-        long id = member.nextId();
-        member.pending.register(new Pending.Waiting(id, Pending.Kind.LEASE, 0, probe.ref()::tell));
+        long id = member.env().nextId();
+        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.LEASE, 0, probe.ref()::tell));
         return id;
     }
 
@@ -104,11 +104,11 @@ final class LeaseManagerTest {
     }
 
     private List<PendingRead> asked() {
-        return member.reads.take(100, read -> 1, read -> true);
+        return member.inFlight().reads.take(100, read -> 1, read -> true);
     }
 
     private void confirm() {
-        asked().forEach(read -> member.pending.complete(read.id(), new Outcome.Done(new Response.Done(1))));
+        asked().forEach(read -> member.inFlight().pending.complete(read.id(), new Outcome.Done(new Response.Done(1))));
         listed();
     }
 
@@ -213,11 +213,11 @@ final class LeaseManagerTest {
         leads(true);
         knowsALease(3);
         TestProbe<LeaseCommand> former = kit.createTestProbe();
-        member.leaseWork.servedBy(former.ref());
-        member.leaseWork.ask(new LeaseCommand.KeepAlive(register(client), LEASE, 1));
+        member.leaseWork().servedBy(former.ref());
+        member.leaseWork().ask(new LeaseCommand.KeepAlive(register(client), LEASE, 1));
         former.expectMessageClass(LeaseCommand.KeepAlive.class);
 
-        member.leaseWork.servedBy(leases);
+        member.leaseWork().servedBy(leases);
         listed();
         confirm();
 
@@ -232,8 +232,8 @@ final class LeaseManagerTest {
         renew();
         Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         machine.apply(1, TERM, Asker.NOBODY, new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false));
-        member.machine = machine;
-        assertThat(member.revision()).isEqualTo(2);
+        member.machineState().machine = machine;
+        assertThat(member.machineState().revision()).isEqualTo(2);
 
         confirm();
 

@@ -24,13 +24,13 @@ final class LostProposalsTest {
     private static final long NEW_LEADER = 3;
 
     private final MemberContext member = MemberContexts.of(SELF, new ArrayList<>());
-    private final LostProposals lost = new LostProposals(member);
+    private final LostProposals lost = new LostProposals(member.inFlight());
     private final Raft raft = follower();
 
     private Raft follower() {
         RaftLog log = new RaftLog();
         log.apply(new RaftEvent.Bootstrapped(Membership.ofVoters(List.of(SELF, OLD_LEADER, NEW_LEADER))));
-        return Raft.recover(RaftTuning.of(member.settings()), new SplittableRandom(1), log, 0);
+        return Raft.recover(RaftTuning.of(member.env().settings()), new SplittableRandom(1), log, 0);
     }
 
     private static Bytes payload(long id) {
@@ -50,14 +50,14 @@ final class LostProposalsTest {
     }
 
     private void propose(long id, long term) {
-        member.pending.register(new Pending.Waiting(id, Pending.Kind.PROPOSAL, 0, outcome -> {}));
+        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.PROPOSAL, 0, outcome -> {}));
         Proposal proposal = new Proposal(id, payload(id));
-        assertThat(member.pending.handOver(new Pending.Handed(proposal, term, raft.committed())))
+        assertThat(member.inFlight().pending.handOver(new Pending.Handed(proposal, term, raft.committed())))
                 .isTrue();
     }
 
     private Stream<Long> waiting() {
-        return member.proposals.take(Integer.MAX_VALUE, each -> 1, each -> true).stream()
+        return member.inFlight().proposals.take(Integer.MAX_VALUE, each -> 1, each -> true).stream()
                 .map(Proposal::id);
     }
 

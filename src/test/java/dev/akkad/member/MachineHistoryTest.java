@@ -35,7 +35,9 @@ final class MachineHistoryTest {
         CompletableFuture<HistoryReader.Result> result = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             Supervision supervision = new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {});
-            HistoryReader history = new MachineHistory(member, Readers.spawn(context, member, supervision));
+            HistoryReader history = new MachineHistory(
+                    member.machineState(),
+                    Readers.spawn(context, member.forReaders(), member.readerLanes(), supervision));
             history.read(new HistoryReader.Request(EVENTS, from, to, 100, 1 << 20), result::complete);
             return Behaviors.empty();
         }));
@@ -47,7 +49,7 @@ final class MachineHistoryTest {
     void nothingIsPassedOverThatTheMachineHasNotComeTo() throws Exception {
         Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         machine.apply(1, 1, new Request.Put(KEY, Bytes.EMPTY, 0, false, false, false));
-        member.machine = machine;
+        member.machineState().machine = machine;
 
         assertThat(read(2, 9)).isInstanceOfSatisfying(HistoryReader.Read.class, found -> {
             assertThat(found.events()).hasSize(1);

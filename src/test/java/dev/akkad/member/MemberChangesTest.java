@@ -36,7 +36,8 @@ final class MemberChangesTest {
     private final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
     private final List<PeerMessage> sent = new ArrayList<>();
     private final MemberContext member = member();
-    private final MemberChanges changes = new MemberChanges(member, guardian.getRef());
+    private final MemberChanges changes =
+            new MemberChanges(member.env(), member.machineState(), member.peerState(), guardian.getRef());
     private final Raft raft = raft();
 
     @AfterEach
@@ -46,7 +47,7 @@ final class MemberChangesTest {
 
     private MemberContext member() {
         MemberContext made = MemberContexts.of(SELF, sent);
-        made.machine = machine;
+        made.machineState().machine = machine;
         return made;
     }
 
@@ -185,7 +186,7 @@ final class MemberChangesTest {
     void whoDoesNotLeadForgetsWhatItWasAsked() {
         RaftLog log = new RaftLog();
         log.apply(new RaftEvent.Bootstrapped(Membership.ofVoters(List.of(SELF, PEER))));
-        Raft follower = Raft.recover(RaftTuning.of(member.settings()), new SplittableRandom(1), log, 0);
+        Raft follower = Raft.recover(RaftTuning.of(member.env().settings()), new SplittableRandom(1), log, 0);
         changes.ask(PEER, asked(5, Kind.REMOVE, 9));
 
         assertThat(changes.next(follower)).isNull();

@@ -1,5 +1,7 @@
 package dev.akkad.member;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.auth.AuthSettings;
@@ -72,8 +74,8 @@ final class MemberContexts {
     static Raft loneRaft(MemberContext member) {
         RaftLog log = new RaftLog();
         log.apply(new RaftEvent.Bootstrapped(
-                Membership.ofVoters(List.of(member.settings().memberId()))));
-        return Raft.recover(RaftTuning.of(member.settings()), new SplittableRandom(1), log, 0);
+                Membership.ofVoters(List.of(member.env().settings().memberId()))));
+        return Raft.recover(RaftTuning.of(member.env().settings()), new SplittableRandom(1), log, 0);
     }
 
     /** @param sent gets every message to another member */
@@ -114,8 +116,8 @@ final class MemberContexts {
     private static MemberContext of(MemberSettings settings, List<PeerMessage> sent, Clock clock) {
         AtomicLong ids = new AtomicLong();
         MemberContext made =
-                new MemberContext(settings, () -> false, clock, ids::incrementAndGet, new SplittableRandom(1));
-        made.transport(new PeerTransport() {
+                MemberContext.create(settings, () -> false, clock, ids::incrementAndGet, new SplittableRandom(1));
+        made.peerState().transport(new PeerTransport() {
             @Override
             public void send(long to, Lane lane, Bytes payload) {
                 try {
@@ -132,5 +134,10 @@ final class MemberContexts {
             public void resolve(long to, String peerUrl) {}
         });
         return made;
+    }
+
+    static Behavior<SnapshotReceiverCommand> snapshotReceiver(
+            MemberContext member, MemberPorts.Incoming incoming, ActorRef<RaftCommand> raft) {
+        return SnapshotReceiver.create(member.env(), member.peerState(), member.identities(), incoming, raft);
     }
 }

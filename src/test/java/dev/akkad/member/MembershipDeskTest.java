@@ -27,7 +27,13 @@ final class MembershipDeskTest {
     private final TestProbe<Outcome> client = kit.createTestProbe();
     private final List<PeerMessage> sent = new CopyOnWriteArrayList<>();
     private final MemberContext member = MemberContexts.of(SELF, sent);
-    private final ActorRef<ForwarderCommand> desk = kit.spawn(MembershipDesk.create(member, raft.ref()));
+    private final ActorRef<ForwarderCommand> desk = kit.spawn(MembershipDesk.create(
+            member.env(),
+            member.raftState(),
+            member.machineState(),
+            member.inFlight(),
+            member.peerState(),
+            raft.ref()));
     private volatile boolean isWanted = true;
 
     @AfterEach
@@ -36,11 +42,11 @@ final class MembershipDeskTest {
     }
 
     private void leads(long leader) {
-        member.raftView = new RaftView(1, leader, 0, 0, 0, false);
+        member.raftState().view = new RaftView(1, leader, 0, 0, 0, false);
     }
 
     private void ask() {
-        member.changes.register(new ChangeRequests.Waiting(ID, REMOVAL, true, 3, 0, new Reply<>() {
+        member.inFlight().changes.register(new ChangeRequests.Waiting(ID, REMOVAL, true, 3, 0, new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
                 client.ref().tell(outcome);
@@ -62,7 +68,7 @@ final class MembershipDeskTest {
         client.awaitAssert(() -> assertThat(sent)
                 .hasSizeGreaterThan(2)
                 .allSatisfy(message -> assertThat(message).isEqualTo(ASKED)));
-        member.changes.complete(ID, new Outcome.Refused(EtcdError.MEMBER_NOT_FOUND));
+        member.inFlight().changes.complete(ID, new Outcome.Refused(EtcdError.MEMBER_NOT_FOUND));
 
         client.expectMessage(new Outcome.Refused(EtcdError.MEMBER_NOT_FOUND));
     }
@@ -88,16 +94,16 @@ final class MembershipDeskTest {
     @Test
     void aRefusalCountsOnceAllIsAppliedHereThatTheLeaderHadApplied() {
         leads(LEADER);
-        member.appliedIndex = 9;
+        member.machineState().appliedIndex = 9;
         ask();
         desk.tell(new ForwarderCommand.Refused(new PeerMessage.ChangeRefused(ID, EtcdError.MEMBER_NOT_FOUND, 10)));
         desk.tell(ForwarderCommand.Look.NOW);
         client.expectNoMessage();
 
-        member.appliedIndex = 10;
+        member.machineState().appliedIndex = 10;
 
         client.expectMessage(new Outcome.Refused(EtcdError.MEMBER_NOT_FOUND));
-        assertThat(member.changes.wanted()).isEmpty();
+        assertThat(member.inFlight().changes.wanted()).isEmpty();
     }
 
     @Test
@@ -107,7 +113,7 @@ final class MembershipDeskTest {
         client.awaitAssert(() -> assertThat(sent).contains(ASKED));
 
         isWanted = false;
-        member.changes.register(new ChangeRequests.Waiting(ID + 1, REMOVAL, true, 3, 0, outcome -> {}));
+        member.inFlight().changes.register(new ChangeRequests.Waiting(ID + 1, REMOVAL, true, 3, 0, outcome -> {}));
 
         client.awaitAssert(() -> assertThat(sent).anyMatch(MembershipDeskTest::isTheSecond));
         sent.clear();

@@ -45,8 +45,8 @@ final class OpeningTest {
                     new AuthRequest.Enable());
             changes.forEach(change -> machine.apply(machine.appliedIndex() + 1, 1, Asker.NOBODY, change));
         }
-        member.machine = machine;
-        member.opening.opened();
+        member.machineState().machine = machine;
+        member.opening().opened();
     }
 
     @Test
@@ -68,21 +68,21 @@ final class OpeningTest {
     void whatWasAskedBeforeIsCarriedOut() {
         node.submit(GET, answers::add);
         node.as(Caller.of(null, "somebody")).submit(GET, answers::add);
-        assertThat(member.reads.isEmpty()).isTrue();
+        assertThat(member.inFlight().reads.isEmpty()).isTrue();
 
         open(false);
 
-        assertThat(member.reads.take(9, read -> 1, read -> true)).hasSize(2);
+        assertThat(member.inFlight().reads.take(9, read -> 1, read -> true)).hasSize(2);
         assertThat(answers).isEmpty();
     }
 
     @Test
     void whoWaitsTooLongAndWhoWaitsWhenTheMemberStopsIsTold() {
         node.submit(GET, answers::add);
-        member.pending.expire(0, waiting -> EtcdError.TIMEOUT);
+        member.inFlight().pending.expire(0, waiting -> EtcdError.TIMEOUT);
         node.submit(GET, answers::add);
-        member.stopping = true;
-        member.pending.failAll(EtcdError.STOPPED);
+        member.inFlight().stopping = true;
+        member.inFlight().pending.failAll(EtcdError.STOPPED);
         node.submit(GET, answers::add);
         open(false);
 
@@ -91,7 +91,7 @@ final class OpeningTest {
                         new Outcome.Refused(EtcdError.TIMEOUT),
                         new Outcome.Refused(EtcdError.STOPPED),
                         new Outcome.Refused(EtcdError.STOPPED));
-        assertThat(member.reads.isEmpty()).isTrue();
+        assertThat(member.inFlight().reads.isEmpty()).isTrue();
     }
 
     @Test
@@ -110,7 +110,7 @@ final class OpeningTest {
 
         open(false);
 
-        assertThat(member.reads.isEmpty()).isTrue();
+        assertThat(member.inFlight().reads.isEmpty()).isTrue();
         assertThat(answers).isEmpty();
     }
 
@@ -131,16 +131,16 @@ final class OpeningTest {
             kit.spawn(Behaviors.setup(context -> {
                 WatchSessions.spawn(
                         context,
-                        member.watches,
+                        member.watches(),
                         (request, reply) -> {},
                         WatchSettings.of(Duration.ofMinutes(10), 1 << 20),
                         () -> 0,
-                        member.meters.watches(),
+                        member.env().meters().watches(),
                         new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {}));
                 return Behaviors.empty();
             }));
             WatchHub hub = new WatchHub(1, -1, event -> null);
-            member.watches.tell(new HubStarted(hub::handle, hub.token()));
+            member.watches().tell(new HubStarted(hub::handle, hub.token()));
             WatchStream stream = node.as(Caller.NOBODY).openWatch(new WatchListener() {
                 @Override
                 public void onResponse(WatchResponse response) {

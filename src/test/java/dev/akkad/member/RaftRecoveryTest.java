@@ -30,7 +30,12 @@ final class RaftRecoveryTest {
     private Membership recover(RaftLog log) {
         List<Membership> running = new ArrayList<>();
         var actor = BehaviorTestKit.create(RaftRecovery.create(
-                member, TestInbox.<GuardianCommand>create().getRef(), written::addAll, recovered -> {
+                member.env(),
+                member.raftState(),
+                member.peerState(),
+                TestInbox.<GuardianCommand>create().getRef(),
+                written::addAll,
+                recovered -> {
                     running.add(recovered.membership());
                     return Behaviors.empty();
                 }));
@@ -55,7 +60,12 @@ final class RaftRecoveryTest {
     @Test
     void whoDiesBeforeItIsWrittenIsForcedAgain() {
         var actor = BehaviorTestKit.create(RaftRecovery.create(
-                member, TestInbox.<GuardianCommand>create().getRef(), written::addAll, recovered -> Behaviors.empty()));
+                member.env(),
+                member.raftState(),
+                member.peerState(),
+                TestInbox.<GuardianCommand>create().getRef(),
+                written::addAll,
+                recovered -> Behaviors.empty()));
         actor.run(new RaftMember.FromJournal(new JournalReply.Recovered(logOf(SELF, 2L, 3L))));
 
         assertThat(recover(logOf(SELF, 2L, 3L))).isEqualTo(Membership.ofVoters(List.of(SELF)));

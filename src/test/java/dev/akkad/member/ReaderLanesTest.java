@@ -39,11 +39,14 @@ final class ReaderLanesTest {
 
     @BeforeEach
     void list() throws Exception {
-        member.machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
+        member.machineState().machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         CompletableFuture<Readers> spawned = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             spawned.complete(Readers.spawn(
-                    context, member, new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {})));
+                    context,
+                    member.forReaders(),
+                    member.readerLanes(),
+                    new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {})));
             return Behaviors.empty();
         }));
         readers = spawned.get();
@@ -72,7 +75,7 @@ final class ReaderLanesTest {
 
     @Test
     void aReadOfFewKeysDoesNotWaitForAnyList() throws Exception {
-        member.pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, answer::complete));
+        member.inFlight().pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, answer::complete));
 
         readers.read(List.of(new PendingRead(1, null)));
 

@@ -14,7 +14,7 @@ final class ReaderTest {
     private int read;
 
     private BehaviorTestKit<Reader.Command> started() {
-        return BehaviorTestKit.create(Reader.create(member, work));
+        return BehaviorTestKit.create(Reader.create(member.forReaders(), work));
     }
 
     /** Somebody waits for it, and would wait for ever. */

@@ -21,17 +21,18 @@ final class ReclaimerTest {
     private List<Outcome> outcomes(@Nullable IOException failure) {
         List<Outcome> told = new ArrayList<>();
         for (long id = 1; id <= 2; id++) {
-            member.pending.register(new Pending.Waiting(id, Pending.Kind.PROPOSAL, 0, told::add));
+            member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.PROPOSAL, 0, told::add));
         }
         MemberPorts.Reclaim work = () -> {
             if (failure != null) {
                 throw failure;
             }
         };
-        BehaviorTestKit<ReclaimCommand> reclaimer = BehaviorTestKit.create(Reclaimer.create(member, work, () -> {}));
+        BehaviorTestKit<ReclaimCommand> reclaimer = BehaviorTestKit.create(Reclaimer.create(
+                member.env(), member.machineState(), member.inFlight(), member.maintenance(), work, () -> {}));
 
         ReclaimCommand.Defragment rewriting = new ReclaimCommand.Defragment(List.of(1L, 2L), keyspace.getRef());
-        member.rewritings.add(rewriting);
+        member.maintenance().rewritings.add(rewriting);
         reclaimer.run(rewriting);
         reclaimer.run(rewriting);
 

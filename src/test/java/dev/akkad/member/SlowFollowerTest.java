@@ -65,8 +65,8 @@ final class SlowFollowerTest {
     void lead() throws IOException {
         data = DataDir.open(directory);
         data.found(new Identity(1, LEADER, "m"));
-        member.store(data.openStore());
-        keeper = BehaviorTestKit.create(OverflowKeeper.create(member, shell.getRef()));
+        member.machineState().store(data.openStore());
+        keeper = BehaviorTestKit.create(OverflowKeeper.create(member.machineState(), shell.getRef()));
         overflows = new LogOverflows(keeper::getRef, REPEAT_MILLIS, 1 << 20);
         carryOut(leader, leader.step(Input.Campaign.INSTANCE));
         deliverAll();
@@ -75,7 +75,7 @@ final class SlowFollowerTest {
 
     @AfterEach
     void close() throws IOException {
-        member.closeStore();
+        member.machineState().closeStore();
         data.close();
     }
 

@@ -33,8 +33,8 @@ final class SnapshotReceiverTest {
             @Override
             public void discard(Set<Long> wanted) {}
         };
-        BehaviorTestKit<SnapshotReceiverCommand> receiver =
-                BehaviorTestKit.create(SnapshotReceiver.create(MemberContexts.of(1, sent), full, raft.getRef()));
+        BehaviorTestKit<SnapshotReceiverCommand> receiver = BehaviorTestKit.create(
+                MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), full, raft.getRef()));
         List<Long> waited = new ArrayList<>();
         for (int attempt = 1; attempt <= 5; attempt++) {
             int index = attempt;
@@ -55,7 +55,7 @@ final class SnapshotReceiverTest {
     @Test
     void aDiscardSparesWhatCameAfterItWasSentAlsoAcrossARestart() {
         Directories disk = new Directories();
-        var behavior = SnapshotReceiver.create(MemberContexts.of(1, sent), disk, raft.getRef());
+        var behavior = MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), disk, raft.getRef());
         BehaviorTestKit<SnapshotReceiverCommand> first = BehaviorTestKit.create(behavior);
         for (long index : List.of(10, 20, 30)) {
             first.run(new SnapshotReceiverCommand.Chunk(

@@ -38,7 +38,7 @@ final class SnapshotSenderTest {
 
     @AfterEach
     void close() throws IOException {
-        leader.closeStore();
+        leader.machineState().closeStore();
         data.close();
     }
 
@@ -70,16 +70,17 @@ final class SnapshotSenderTest {
         data = DataDir.open(directory);
         data.found(new Identity(1, LEADER, "m"));
         CheckpointStore store = data.openStore();
-        leader.store(store);
+        leader.machineState().store(store);
         for (int i = 0; i < values; i++) {
             store.put(MachineStore.Bucket.META, Bytes.utf8("k" + i), Bytes.wrap(new byte[100_000]));
         }
         store.applied(INDEX, 1);
         store.write(store.seal());
-        sender = BehaviorTestKit.create(SnapshotSender.create(leader, FOLLOWER, raft.getRef()));
+        sender = BehaviorTestKit.create(SnapshotSender.create(
+                leader.env(), leader.machineState(), leader.peerState(), leader.identities(), FOLLOWER, raft.getRef()));
         sender.runOne();
         Effect.TimerScheduled<?> timer = sender.expectEffectClass(Effect.TimerScheduled.class);
-        assertThat(timer.duration()).isEqualTo(leader.settings().timing().electionTimeout());
+        assertThat(timer.duration()).isEqualTo(leader.env().settings().timing().electionTimeout());
         silence = (SnapshotSender.Command) timer.msg();
     }
 
@@ -94,7 +95,7 @@ final class SnapshotSenderTest {
             public void discard(Set<Long> wanted) {}
         };
         var receiver = BehaviorTestKit.create(
-                SnapshotReceiver.create(MemberContexts.of(FOLLOWER, wire), incoming, raft.getRef()));
+                MemberContexts.snapshotReceiver(MemberContexts.of(FOLLOWER, wire), incoming, raft.getRef()));
         while (!wire.isEmpty() && sender.isAlive()) {
             PeerMessage message = wire.remove(0);
             if (message instanceof PeerMessage.SnapshotChunk chunk) {

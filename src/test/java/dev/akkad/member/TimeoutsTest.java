@@ -19,28 +19,31 @@ final class TimeoutsTest {
     private final MemberContext member = MemberContexts.of(SELF, new ArrayList<>());
 
     private void lead() {
-        member.raftView = new RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
+        member.raftState().view = new RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
     }
 
     private EtcdError reason(Pending.Kind kind, long startedMillis) {
-        return Timeouts.reason(member, new Pending.Waiting(1, kind, startedMillis, outcome -> {}));
+        return Timeouts.reason(
+                member.env(), member.raftState(), new Pending.Waiting(1, kind, startedMillis, outcome -> {}));
     }
 
     @Test
     void whatHasTimedOutLeavesItsQueueWithoutALeader() {
-        member.pending.register(new Pending.Waiting(1, Pending.Kind.PROPOSAL, -LONG_AFTER, 100, outcome -> {}));
-        member.pending.register(new Pending.Waiting(2, Pending.Kind.READ, -LONG_AFTER, outcome -> {}));
-        member.pending.register(new Pending.Waiting(3, Pending.Kind.PROPOSAL, 0, 10, outcome -> {}));
-        member.proposals.putBack(new Proposal(1, Bytes.EMPTY));
-        member.reads.putBack(new PendingRead(2, null));
-        member.proposals.putBack(new Proposal(3, Bytes.EMPTY));
+        member.inFlight()
+                .pending
+                .register(new Pending.Waiting(1, Pending.Kind.PROPOSAL, -LONG_AFTER, 100, outcome -> {}));
+        member.inFlight().pending.register(new Pending.Waiting(2, Pending.Kind.READ, -LONG_AFTER, outcome -> {}));
+        member.inFlight().pending.register(new Pending.Waiting(3, Pending.Kind.PROPOSAL, 0, 10, outcome -> {}));
+        member.inFlight().proposals.putBack(new Proposal(1, Bytes.EMPTY));
+        member.inFlight().reads.putBack(new PendingRead(2, null));
+        member.inFlight().proposals.putBack(new Proposal(3, Bytes.EMPTY));
 
-        Timeouts.refuseOverdue(member);
+        Timeouts.refuseOverdue(member.env(), member.raftState(), member.inFlight());
 
-        assertThat(member.proposals.size()).isOne();
-        assertThat(member.reads.size()).isZero();
-        assertThat(member.pending.bytes()).isEqualTo(10);
-        assertThat(member.meters.raft().proposalsFailed).hasValue(1);
+        assertThat(member.inFlight().proposals.size()).isOne();
+        assertThat(member.inFlight().reads.size()).isZero();
+        assertThat(member.inFlight().pending.bytes()).isEqualTo(10);
+        assertThat(member.env().meters().raft().proposalsFailed).hasValue(1);
     }
 
     @Test

@@ -1,0 +1,17 @@
+package dev.akkad.member;
+
+import dev.akkad.member.meter.MemberMeters;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * A member's settings and meters, and its sources of time, randomness and ids, which the simulation replaces.
+ *
+ * @param ids request ids that no other member and no earlier process of this one has used
+ */
+record MemberEnvironment(
+        MemberSettings settings, Clock clock, RandomGenerator random, LongSupplier ids, MemberMeters meters) {
+    long nextId() {
+        return ids.getAsLong();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.akkad.member;
+
+import org.jspecify.annotations.Nullable;
+
+/** The transport to the other members, and what is known of them. Thread-safe; outlives every actor. */
+final class PeerState {
+    final Connections connections = new Connections();
+
+    final Protocols protocols = new Protocols();
+
+    /** Hash of the snapshot that the data directory was restored from, 0 = none. */
+    volatile long source;
+
+    private volatile @Nullable PeerTransport transport;
+
+    /** There before the first actor starts; a rebuilt actor system brings its own. */
+    PeerTransport transport() {
+        PeerTransport current = transport;
+        if (current == null) {
+            throw new IllegalStateException("no transport before the actor system");
+        }
+        return current;
+    }
+
+    void transport(PeerTransport started) {
+        transport = started;
+    }
+}
