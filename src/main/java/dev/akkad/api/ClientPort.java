@@ -1,5 +1,11 @@
 package dev.akkad.api;
 
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.http2.Doorkeeper;
+import dev.akkad.api.http2.GuardedTransport;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.metrics.RuntimeMetrics;
 import dev.akkad.member.Member;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

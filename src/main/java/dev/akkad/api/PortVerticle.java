@@ -1,6 +1,20 @@
 package dev.akkad.api;
 
-import dev.akkad.api.ListenAddress.Option;
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.Drain;
+import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.call.ListenAddress.Option;
+import dev.akkad.api.call.Loop;
+import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.http.HttpPages;
+import dev.akkad.api.http.WebSocketChannel;
+import dev.akkad.api.http2.Doorkeeper;
+import dev.akkad.api.http2.GrpcConnection;
+import dev.akkad.api.http2.GrpcRouter;
+import dev.akkad.api.http2.ListenTls;
+import dev.akkad.api.http2.ListenTlsOptions;
+import dev.akkad.api.http2.RejectionLog;
+import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.Member;
 import dev.akkad.tls.TlsContext;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,10 +1,27 @@
 package dev.akkad.api;
 
-import dev.akkad.api.GrpcMethod.Bidi;
-import dev.akkad.api.GrpcMethod.Learners;
-import dev.akkad.api.GrpcMethod.ServerStream;
-import dev.akkad.api.GrpcMethod.Unary;
-import dev.akkad.api.GrpcMethod.UnaryHandler;
+import dev.akkad.api.call.GrpcMethod;
+import dev.akkad.api.call.GrpcMethod.Bidi;
+import dev.akkad.api.call.GrpcMethod.Learners;
+import dev.akkad.api.call.GrpcMethod.ServerStream;
+import dev.akkad.api.call.GrpcMethod.Unary;
+import dev.akkad.api.call.GrpcMethod.UnaryHandler;
+import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.service.AuthCalls;
+import dev.akkad.api.service.ClusterCalls;
+import dev.akkad.api.service.DowngradeCalls;
+import dev.akkad.api.service.ElectionCalls;
+import dev.akkad.api.service.HealthCalls;
+import dev.akkad.api.service.KeepAliveStream;
+import dev.akkad.api.service.KvCalls;
+import dev.akkad.api.service.LeaseCalls;
+import dev.akkad.api.service.LockCalls;
+import dev.akkad.api.service.MaintenanceCalls;
+import dev.akkad.api.service.ObserveCall;
+import dev.akkad.api.service.RangeStreamCall;
+import dev.akkad.api.service.SnapshotCall;
+import dev.akkad.api.service.WatchCall;
 import java.util.Map;
 
 /** What is served; every other method of the API answers UNIMPLEMENTED. */

@@ -5,14 +5,14 @@ import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
-import dev.akkad.ctl.h2.Loops;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoParse;
 import dev.akkad.input.TypedPaths;
-import dev.akkad.server.StartupException;
+import dev.akkad.server.config.StartupException;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member's side of the {@link dev.akkad.server.DiscoveryService}: the first to register are the cluster. */
+/** A member's side of the {@link dev.akkad.server.config.DiscoveryService}: the first to register are the cluster. */
 public final class DiscoveryClient {
     private static final Logger LOG = LoggerFactory.getLogger(DiscoveryClient.class);
     private static final Duration PAUSE = Duration.ofMillis(500);

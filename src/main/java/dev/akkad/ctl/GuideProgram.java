@@ -5,7 +5,7 @@ import dev.akkad.ctl.cli.Completion;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.input.Suggestions;
-import dev.akkad.server.FlagText;
+import dev.akkad.server.config.FlagText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package dev.akkad.ctl;
 
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Invocation;
-import dev.akkad.ctl.snapshot.RestoreCommand;
-import dev.akkad.ctl.snapshot.StatusCommand;
+import dev.akkad.ctl.utl.RestoreCommand;
+import dev.akkad.ctl.utl.StatusCommand;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

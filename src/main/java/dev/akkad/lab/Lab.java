@@ -2,12 +2,12 @@ package dev.akkad.lab;
 
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.MemberNode;
-import dev.akkad.member.MemberPorts;
-import dev.akkad.member.PeerTransport;
-import dev.akkad.member.Surroundings;
-import dev.akkad.member.Victim;
-import dev.akkad.store.JournalLog;
+import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.node.Surroundings;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.Victim;
+import dev.akkad.store.journal.JournalLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;

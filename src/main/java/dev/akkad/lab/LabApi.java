@@ -1,7 +1,7 @@
 package dev.akkad.lab;
 
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.Victim;
+import dev.akkad.member.supervision.Victim;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

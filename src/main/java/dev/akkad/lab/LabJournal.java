@@ -1,6 +1,6 @@
 package dev.akkad.lab;
 
-import dev.akkad.store.JournalLog;
+import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
 import java.util.List;
 

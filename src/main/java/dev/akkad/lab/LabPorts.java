@@ -2,10 +2,10 @@ package dev.akkad.lab;
 
 import akka.actor.typed.Behavior;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.Interception;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.MemberPorts;
-import dev.akkad.member.Victim;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.supervision.Victim;
 import dev.akkad.store.CheckpointStore;
 import java.io.IOException;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.Victim;
+import dev.akkad.member.supervision.Victim;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package dev.akkad.lab;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.PeerTransport;
+import dev.akkad.member.remote.PeerTransport;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package dev.akkad.lab;
 
-import dev.akkad.member.Victim;
+import dev.akkad.member.supervision.Victim;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;

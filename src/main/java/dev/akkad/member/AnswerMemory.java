@@ -92,12 +92,12 @@ public final class AnswerMemory {
     }
 
     /** For the answer to {@code request}, whatever it is. */
-    Loan loan(@Nullable Request request) {
+    public Loan loan(@Nullable Request request) {
         return new Loan(request instanceof Request.Range ? 1 : COPIES);
     }
 
     /** What one read has taken; of one thread. It takes in steps, and nothing at all for a small answer. */
-    final class Loan implements ReadRoom {
+    public final class Loan implements ReadRoom {
         private long needed;
         private long taken = SMALL_BYTES;
         private final int copies;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * downgrade that somebody asked for lowers the version, and a cluster that is founded while a member is away begins
  * with the lowest version there is.
  */
-final class ClusterVersion {
+public final class ClusterVersion {
     static final String LOWEST = "3.0.0";
 
     private ClusterVersion() {}
@@ -25,7 +25,7 @@ final class ClusterVersion {
      * @param lowest what all members speak, empty while one of them has not told
      * @param waited whether they had time enough to tell
      */
-    static Optional<SetClusterVersion> next(
+    public static Optional<SetClusterVersion> next(
             String version,
             Protocol protocol,
             @Nullable Downgrade downgrade,

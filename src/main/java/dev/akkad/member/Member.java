@@ -4,6 +4,7 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
+import dev.akkad.member.auth.Caller;
 import dev.akkad.member.meter.MemberMeters;
 import java.util.List;
 

@@ -150,7 +150,7 @@ public record MemberSettings(
     }
 
     /** Under which the journal is known to Akka Persistence. */
-    String journalId() {
+    public String journalId() {
         return "raft-" + Long.toHexString(memberId);
     }
 

@@ -8,12 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lines of the log that people and tools wait for, in etcd's words. */
-final class Milestones {
+public final class Milestones {
     private static final Logger LOG = LoggerFactory.getLogger(Milestones.class);
 
     private Milestones() {}
 
-    static void membersChanged(ConfigChange change) {
+    public static void membersChanged(ConfigChange change) {
         String done = switch (change.type()) {
             case ADD_VOTER, ADD_LEARNER -> "added member";
             case PROMOTE -> "promote member";
@@ -23,7 +23,7 @@ final class Milestones {
         LOG.atInfo().addKeyValue("peer-id", Long.toHexString(change.memberId())).log(done);
     }
 
-    static void applied(Request request) {
+    public static void applied(Request request) {
         if (request instanceof AuthRequest.Enable) {
             LOG.info("enabled authentication");
         } else if (request instanceof AuthRequest.Disable) {
@@ -31,7 +31,7 @@ final class Milestones {
         }
     }
 
-    static void compacted(long revision, long tookNanos) {
+    public static void compacted(long revision, long tookNanos) {
         LOG.atInfo()
                 .addKeyValue("compact-revision", revision)
                 .addKeyValue("took", Duration.ofNanos(tookNanos))
@@ -39,15 +39,15 @@ final class Milestones {
     }
 
     /** The store stands for the entries up to {@code index} from now on. */
-    static void savedSnapshot(long index) {
+    public static void savedSnapshot(long index) {
         LOG.atInfo().addKeyValue("snapshot-index", index).log("saved snapshot to disk");
     }
 
-    static void appliedSnapshot(long index) {
+    public static void appliedSnapshot(long index) {
         LOG.atInfo().addKeyValue("incoming-leader-snapshot-index", index).log("applied snapshot");
     }
 
-    static void sentSnapshot(long index, String peer) {
+    public static void sentSnapshot(long index, String peer) {
         LOG.atInfo()
                 .addKeyValue("snapshot-index", index)
                 .addKeyValue("remote-peer-id", peer)

@@ -19,7 +19,7 @@ public record QueueLimits(
         int batchBytes,
         long unstoredBytes) {
     /** The log in memory is full at this multiple of {@code logBytesMax}. */
-    static final int LOG_FULL = 8;
+    public static final int LOG_FULL = 8;
 
     private static final long PROPOSAL_BYTES_MIN = 64L << 20;
 
@@ -35,7 +35,7 @@ public record QueueLimits(
     }
 
     /** What a leader sends to a follower without an answer: one that slept finds all of it in its heap at once. */
-    long inflightBytes() {
+    public long inflightBytes() {
         return 16L * batchBytes;
     }
 }

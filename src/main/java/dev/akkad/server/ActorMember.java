@@ -1,14 +1,20 @@
 package dev.akkad.server;
 
-import dev.akkad.api.ApiSettings;
 import dev.akkad.api.ClientPort;
-import dev.akkad.api.Metrics;
-import dev.akkad.api.ServerVersion;
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.member.Ending;
 import dev.akkad.member.MemberSettings;
-import dev.akkad.member.MemberSystem;
+import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.server.config.ClientSettings;
+import dev.akkad.server.config.ClusterIds;
+import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
+import dev.akkad.server.log.LogMarkers;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
 import dev.akkad.tls.TlsContext;

@@ -1,5 +1,7 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.StartupException;
+import dev.akkad.server.config.TransportSecurity;
 import dev.akkad.tls.SelfSigned;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;

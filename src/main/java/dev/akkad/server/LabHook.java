@@ -1,8 +1,11 @@
 package dev.akkad.server;
 
 import dev.akkad.lab.Lab;
-import dev.akkad.member.MemberNode;
-import dev.akkad.member.Surroundings;
+import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.node.Surroundings;
+import dev.akkad.server.config.LabFlags;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,17 @@
 package dev.akkad.server;
 
 import dev.akkad.input.FileText;
+import dev.akkad.server.config.CommandLine;
+import dev.akkad.server.config.DiscoveryService;
+import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.config.Help;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.SettingsReader;
+import dev.akkad.server.config.StartupException;
+import dev.akkad.server.config.Version;
+import dev.akkad.server.log.JsonLine;
+import dev.akkad.server.log.LogMarkers;
+import dev.akkad.server.log.Logging;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;

@@ -1,7 +1,9 @@
 package dev.akkad.server;
 
-import dev.akkad.api.ListenAddress;
-import dev.akkad.api.ListenAddress.Option;
+import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.call.ListenAddress.Option;
+import dev.akkad.server.config.ClientSettings;
+import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.tls.TlsContext;
 import java.util.ArrayList;
 import java.util.Collection;

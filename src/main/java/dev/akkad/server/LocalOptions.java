@@ -2,6 +2,8 @@ package dev.akkad.server;
 
 import dev.akkad.input.GoParse;
 import dev.akkad.input.TypedPaths;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

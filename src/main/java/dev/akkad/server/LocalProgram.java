@@ -1,5 +1,10 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.config.LogSettings;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
+import dev.akkad.server.log.Logging;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

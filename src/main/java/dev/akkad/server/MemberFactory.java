@@ -1,5 +1,7 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.ServerSettings;
+
 /** Starts members: the seam between the programs and what they run. */
 @FunctionalInterface
 public interface MemberFactory {

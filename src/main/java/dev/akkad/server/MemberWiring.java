@@ -2,6 +2,12 @@ package dev.akkad.server;
 
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.server.config.AutoCompaction;
+import dev.akkad.server.config.ClusterIds;
+import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.config.Limits;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.Timing;
 import dev.akkad.store.Identity;
 import java.time.Duration;
 import java.util.ArrayList;

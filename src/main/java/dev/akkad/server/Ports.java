@@ -1,5 +1,9 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.ClientSettings;
+import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

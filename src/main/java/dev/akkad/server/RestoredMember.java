@@ -2,6 +2,9 @@ package dev.akkad.server;
 
 import dev.akkad.input.Typed;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.server.config.ClusterIds;
+import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.config.InitialCluster;
 import dev.akkad.store.Identity;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ public interface RunningMember {
     CompletionStage<Void> ready();
 
     /**
-     * Completes with an {@link ExitCode} once everything the member holds is released: 0 after {@link #stop} or when it
+     * Completes with an {@code ExitCode} once everything the member holds is released: 0 after {@link #stop} or when it
      * was removed from the cluster, another code when it cannot go on.
      */
     CompletionStage<Integer> termination();

@@ -1,5 +1,9 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
+import dev.akkad.server.config.Version;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.EtcdDirectory;
 import dev.akkad.store.ReadProgress;

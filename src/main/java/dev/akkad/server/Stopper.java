@@ -1,5 +1,7 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.log.LogMarkers;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.EtcdUrl;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

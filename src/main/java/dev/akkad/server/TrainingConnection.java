@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.EtcdUrl;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;

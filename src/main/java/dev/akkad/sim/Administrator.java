@@ -6,7 +6,7 @@ import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
-import dev.akkad.member.Caller;
+import dev.akkad.member.auth.Caller;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;

@@ -1,8 +1,8 @@
 package dev.akkad.sim;
 
-import dev.akkad.member.HostedMember;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
+import dev.akkad.member.node.HostedMember;
 import dev.akkad.raft.RaftEvent;
 import java.util.List;
 

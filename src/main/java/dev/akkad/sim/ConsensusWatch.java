@@ -8,7 +8,7 @@ import dev.akkad.raft.Entry;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
-import dev.akkad.store.JournalLog;
+import dev.akkad.store.journal.JournalLog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

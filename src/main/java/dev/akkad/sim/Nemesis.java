@@ -1,7 +1,7 @@
 package dev.akkad.sim;
 
 import dev.akkad.machine.MemberChange;
-import dev.akkad.member.Victim;
+import dev.akkad.member.supervision.Victim;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.disk.DiskFaults.File;
 import dev.akkad.sim.loop.Host;

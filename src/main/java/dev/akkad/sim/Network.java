@@ -1,10 +1,10 @@
 package dev.akkad.sim;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.PeerMessage;
-import dev.akkad.member.PeerTransport;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.raft.Message;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.Loop;

@@ -3,6 +3,8 @@ package dev.akkad.store;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MachineStore.Visitor;
+import dev.akkad.store.level.LevelCursor;
+import dev.akkad.store.level.LevelDb;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;

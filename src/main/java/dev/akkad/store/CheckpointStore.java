@@ -17,7 +17,7 @@ public interface CheckpointStore extends MachineStore, Closeable {
 
     /**
      * Makes a batch durable; batches must come in the order they were sealed. A large one takes several synced writes,
-     * each ending at an applied index. After a {@link NoSpaceException} the same batch is to be given again.
+     * each ending at an applied index. After a {@code NoSpaceException} the same batch is to be given again.
      */
     void write(Sealed batch) throws IOException;
 

@@ -2,6 +2,17 @@ package dev.akkad.store;
 
 import static dev.akkad.base.Checks.require;
 
+import dev.akkad.store.journal.JournalDamagedException;
+import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.JournalMark;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDamagedException;
+import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.LevelFiles;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.level.StoreHandle;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package dev.akkad.store;
 
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static dev.akkad.base.Checks.require;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.BufferUnderflowException;

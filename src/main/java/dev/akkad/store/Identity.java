@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static dev.akkad.base.Checks.require;
 
+import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

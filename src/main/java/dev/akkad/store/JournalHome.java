@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static dev.akkad.base.Checks.require;
 import dev.akkad.base.Bytes;
 import dev.akkad.store.bolt.BoltLayout;
 import dev.akkad.store.bolt.BoltWriter;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;

@@ -1,6 +1,11 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.LevelFiles;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

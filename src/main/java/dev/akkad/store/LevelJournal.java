@@ -2,6 +2,18 @@ package dev.akkad.store;
 
 import static dev.akkad.base.Checks.require;
 
+import dev.akkad.store.journal.HistoryReplay;
+import dev.akkad.store.journal.JournalDamagedException;
+import dev.akkad.store.journal.JournalFormat;
+import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.JournalMark;
+import dev.akkad.store.journal.JournalVerification;
+import dev.akkad.store.journal.KeptRecords;
+import dev.akkad.store.level.LevelCursor;
+import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

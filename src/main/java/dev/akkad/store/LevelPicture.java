@@ -1,5 +1,9 @@
 package dev.akkad.store;
 
+import dev.akkad.store.level.LevelCursor;
+import dev.akkad.store.level.LevelDamagedException;
+import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.StoreHandle;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;

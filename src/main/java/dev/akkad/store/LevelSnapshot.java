@@ -3,6 +3,7 @@ package dev.akkad.store;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;

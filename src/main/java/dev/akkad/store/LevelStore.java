@@ -4,6 +4,11 @@ import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.level.LevelDamagedException;
+import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -391,7 +396,7 @@ public final class LevelStore implements CheckpointStore {
         LevelDb db = handle.retain();
         try {
             AtomicBoolean hasBegun = new AtomicBoolean(); // the first step deletes what is no longer pinned
-            db.compact(StoreFormat.META_KEY, StoreFormat.END_KEY, () -> {
+            db.compact(StoreFormat.META_KEY, LevelDb.endKey(), () -> {
                 space.checkRewrite();
                 if (hasBegun.getAndSet(true) && space.low() && db.pinnedBytes() > PINNED_BYTES_MAX) {
                     throw new NoSpaceException("no space to rewrite " + db.directory() + " while it is being copied");

@@ -2,6 +2,11 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelFiles;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.level.StoreHandle;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

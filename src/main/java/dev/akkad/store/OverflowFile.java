@@ -4,6 +4,7 @@ import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.raft.Entry;
+import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -2,6 +2,8 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.level.Directories;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

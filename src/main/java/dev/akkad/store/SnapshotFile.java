@@ -7,6 +7,7 @@ import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltDamagedException;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.store.level.DamagedException;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltDamagedException;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

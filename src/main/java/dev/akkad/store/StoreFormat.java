@@ -18,15 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * Numbers are big-endian, so that key order is revision order.
  */
-final class StoreFormat {
+public final class StoreFormat {
     /** State of the checkpoint as a whole. @param liveBytes bytes of keys and values that are not deleted */
     record Meta(long index, long term, long liveBytes) {
         static final Meta EMPTY = new Meta(0, 0, 0);
     }
 
     static final byte[] META_KEY = {0};
-    /** Above every key. */
-    static final byte[] END_KEY = {(byte) 0xff};
 
     private static final byte FORMAT = 1;
     private static final int META_BYTES = 29;

@@ -6,9 +6,9 @@
  * shorter journal. {@link dev.akkad.store.LevelStore} follows behind: every batch is one synced write with its applied
  * index, so what is on disk is an exact prefix of the log.
  *
- * <p>LevelDB itself is trusted with little. It replays a damaged log in silence ({@link dev.akkad.store.LevelFiles}
- * looks first), it dies when closed under an iterator ({@link dev.akkad.store.StoreHandle} counts references), and it
- * dies or spins on a full disk ({@link dev.akkad.store.SpaceGuard} stands in front of every write).
+ * <p>LevelDB itself is trusted with little. It replays a damaged log in silence ({@link dev.akkad.store.level.LevelFiles}
+ * looks first), it dies when closed under an iterator ({@link dev.akkad.store.level.StoreHandle} counts references), and it
+ * dies or spins on a full disk ({@link dev.akkad.store.level.SpaceGuard} stands in front of every write).
  */
 @NullMarked
 package dev.akkad.store;

@@ -3,6 +3,8 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.metrics.TextFormat;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;

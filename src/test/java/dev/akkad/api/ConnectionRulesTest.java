@@ -2,6 +2,9 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.Frames;
+import dev.akkad.api.call.ListenAddress;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Response;
 import dev.akkad.mvcc.KeyValue;

@@ -3,6 +3,9 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Pki;
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.http2.Doorkeeper;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;

@@ -9,10 +9,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A copy whose pieces come from the test. */
-final class FakeExport implements Export {
+public final class FakeExport implements Export {
     final ExportListener listener;
-    final AtomicInteger asked = new AtomicInteger();
-    final CountDownLatch closed = new CountDownLatch(1);
+    public final AtomicInteger asked = new AtomicInteger();
+    public final CountDownLatch closed = new CountDownLatch(1);
     private final ExecutorService thread;
     private volatile Bytes whole = Bytes.EMPTY;
     private volatile int pieceBytes;
@@ -24,13 +24,13 @@ final class FakeExport implements Export {
     }
 
     /** Answers each question for a piece with so many bytes of {@code copy}. */
-    void serve(Bytes copy, int bytesAtOnce, String version) {
+    public void serve(Bytes copy, int bytesAtOnce, String version) {
         whole = copy;
         pieceBytes = bytesAtOnce;
         thread.execute(() -> listener.onOpened(copy.length(), version));
     }
 
-    void fail(EtcdError error) {
+    public void fail(EtcdError error) {
         thread.execute(() -> listener.onFailed(error));
     }
 

@@ -9,7 +9,6 @@ import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Caller;
 import dev.akkad.member.Export;
 import dev.akkad.member.ExportListener;
 import dev.akkad.member.Member;
@@ -18,6 +17,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
+import dev.akkad.member.auth.Caller;
 import dev.akkad.member.meter.MemberMeters;
 import java.util.List;
 import java.util.Queue;
@@ -32,12 +32,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A member that answers what the test tells it to, on a thread of its own as the real one does. */
-final class FakeMember implements Member, AutoCloseable {
-    static final long CLUSTER_ID = 0xc1c1_c1c1_c1c1_c1c1L;
-    static final long MEMBER_ID = 0x8e9e_05c5_2164_694dL;
+public final class FakeMember implements Member, AutoCloseable {
+    public static final long CLUSTER_ID = 0xc1c1_c1c1_c1c1_c1c1L;
+    public static final long MEMBER_ID = 0x8e9e_05c5_2164_694dL;
     static final long TERM = 3;
-    static final long REVISION = 42;
-    static final MemberStatus LEADING = new MemberStatus(
+    public static final long REVISION = 42;
+    public static final MemberStatus LEADING = new MemberStatus(
             CLUSTER_ID,
             MEMBER_ID,
             MEMBER_ID,
@@ -47,25 +47,25 @@ final class FakeMember implements Member, AutoCloseable {
             new MemberStatus.Version("3.7.0", null),
             List.of());
 
-    final Queue<Request> submitted = new ConcurrentLinkedQueue<>();
-    final BlockingQueue<FakeWatch> watches = new LinkedBlockingQueue<>();
-    final BlockingQueue<FakeExport> exports = new LinkedBlockingQueue<>();
-    volatile MemberStatus status = LEADING;
-    volatile Function<Request, Outcome> machine = request -> refused(EtcdError.UNKNOWN_METHOD);
+    public final Queue<Request> submitted = new ConcurrentLinkedQueue<>();
+    public final BlockingQueue<FakeWatch> watches = new LinkedBlockingQueue<>();
+    public final BlockingQueue<FakeExport> exports = new LinkedBlockingQueue<>();
+    public volatile MemberStatus status = LEADING;
+    public volatile Function<Request, Outcome> machine = request -> refused(EtcdError.UNKNOWN_METHOD);
     volatile Function<Long, Outcome> lessor = id -> done(new Response.LeaseKeepAlive(REVISION, id, id == 404 ? 0 : 60));
 
-    final Queue<MemberChange> memberChanges = new ConcurrentLinkedQueue<>();
-    volatile Function<MemberChange.Kind, Outcome> membership = kind -> refused(EtcdError.UNHEALTHY);
+    public final Queue<MemberChange> memberChanges = new ConcurrentLinkedQueue<>();
+    public volatile Function<MemberChange.Kind, Outcome> membership = kind -> refused(EtcdError.UNHEALTHY);
 
     /** Asked first, on the loop of the call: true = it has taken the request. */
-    volatile BiPredicate<Request, Reply<Outcome>> first = (request, reply) -> false;
+    public volatile BiPredicate<Request, Reply<Outcome>> first = (request, reply) -> false;
 
     final AtomicInteger keepAlives = new AtomicInteger();
-    final Queue<Caller> callers = new ConcurrentLinkedQueue<>();
-    volatile boolean authEnabled;
+    public final Queue<Caller> callers = new ConcurrentLinkedQueue<>();
+    public volatile boolean authEnabled;
 
     /** What callers are given while it is set, instead of this. */
-    volatile @Nullable Member forCallers;
+    public volatile @Nullable Member forCallers;
 
     /** While set, requests are kept instead of answered. */
     volatile boolean silent;
@@ -74,19 +74,19 @@ final class FakeMember implements Member, AutoCloseable {
     private final AnswerMemory answers = new AnswerMemory();
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
-    static Outcome done(Response response) {
+    public static Outcome done(Response response) {
         return new Outcome.Done(response);
     }
 
-    static Outcome refused(EtcdError error) {
+    public static Outcome refused(EtcdError error) {
         return new Outcome.Refused(error);
     }
 
-    static MemberStatus withoutLeader() {
+    public static MemberStatus withoutLeader() {
         return with(0, false, List.of());
     }
 
-    static MemberStatus with(long leaderId, boolean learner, List<Response.AlarmMember> alarms) {
+    public static MemberStatus with(long leaderId, boolean learner, List<Response.AlarmMember> alarms) {
         return new MemberStatus(
                 CLUSTER_ID,
                 MEMBER_ID,
@@ -98,7 +98,7 @@ final class FakeMember implements Member, AutoCloseable {
                 List.copyOf(alarms));
     }
 
-    static MemberStatus with(MemberStatus.Version version) {
+    public static MemberStatus with(MemberStatus.Version version) {
         return new MemberStatus(
                 CLUSTER_ID, MEMBER_ID, MEMBER_ID, false, LEADING.raft(), LEADING.store(), version, List.of());
     }

@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The member's end of one watch stream, driven by the test. */
-final class FakeWatch implements WatchStream {
+public final class FakeWatch implements WatchStream {
     private static final long CREDIT_PATIENCE_MILLIS = 300;
 
-    final BlockingQueue<Create> creates = new LinkedBlockingQueue<>();
-    final BlockingQueue<Long> cancels = new LinkedBlockingQueue<>();
+    public final BlockingQueue<Create> creates = new LinkedBlockingQueue<>();
+    public final BlockingQueue<Long> cancels = new LinkedBlockingQueue<>();
     final AtomicInteger progressRequests = new AtomicInteger();
-    final AtomicInteger credit = new AtomicInteger();
+    public final AtomicInteger credit = new AtomicInteger();
     final Semaphore creditReturned = new Semaphore(0);
-    final CountDownLatch closed = new CountDownLatch(1);
-    final WatchListener listener;
+    public final CountDownLatch closed = new CountDownLatch(1);
+    public final WatchListener listener;
     private final Executor thread;
 
     FakeWatch(WatchListener listener, Executor thread) {
@@ -63,7 +63,7 @@ final class FakeWatch implements WatchStream {
         closed.countDown();
     }
 
-    void put(long watchId, long revision, Bytes value) {
+    public void put(long watchId, long revision, Bytes value) {
         KeyValue kv = new KeyValue(Bytes.utf8("k"), revision, revision, 1, value, 0);
         Event event = new Event(Event.Type.PUT, kv, new Revision(revision, 0));
         respond(new WatchListener.WatchResponse(

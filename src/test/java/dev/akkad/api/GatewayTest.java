@@ -3,6 +3,15 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.RawHttp;
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.GatewayRoute;
+import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.call.Loop;
+import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.http.JsonText;
+import dev.akkad.api.http.JsonTransport;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Request;

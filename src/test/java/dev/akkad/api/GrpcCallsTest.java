@@ -3,6 +3,7 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.api.call.ApiSettings;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Request;

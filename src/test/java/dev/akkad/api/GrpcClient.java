@@ -20,7 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** grpc-java against our own messages: the judge of what really arrives at a client. */
-final class GrpcClient implements AutoCloseable {
+public final class GrpcClient implements AutoCloseable {
     private static final int INBOUND_BYTES_MAX = 256 * 1024 * 1024;
     private static final long PATIENCE_SECONDS = 20;
 
@@ -34,16 +34,16 @@ final class GrpcClient implements AutoCloseable {
                 .build();
     }
 
-    GrpcClient withHeader(String key, String value) {
+    public GrpcClient withHeader(String key, String value) {
         metadata.put(Metadata.Key.of(key, Metadata.ASCII_STRING_MARSHALLER), value);
         return this;
     }
 
-    <Q extends Message, R extends Message> R unary(String path, Q request, R responseType) {
+    public <Q extends Message, R extends Message> R unary(String path, Q request, R responseType) {
         return unary(path, request, responseType, CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS));
     }
 
-    <Q extends Message, R extends Message> R unary(String path, Q request, R responseType, CallOptions options) {
+    public <Q extends Message, R extends Message> R unary(String path, Q request, R responseType, CallOptions options) {
         return ClientCalls.blockingUnaryCall(
                 ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(metadata)),
                 method(path, MethodDescriptor.MethodType.UNARY, request, responseType),
@@ -52,7 +52,7 @@ final class GrpcClient implements AutoCloseable {
     }
 
     /** The status a refused call ends with. */
-    <Q extends Message, R extends Message> Status refusal(String path, Q request, R responseType) {
+    public <Q extends Message, R extends Message> Status refusal(String path, Q request, R responseType) {
         try {
             R answer = unary(path, request, responseType);
             throw new AssertionError("answered: " + answer);
@@ -61,7 +61,7 @@ final class GrpcClient implements AutoCloseable {
         }
     }
 
-    <Q extends Message, R extends Message> Stream<Q, R> stream(String path, Q requestType, R responseType) {
+    public <Q extends Message, R extends Message> Stream<Q, R> stream(String path, Q requestType, R responseType) {
         ClientCall<Q, R> call = ClientInterceptors.intercept(
                         channel, MetadataUtils.newAttachHeadersInterceptor(metadata))
                 .newCall(
@@ -73,7 +73,7 @@ final class GrpcClient implements AutoCloseable {
     }
 
     /** Sends a request and never takes a message of the answer, so that the server keeps what is more than a window. */
-    <Q extends Message, R extends Message> void askAndSleep(String path, Q request, R responseType) {
+    public <Q extends Message, R extends Message> void askAndSleep(String path, Q request, R responseType) {
         ClientCall<Q, R> call = channel.newCall(
                 method(path, MethodDescriptor.MethodType.SERVER_STREAMING, request, responseType), CallOptions.DEFAULT);
         call.start(new ClientCall.Listener<>() {}, new Metadata());
@@ -97,9 +97,9 @@ final class GrpcClient implements AutoCloseable {
     }
 
     /** Both halves of an open stream; {@code end} completes with the status, OK included. */
-    static final class Stream<Q, R> implements StreamObserver<R> {
-        final BlockingQueue<R> responses = new LinkedBlockingQueue<>();
-        final CompletableFuture<Status> end = new CompletableFuture<>();
+    public static final class Stream<Q, R> implements StreamObserver<R> {
+        public final BlockingQueue<R> responses = new LinkedBlockingQueue<>();
+        public final CompletableFuture<Status> end = new CompletableFuture<>();
         private final ClientCall<Q, R> call;
         private StreamObserver<Q> requests;
 
@@ -107,19 +107,19 @@ final class GrpcClient implements AutoCloseable {
             this.call = call;
         }
 
-        void send(Q request) {
+        public void send(Q request) {
             requests.onNext(request);
         }
 
-        void halfClose() {
+        public void halfClose() {
             requests.onCompleted();
         }
 
-        void cancel() {
+        public void cancel() {
             call.cancel("enough", null);
         }
 
-        R next() throws InterruptedException {
+        public R next() throws InterruptedException {
             R response = responses.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (response == null) {
                 throw new AssertionError("no response; ended: " + end.getNow(null));
@@ -127,7 +127,7 @@ final class GrpcClient implements AutoCloseable {
             return response;
         }
 
-        Status end() {
+        public Status end() {
             return end.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
         }
 

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.akkad.api.call.Frames;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;

@@ -1,5 +1,6 @@
 package dev.akkad.api;
 
+import dev.akkad.api.http.GatewayChannel;
 import io.vertx.core.MultiMap;
 
 /** A request of which only the headers matter. */

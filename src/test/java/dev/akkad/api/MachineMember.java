@@ -13,7 +13,6 @@ import dev.akkad.machine.ReadRoom;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Caller;
 import dev.akkad.member.Export;
 import dev.akkad.member.ExportListener;
 import dev.akkad.member.Member;
@@ -22,6 +21,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
+import dev.akkad.member.auth.Caller;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.mvcc.Event;
 import dev.akkad.wire.EntryCodec;
@@ -39,21 +39,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A member without peers: the real machine over a store in memory, on one thread, and simple watches of it. */
-final class MachineMember implements Member, AutoCloseable {
+public final class MachineMember implements Member, AutoCloseable {
     private final MemberMeters meters = new MemberMeters();
     private static final long FIRST_LEASE_ID = 0x1000;
 
-    final Set<MachineWatch> watches = ConcurrentHashMap.newKeySet();
-    final BlockingQueue<Request> submitted = new LinkedBlockingQueue<>();
-    volatile MemberStatus status = FakeMember.LEADING;
+    public final Set<MachineWatch> watches = ConcurrentHashMap.newKeySet();
+    public final BlockingQueue<Request> submitted = new LinkedBlockingQueue<>();
+    public volatile MemberStatus status = FakeMember.LEADING;
 
     /** Refuses what it gives an error for, before the machine sees it. */
-    volatile Function<Request, @Nullable EtcdError> obstacle = request -> null;
+    public volatile Function<Request, @Nullable EtcdError> obstacle = request -> null;
 
     /** The most responses that a watch was ever allowed at once. */
-    volatile int creditMax;
+    public volatile int creditMax;
 
-    final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
+    public final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
     private final List<Bytes> log = new ArrayList<>();
     private final AnswerMemory answers = new AnswerMemory();
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
@@ -98,7 +98,7 @@ final class MachineMember implements Member, AutoCloseable {
     }
 
     /** As a client of the member would, waiting for the answer. */
-    Response done(Request request) {
+    public Response done(Request request) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         submit(request, outcome::complete);
         if (outcome.orTimeout(20, TimeUnit.SECONDS).join() instanceof Outcome.Done done) {
@@ -108,7 +108,7 @@ final class MachineMember implements Member, AutoCloseable {
     }
 
     /** Runs {@code task} on the member's thread, after everything submitted so far. */
-    void run(Runnable task) {
+    public void run(Runnable task) {
         CompletableFuture.runAsync(task, thread).orTimeout(20, TimeUnit.SECONDS).join();
     }
 
@@ -170,7 +170,7 @@ final class MachineMember implements Member, AutoCloseable {
     }
 
     /** One watch per stream; reads history as far as it has credit. */
-    final class MachineWatch implements WatchStream {
+    public final class MachineWatch implements WatchStream {
         private final WatchListener listener;
         private int credit;
         private long next;
@@ -225,13 +225,13 @@ final class MachineMember implements Member, AutoCloseable {
         }
 
         /** Its session dies. */
-        void die() {
+        public void die() {
             watches.remove(this);
             listener.onError(EtcdError.STOPPED);
         }
 
         /** It is refused. */
-        void refuse(String reason) {
+        public void refuse(String reason) {
             watches.remove(this);
             listener.onResponse(
                     new WatchListener.WatchResponse(-1, machine.revision(), true, true, 0, reason, false, List.of()));

@@ -1,5 +1,8 @@
 package dev.akkad.api;
 
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,52 +17,52 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A client port over a fake member on a free port of loopback. */
-final class PortFixture implements AutoCloseable {
+public final class PortFixture implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 20;
 
-    final FakeMember member = new FakeMember();
+    public final FakeMember member = new FakeMember();
     final Metrics metrics;
-    final Vertx vertx = ClientPort.vertx(2);
-    final ClientPort port;
+    public final Vertx vertx = ClientPort.vertx(2);
+    public final ClientPort port;
 
-    PortFixture() {
+    public PortFixture() {
         this(settings -> settings);
     }
 
-    PortFixture(UnaryOperator<ApiSettings> change) {
+    public PortFixture(UnaryOperator<ApiSettings> change) {
         this(null, change);
     }
 
     /** Over another member than the fake one. */
-    PortFixture(@Nullable Member other, UnaryOperator<ApiSettings> change) {
+    public PortFixture(@Nullable Member other, UnaryOperator<ApiSettings> change) {
         ApiSettings settings = change.apply(ApiSettings.on(new ListenAddress("127.0.0.1", 0)));
         metrics = new Metrics(settings.version());
         port = await(ClientPort.start(vertx, settings, other == null ? member : other, metrics));
     }
 
-    int number() {
+    public int number() {
         return port.ports().get(0);
     }
 
-    GrpcClient grpc() {
+    public GrpcClient grpc() {
         return new GrpcClient(number());
     }
 
-    HttpClient http2() {
+    public HttpClient http2() {
         return vertx.createHttpClient(
                 new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
     }
 
     /** A page over HTTP/1.1. */
-    Page get(String uri) {
+    public Page get(String uri) {
         return get(number(), uri);
     }
 
-    Page get(int onPort, String uri) {
+    public Page get(int onPort, String uri) {
         return page(HttpMethod.GET, onPort, uri, vertx.createHttpClient());
     }
 
-    Page page(HttpMethod method, String uri, HttpClient client) {
+    public Page page(HttpMethod method, String uri, HttpClient client) {
         return page(method, number(), uri, client);
     }
 
@@ -78,13 +81,13 @@ final class PortFixture implements AutoCloseable {
                 body);
     }
 
-    record Page(int status, String contentType, String allow, Buffer body) {
-        String text() {
+    public record Page(int status, String contentType, String allow, Buffer body) {
+        public String text() {
             return body.toString();
         }
     }
 
-    static <T> T await(Future<T> future) {
+    public static <T> T await(Future<T> future) {
         return future.toCompletionStage()
                 .toCompletableFuture()
                 .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)

@@ -18,14 +18,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client of HTTP/2 that obeys no rule by itself: it answers nothing and sends what it is told to. */
-final class RawHttp2 implements AutoCloseable {
-    static final int DATA = 0;
-    static final int HEADERS = 1;
-    static final int RESET = 3;
+public final class RawHttp2 implements AutoCloseable {
+    public static final int DATA = 0;
+    public static final int HEADERS = 1;
+    public static final int RESET = 3;
     static final int SETTINGS = 4;
-    static final int PING = 6;
-    static final int GO_AWAY = 7;
-    static final int ACK = 1;
+    public static final int PING = 6;
+    public static final int GO_AWAY = 7;
+    public static final int ACK = 1;
 
     private static final int CONTINUATION = 9;
     private static final int END_HEADERS = 4;
@@ -37,13 +37,13 @@ final class RawHttp2 implements AutoCloseable {
     private final DataInputStream in;
     private final DataOutputStream out;
 
-    record Frame(int type, int flags, int stream, Bytes payload) {
-        int number(int offset) {
+    public record Frame(int type, int flags, int stream, Bytes payload) {
+        public int number(int offset) {
             return java.nio.ByteBuffer.wrap(payload.unsafeArray()).getInt(offset);
         }
     }
 
-    RawHttp2(int port) {
+    public RawHttp2(int port) {
         try {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
             socket.setSoTimeout(PATIENCE_MILLIS);
@@ -57,7 +57,7 @@ final class RawHttp2 implements AutoCloseable {
         }
     }
 
-    void send(int type, int flags, int stream, byte[] payload) {
+    public void send(int type, int flags, int stream, byte[] payload) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             DataOutputStream frame = new DataOutputStream(bytes);
@@ -74,7 +74,7 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Opens a call and leaves it open. */
-    void call(int stream, String path) {
+    public void call(int stream, String path) {
         call(stream, path, List.of());
     }
 
@@ -102,8 +102,7 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** The next frame of this type, others left out; null: the connection ended before. */
-    @Nullable
-    Frame next(int type) {
+    public @Nullable Frame next(int type) {
         try {
             while (true) {
                 int length = in.readUnsignedByte() << 16;

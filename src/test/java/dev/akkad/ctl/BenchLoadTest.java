@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.it.Ports;
 import dev.akkad.server.ActorMember;
-import dev.akkad.server.ServerSettings;
+import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

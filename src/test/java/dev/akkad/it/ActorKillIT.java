@@ -10,7 +10,7 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Victim;
+import dev.akkad.member.supervision.Victim;
 import dev.akkad.mvcc.KeyRange;
 import java.io.IOException;
 import java.nio.file.Path;

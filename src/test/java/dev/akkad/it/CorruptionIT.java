@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.check.Action;
-import dev.akkad.server.ExitCode;
+import dev.akkad.server.config.ExitCode;
 import dev.akkad.store.Tampering;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
-import dev.akkad.server.ExitCode;
+import dev.akkad.server.config.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

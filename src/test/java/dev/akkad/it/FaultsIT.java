@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
-import dev.akkad.server.ExitCode;
+import dev.akkad.server.config.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
-import dev.akkad.server.ExitCode;
+import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ final class LabIT {
             assertThat(cluster.client(0).status().getErrorsList()).isEmpty();
             assertThat(cluster.member(0).log()).doesNotContain("lab:", "--lab");
             assertThat(Files.readString(classes))
-                    .contains("dev.akkad.member.MemberSystem")
+                    .contains("dev.akkad.member.node.MemberSystem")
                     .doesNotContain("dev.akkad.lab.");
             cluster.passed();
         }

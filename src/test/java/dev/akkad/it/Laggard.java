@@ -1,6 +1,6 @@
 package dev.akkad.it;
 
-import dev.akkad.member.PeerTransport;
+import dev.akkad.member.remote.PeerTransport;
 import java.util.ArrayList;
 import java.util.List;
 

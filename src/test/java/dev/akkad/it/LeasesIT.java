@@ -6,7 +6,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Member;
-import dev.akkad.member.Victim;
+import dev.akkad.member.supervision.Victim;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,10 +2,10 @@ package dev.akkad.it;
 
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
-import dev.akkad.member.Victim;
 import dev.akkad.member.remote.ClusterNode;
+import dev.akkad.member.supervision.Victim;
 import dev.akkad.server.ActorMember;
-import dev.akkad.server.ServerSettings;
+import dev.akkad.server.config.ServerSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

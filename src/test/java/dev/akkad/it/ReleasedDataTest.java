@@ -3,8 +3,8 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.server.ActorMember;
-import dev.akkad.server.ExitCode;
-import dev.akkad.server.ServerSettings;
+import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

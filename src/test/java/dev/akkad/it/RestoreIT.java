@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.server.ExitCode;
+import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.akkad.it;
 
 import dev.akkad.server.ActorMember;
-import dev.akkad.server.ServerSettings;
+import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.server.ActorMember;
-import dev.akkad.server.ServerSettings;
+import dev.akkad.server.config.ServerSettings;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;

@@ -3,7 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.check.Op;
-import dev.akkad.server.ExitCode;
+import dev.akkad.server.config.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.check.Op;
-import dev.akkad.server.ExitCode;
+import dev.akkad.server.config.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.akkad.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.PeerTransport;
-import dev.akkad.member.PeerTransport.Lane;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

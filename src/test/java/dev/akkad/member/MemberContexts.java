@@ -7,6 +7,14 @@ import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.consensus.RaftTuning;
+import dev.akkad.member.consensus.SnapshotReceiver;
+import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.protocol.SnapshotReceiverCommand;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.MemberPorts;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.RaftEvent;
@@ -19,8 +27,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What the actors of a member share, for tests of one of them: time stands still, and what is sent is kept. */
-final class MemberContexts {
-    static final Clock STANDING = new Clock() {
+public final class MemberContexts {
+    public static final Clock STANDING = new Clock() {
         @Override
         public long monotonicNanos() {
             return 0;
@@ -40,7 +48,7 @@ final class MemberContexts {
     private MemberContexts() {}
 
     /** Of a member that joins nobody and holds nothing back. */
-    static MemberSettings settings(long memberId, AutoCompaction autoCompaction) {
+    public static MemberSettings settings(long memberId, AutoCompaction autoCompaction) {
         return settings(memberId, autoCompaction, MemberSettings.Reconfiguration.DEFAULT);
     }
 
@@ -71,7 +79,7 @@ final class MemberContexts {
     }
 
     /** The core of a cluster that this member founds alone; it does not lead yet. */
-    static Raft loneRaft(MemberContext member) {
+    public static Raft loneRaft(MemberContext member) {
         RaftLog log = new RaftLog();
         log.apply(new RaftEvent.Bootstrapped(
                 Membership.ofVoters(List.of(member.env().settings().memberId()))));
@@ -79,15 +87,15 @@ final class MemberContexts {
     }
 
     /** @param sent gets every message to another member */
-    static MemberContext of(long memberId, List<PeerMessage> sent) {
+    public static MemberContext of(long memberId, List<PeerMessage> sent) {
         return of(memberId, sent, STANDING);
     }
 
-    static MemberContext of(long memberId, List<PeerMessage> sent, Clock clock) {
+    public static MemberContext of(long memberId, List<PeerMessage> sent, Clock clock) {
         return of(settings(memberId, AutoCompaction.OFF), sent, clock);
     }
 
-    static MemberContext of(long memberId, List<PeerMessage> sent, Clock clock, MemberSettings.Upkeep upkeep) {
+    public static MemberContext of(long memberId, List<PeerMessage> sent, Clock clock, MemberSettings.Upkeep upkeep) {
         return of(
                 settings(memberId, List.of(), AutoCompaction.OFF, MemberSettings.Reconfiguration.DEFAULT, upkeep),
                 sent,
@@ -95,7 +103,7 @@ final class MemberContexts {
     }
 
     /** Of a member that founds a cluster with {@code founders}, itself among them. */
-    static MemberContext founding(long memberId, List<MemberInfo> founders, List<PeerMessage> sent) {
+    public static MemberContext founding(long memberId, List<MemberInfo> founders, List<PeerMessage> sent) {
         MemberSettings settings = settings(
                 memberId,
                 founders,
@@ -106,7 +114,7 @@ final class MemberContexts {
     }
 
     /** Of a member that is to go on alone with what it has. */
-    static MemberContext forcedAlone(long memberId) {
+    public static MemberContext forcedAlone(long memberId) {
         return of(
                 settings(memberId, AutoCompaction.OFF, new MemberSettings.Reconfiguration(true, 1, true)),
                 new ArrayList<>(),
@@ -136,7 +144,7 @@ final class MemberContexts {
         return made;
     }
 
-    static Behavior<SnapshotReceiverCommand> snapshotReceiver(
+    public static Behavior<SnapshotReceiverCommand> snapshotReceiver(
             MemberContext member, MemberPorts.Incoming incoming, ActorRef<RaftCommand> raft) {
         return SnapshotReceiver.create(member.env(), member.peerState(), member.identities(), incoming, raft);
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.remote.Roster;
+import dev.akkad.server.config.InitialCluster;
+import dev.akkad.server.config.StartupException;
 import dev.akkad.store.Identity;
 import java.util.List;
 import org.junit.jupiter.api.Test;

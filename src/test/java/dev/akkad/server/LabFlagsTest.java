@@ -3,6 +3,9 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.server.config.LabFlags;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

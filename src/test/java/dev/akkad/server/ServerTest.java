@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.server.config.DiscoveryService;
+import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
 import java.io.ByteArrayOutputStream;

@@ -5,7 +5,7 @@ import java.lang.annotation.RetentionPolicy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A test that is given each {@link LevelDriver} in turn. */
+/** A test that is given each {@code LevelDriver} in turn. */
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest
 @EnumSource(names = {"NATIVE", "JAVA"})

@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.store.journal.JournalDamagedException;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDamagedException;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -120,11 +128,11 @@ final class DataDirTest {
     void directoryHeldByAnotherProcessIsRefused() throws Exception {
         Path root = founded(temp.resolve("data"));
         String holder = """
-                import java.nio.channels.*; import java.nio.file.*;
-                public class Holder { public static void main(String[] a) throws Exception {
-                    FileChannel c = FileChannel.open(Path.of(a[0]), StandardOpenOption.WRITE);
-                    if (c.tryLock() != null) { System.out.println("held"); System.in.read(); } } }
-                """;
+            import java.nio.channels.*; import java.nio.file.*;
+            public class Holder { public static void main(String[] a) throws Exception {
+                FileChannel c = FileChannel.open(Path.of(a[0]), StandardOpenOption.WRITE);
+                if (c.tryLock() != null) { System.out.println("held"); System.in.read(); } } }
+            """;
         Path source = Files.writeString(temp.resolve("Holder.java"), holder);
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Path lock = root.resolve("member/lock");

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDamagedException;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.LogScan;
+import dev.akkad.store.level.SyncedLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;

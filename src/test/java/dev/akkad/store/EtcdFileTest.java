@@ -10,6 +10,8 @@ import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

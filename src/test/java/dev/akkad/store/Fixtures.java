@@ -1,5 +1,9 @@
 package dev.akkad.store;
 
+import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,12 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Directories and settings for the tests of this package. */
-final class Fixtures {
+public final class Fixtures {
 
     private Fixtures() {}
 
     /** Small buffers, so that tables and compactions happen early. */
-    static LevelSettings small(LevelDriver driver) {
+    public static LevelSettings small(LevelDriver driver) {
         return LevelSettings.journal().withDriver(driver).withWriteBufferBytes(64 * 1024);
     }
 
@@ -30,7 +34,7 @@ final class Fixtures {
     }
 
     /** Copies a directory as a crash would leave it: while it is in use. */
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> walk = Files.walk(from)) {
             for (Path path : (Iterable<Path>) walk::iterator) {
                 Path target = to.resolve(from.relativize(path).toString());

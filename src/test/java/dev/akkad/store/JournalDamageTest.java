@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.JournalLog.Record;
+import dev.akkad.store.journal.JournalDamagedException;
+import dev.akkad.store.journal.JournalLog.Record;
+import dev.akkad.store.journal.JournalMark;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

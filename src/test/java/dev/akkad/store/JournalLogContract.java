@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.JournalLog.Record;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.JournalLog.Record;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +18,15 @@ public abstract class JournalLogContract {
     /** Opens the one journal of this test, which the test closed before if it had it open. */
     protected abstract JournalLog open() throws IOException;
 
-    protected static Record record(long sequence, long raftIndex) {
+    public static Record record(long sequence, long raftIndex) {
         return new Record(sequence, raftIndex, Bytes.utf8("payload of " + sequence));
     }
 
-    protected static List<Record> records(long from, long to) {
+    public static List<Record> records(long from, long to) {
         return LongStream.rangeClosed(from, to).mapToObj(s -> record(s, s)).toList();
     }
 
-    protected static List<Record> replayAll(JournalLog journal) throws IOException {
+    public static List<Record> replayAll(JournalLog journal) throws IOException {
         List<Record> seen = new ArrayList<>();
         journal.replay(1, Long.MAX_VALUE, seen::add);
         return seen;

@@ -1,10 +1,14 @@
 package dev.akkad.store;
 
+import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** A journal with the database behind it, opened and closed as one. */
-final class JournalUnderTest implements AutoCloseable {
+public final class JournalUnderTest implements AutoCloseable {
     private final StoreHandle handle;
     private final LevelJournal journal;
 
@@ -13,11 +17,11 @@ final class JournalUnderTest implements AutoCloseable {
         this.journal = journal;
     }
 
-    static JournalUnderTest open(Path root, LevelSettings settings) throws IOException {
+    public static JournalUnderTest open(Path root, LevelSettings settings) throws IOException {
         return open(root, settings, Fixtures.noHistory(root));
     }
 
-    static JournalUnderTest open(Path root, LevelSettings settings, JournalHistory history) throws IOException {
+    public static JournalUnderTest open(Path root, LevelSettings settings, JournalHistory history) throws IOException {
         StoreHandle handle = StoreHandle.open(root.resolve("journal"), settings);
         try {
             SpaceGuard space = Fixtures.endlessSpace(root);
@@ -29,7 +33,7 @@ final class JournalUnderTest implements AutoCloseable {
         }
     }
 
-    LevelJournal journal() {
+    public LevelJournal journal() {
         return journal;
     }
 

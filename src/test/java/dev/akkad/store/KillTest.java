@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.store.level.LevelDriver;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

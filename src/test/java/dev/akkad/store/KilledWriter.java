@@ -2,6 +2,8 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

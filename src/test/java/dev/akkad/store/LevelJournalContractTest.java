@@ -1,5 +1,7 @@
 package dev.akkad.store;
 
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

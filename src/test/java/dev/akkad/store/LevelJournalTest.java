@@ -4,7 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.JournalLog.Record;
+import dev.akkad.store.journal.JournalLog.Record;
+import dev.akkad.store.level.LevelCursor;
+import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

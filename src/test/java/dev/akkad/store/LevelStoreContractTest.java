@@ -1,5 +1,6 @@
 package dev.akkad.store;
 
+import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

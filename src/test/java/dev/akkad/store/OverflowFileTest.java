@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.raft.Entry;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

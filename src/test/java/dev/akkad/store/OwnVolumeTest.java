@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Quiet;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.store.JournalLog.Record;
+import dev.akkad.store.journal.JournalLog.Record;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

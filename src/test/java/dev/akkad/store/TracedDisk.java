@@ -3,6 +3,7 @@ package dev.akkad.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.it.SystemCalls;
+import dev.akkad.store.level.LogScan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

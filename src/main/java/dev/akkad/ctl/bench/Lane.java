@@ -1,6 +1,6 @@
 package dev.akkad.ctl.bench;
 
-import dev.akkad.ctl.h2.GrpcStatus;
+import dev.akkad.ctl.client.GrpcStatus;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;

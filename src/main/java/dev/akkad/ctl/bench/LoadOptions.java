@@ -2,7 +2,7 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
-import dev.akkad.ctl.h2.Endpoint;
+import dev.akkad.ctl.client.Endpoint;
 import java.util.List;
 
 /** The options that every load has. */

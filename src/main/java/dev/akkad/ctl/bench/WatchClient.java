@@ -1,8 +1,8 @@
 package dev.akkad.ctl.bench;
 
-import dev.akkad.ctl.h2.Connection;
-import dev.akkad.ctl.h2.Exchange;
-import dev.akkad.ctl.h2.GrpcStatus;
+import dev.akkad.ctl.client.Connection;
+import dev.akkad.ctl.client.Exchange;
+import dev.akkad.ctl.client.GrpcStatus;
 import io.netty.buffer.ByteBuf;
 
 /** Puts a key and waits for the answer and for one event from each watcher. */

@@ -2,8 +2,6 @@ package dev.akkad.ctl.client;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import dev.akkad.ctl.h2.Exchange;
-import dev.akkad.ctl.h2.GrpcStatus;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.Executor;

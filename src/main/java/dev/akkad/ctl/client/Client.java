@@ -2,9 +2,6 @@ package dev.akkad.ctl.client;
 
 import com.google.protobuf.MessageLite;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
-import dev.akkad.ctl.h2.Connection;
-import dev.akkad.ctl.h2.GrpcStatus;
-import dev.akkad.ctl.h2.Loops;
 import dev.akkad.wire.pb.etcdserverpb.AuthenticateRequest;
 import java.time.Duration;
 import java.util.ArrayList;

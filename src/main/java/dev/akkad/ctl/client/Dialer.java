@@ -1,8 +1,5 @@
 package dev.akkad.ctl.client;
 
-import dev.akkad.ctl.h2.Connection;
-import dev.akkad.ctl.h2.Loops;
-import dev.akkad.ctl.h2.Reasons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.akkad.ctl.client;
 
-import dev.akkad.ctl.h2.GrpcStatus;
 import java.util.List;
 
 /** A call that failed: what the server said, or what kept the call from reaching it. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.ctl.h2.Reasons;
+import dev.akkad.ctl.client.Reasons;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

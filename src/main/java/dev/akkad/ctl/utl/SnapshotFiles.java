@@ -8,7 +8,6 @@ import dev.akkad.ctl.command.Progress;
 import dev.akkad.ctl.command.Versions;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.ctl.print.Table;
-import dev.akkad.ctl.snapshot.RestoreBars;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;

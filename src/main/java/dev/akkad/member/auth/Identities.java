@@ -3,7 +3,6 @@ package dev.akkad.member.auth;
 import dev.akkad.auth.Accounts;
 import dev.akkad.machine.Asker;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.Caller;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,6 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.machine.AuthChange;
-import dev.akkad.member.PeerMessage;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.PeerMessage;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.akkad.member.remote;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.PeerTransport.Lane;
+import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
-import dev.akkad.member.Supervision;
+import dev.akkad.member.supervision.Supervision;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.MemberRecord;
-import dev.akkad.member.Supervision;
+import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor.Children;
 import java.util.List;
 import java.util.function.Supplier;

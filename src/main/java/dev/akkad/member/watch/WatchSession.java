@@ -8,10 +8,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.Supervision;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.meter.WatchMeters;
+import dev.akkad.member.supervision.Supervision;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 

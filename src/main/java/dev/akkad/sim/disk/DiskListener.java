@@ -2,7 +2,7 @@ package dev.akkad.sim.disk;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.store.JournalLog;
+import dev.akkad.store.journal.JournalLog;
 import java.util.List;
 
 /** Sees what a member writes, at the moment when it becomes true. */

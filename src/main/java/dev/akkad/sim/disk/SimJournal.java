@@ -1,7 +1,7 @@
 package dev.akkad.sim.disk;
 
-import dev.akkad.store.JournalLog;
-import dev.akkad.store.NoSpaceException;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.util.List;
 

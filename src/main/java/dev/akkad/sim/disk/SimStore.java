@@ -6,7 +6,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.LogOverflow;
-import dev.akkad.store.NoSpaceException;
+import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

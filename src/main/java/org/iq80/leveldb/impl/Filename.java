@@ -2,7 +2,7 @@ package org.iq80.leveldb.impl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.store.Directories;
+import dev.akkad.store.level.Directories;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package org.iq80.leveldb.impl;
 
-import dev.akkad.store.SyncedLog;
+import dev.akkad.store.level.SyncedLog;
 import java.io.File;
 import java.io.IOException;
 import org.iq80.leveldb.util.Slice;

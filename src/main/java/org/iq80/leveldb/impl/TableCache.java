@@ -1,6 +1,6 @@
 package org.iq80.leveldb.impl;
 
-import dev.akkad.store.CheckedTable;
+import dev.akkad.store.level.CheckedTable;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -19,11 +19,11 @@ import dev.akkad.server.RestoredMember;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
-import dev.akkad.store.JournalLog;
 import dev.akkad.store.ReadProgress;
 import dev.akkad.store.RestoreArea;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.bolt.RealFiles;
+import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -274,12 +274,12 @@ final class SnapshotProgramTest {
                 .isEqualTo("{\"hash\":4274620730,\"revision\":23,\"totalKey\":146,\"totalSize\":180224,"
                         + "\"version\":\"\"}\n");
         assertThat(run("status", file, "--write-out=table").out()).isEqualTo("""
-                        +----------+----------+------------+------------+---------+
-                        |   HASH   | REVISION | TOTAL KEYS | TOTAL SIZE | VERSION |
-                        +----------+----------+------------+------------+---------+
-                        | fec9893a |       23 |        146 |     180 kB |         |
-                        +----------+----------+------------+------------+---------+
-                        """);
+            +----------+----------+------------+------------+---------+
+            |   HASH   | REVISION | TOTAL KEYS | TOTAL SIZE | VERSION |
+            +----------+----------+------------+------------+---------+
+            | fec9893a |       23 |        146 |     180 kB |         |
+            +----------+----------+------------+------------+---------+
+            """);
     }
 
     @ParameterizedTest

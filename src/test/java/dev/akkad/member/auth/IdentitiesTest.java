@@ -6,7 +6,6 @@ import dev.akkad.auth.Accounts;
 import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.Caller;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

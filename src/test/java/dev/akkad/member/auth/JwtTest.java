@@ -11,7 +11,6 @@ import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Asker;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.Caller;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

@@ -11,7 +11,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
-import dev.akkad.member.PeerMessage;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;

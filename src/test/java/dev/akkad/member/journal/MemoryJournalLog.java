@@ -1,7 +1,7 @@
 package dev.akkad.member.journal;
 
-import dev.akkad.store.JournalLog;
-import dev.akkad.store.NoSpaceException;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

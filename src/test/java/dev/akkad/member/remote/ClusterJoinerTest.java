@@ -9,7 +9,7 @@ import akka.remote.UniqueAddress;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.Ports;
-import dev.akkad.member.PeerTransport.Lane;
+import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

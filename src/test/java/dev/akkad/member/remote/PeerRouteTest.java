@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.PeerTransport.Lane;
+import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;

@@ -10,7 +10,6 @@ import akka.actor.typed.javadsl.Adapter;
 import dev.akkad.Quiet;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.Ports;
-import dev.akkad.member.PeerTransport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -1,7 +1,7 @@
 package dev.akkad.sim.disk;
 
-import dev.akkad.store.JournalLog;
 import dev.akkad.store.JournalLogContract;
+import dev.akkad.store.journal.JournalLog;
 
 final class SimJournalContractTest extends JournalLogContract {
     private final Disk disk = new Disk(new DiskListener() {});

@@ -1,8 +1,0 @@
-package dev.akkad.api;
-
-import dev.akkad.base.EtcdVersion;
-
-/** @param server the release of etcd that the program stands for, e.g. 3.7.4 */
-public record ServerVersion(String server) {
-    public static final ServerVersion DEFAULT = new ServerVersion(EtcdVersion.RELEASE);
-}

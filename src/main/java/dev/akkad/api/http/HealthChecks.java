@@ -1,0 +1,75 @@
+package dev.akkad.api.http;
+
+import dev.akkad.api.call.Loop;
+import dev.akkad.api.metrics.HealthCheckNames;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Member;
+import dev.akkad.member.MemberStatus;
+import dev.akkad.member.auth.Caller;
+import dev.akkad.mvcc.KeyRange;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The checks behind /health, /livez and /readyz. Results come on the loop that asked. */
+final class HealthChecks {
+
+    private static final Request.RangeOptions ONE_KEY = new Request.RangeOptions(
+            1, Request.SortOrder.NONE, Request.SortTarget.KEY, true, false, Request.RevisionFilter.NONE);
+    private static final KeyRange ANY_KEY = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
+
+    private final Loop loop;
+
+    HealthChecks(Loop loop) {
+        this.loop = loop;
+    }
+
+    /** Runs one named check; the consumer gets an empty text, or why it failed. */
+    void run(String name, Consumer<String> onResult) {
+        Member member = loop.member();
+        switch (name) {
+            case HealthCheckNames.DATA_CORRUPTION ->
+                onResult.accept(isRaised(member.status(), Request.AlarmType.CORRUPT) ? "alarm activated: CORRUPT" : "");
+            case HealthCheckNames.SERIALIZABLE_READ -> read(true, onResult);
+            case HealthCheckNames.LINEARIZABLE_READ -> read(false, onResult);
+            case HealthCheckNames.NON_LEARNER ->
+                onResult.accept(member.status().learner() ? EtcdError.LEARNER_RPC_NOT_SUPPORTED.text() : "");
+            default -> throw new AssertionError("no check " + name);
+        }
+    }
+
+    /** The check of /health: alarms, then the leader, then a read; the consumer gets an empty text or the reason. */
+    void health(Set<String> excludedAlarms, boolean serializable, Consumer<String> onResult) {
+        MemberStatus status = loop.member().status();
+        for (Response.AlarmMember alarm : status.alarms()) {
+            if (!excludedAlarms.contains(alarm.type().name())) {
+                onResult.accept("ALARM " + (alarm.type() == Request.AlarmType.NONE ? "UNKNOWN" : alarm.type()));
+                return;
+            }
+        }
+        if (!serializable && status.leaderId() == 0) {
+            onResult.accept("RAFT NO LEADER");
+            return;
+        }
+        read(serializable, failure -> onResult.accept(failure.isEmpty() ? "" : "RANGE ERROR:" + failure));
+    }
+
+    private void read(boolean serializable, Consumer<String> onResult) {
+        Request.Range range = new Request.Range(ANY_KEY, 0, serializable, ONE_KEY);
+        // Whoever probes has no token, and learns nothing but whether it works.
+        loop.member()
+                .as(Caller.SELF)
+                .submit(range, outcome -> loop.inbox().execute(() -> onResult.accept(failure(outcome))));
+    }
+
+    private static String failure(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused ? refused.error().text() : "";
+    }
+
+    private static boolean isRaised(MemberStatus status, Request.AlarmType type) {
+        return status.alarms().stream().anyMatch(alarm -> alarm.type() == type);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.akkad.api.service;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.akkad.api.call.GrpcCall;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.wire.Requests;
+import dev.akkad.wire.Responses;
+import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+
+/** {@code etcdserverpb.KV}: every call is one request to the member and one answer. */
+public final class KvCalls {
+    private KvCalls() {}
+
+    public static void range(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        RangeRequest range = RangeRequest.parseFrom(message);
+        EtcdError refusal = Requests.refusal(range);
+        if (refusal != null) {
+            call.refuse(refusal);
+        } else if (!range.getSerializable() && call.loop().member().status().learner()) {
+            call.ifPromoted(() -> read(call, range));
+        } else {
+            read(call, range);
+        }
+    }
+
+    private static void read(GrpcCall call, RangeRequest range) {
+        call.member().submit(Requests.of(range), call.rangeReply(KvCalls::sendRange));
+    }
+
+    private static void sendRange(GrpcCall call, Response.Range range) {
+        call.complete(Origins.of(call), range);
+    }
+
+    public static void put(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        submit(call, Requests.put(message));
+    }
+
+    public static void deleteRange(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        DeleteRangeRequest delete = DeleteRangeRequest.parseFrom(message);
+        if (delete.getPrevKv() && call.loop().member().answers().isFull()) {
+            call.refuse(EtcdError.ANSWERS_TOO_LARGE); // once it is done it is too late
+        } else {
+            submit(call, Requests.of(delete));
+        }
+    }
+
+    public static void txn(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        TxnRequest txn = Requests.txn(message);
+        if (txn == null) {
+            call.refuse(EtcdError.TOO_MANY_OPS);
+            return;
+        }
+        EtcdError refusal = Requests.refusal(txn);
+        if (refusal != null) {
+            call.refuse(refusal);
+        } else if (call.loop().member().answers().isFull() && Requests.tellsMuch(txn)) {
+            call.refuse(EtcdError.ANSWERS_TOO_LARGE);
+        } else {
+            Request request = Requests.of(txn);
+            if (Machine.isReadOnly(request)) {
+                call.countAsReadOnlyTxn();
+            }
+            submit(call, request);
+        }
+    }
+
+    public static void compact(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        submit(call, Requests.of(CompactionRequest.parseFrom(message)));
+    }
+
+    /** For every request whose answer is one message. */
+    static void submit(GrpcCall call, Request request) {
+        call.member().submit(request, call.reply(KvCalls::answer, Response.class));
+    }
+
+    static void answer(GrpcCall call, Response response) {
+        call.complete(Responses.of(Origins.of(call), response));
+    }
+}

@@ -1,0 +1,5 @@
+/** See docs/ARCHITECTURE.md. */
+@NullMarked
+package dev.akkad.api.service;
+
+import org.jspecify.annotations.NullMarked;

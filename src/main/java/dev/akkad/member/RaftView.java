@@ -1,8 +1,0 @@
-package dev.akkad.member;
-
-/**
- * Raft's positions as last published.
- *
- * @param leaderSinceMillis when the present leader was first seen, for the text of time-outs
- */
-record RaftView(long term, long leader, long committed, long leaderChanges, long leaderSinceMillis, boolean learner) {}

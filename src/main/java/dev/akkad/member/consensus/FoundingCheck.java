@@ -1,0 +1,140 @@
+package dev.akkad.member.consensus;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Defect;
+import dev.akkad.member.Ending;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.RaftState;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Before a member with an empty log takes part in anything: have the others known it before? Then it has lost what it
+ * promised them, and would vote twice and forget what it acknowledged. As in etcd it is turned away.
+ *
+ * <p>When all are new, some may not run yet, so the others are given one election time-out to answer. But it waits
+ * without limit until a majority of the founders, itself included, is there: no leader could exist without them, and
+ * who starts slowly may be the one that knows it.
+ */
+final class FoundingCheck extends AbstractBehavior<RaftCommand> {
+    private static final Logger LOG = LoggerFactory.getLogger(FoundingCheck.class);
+    private static final Duration REPEAT = Duration.ofMillis(50);
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final PeerState peerState;
+    private final ActorRef<GuardianCommand> guardian;
+    private final TimerScheduler<RaftCommand> timers;
+    private final Supplier<Behavior<RaftCommand>> next;
+    private final Set<Long> silent = new TreeSet<>();
+    private final int silentMax;
+    private long asksLeft;
+
+    /** @param next what to become when nobody objects */
+    static Behavior<RaftCommand> create(
+            MemberEnvironment env,
+            RaftState raftState,
+            PeerState peerState,
+            ActorRef<GuardianCommand> guardian,
+            Supplier<Behavior<RaftCommand>> next) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new FoundingCheck(context, timers, env, raftState, peerState, guardian, next).ask()));
+    }
+
+    private FoundingCheck(
+            ActorContext<RaftCommand> context,
+            TimerScheduler<RaftCommand> timers,
+            MemberEnvironment env,
+            RaftState raftState,
+            PeerState peerState,
+            ActorRef<GuardianCommand> guardian,
+            Supplier<Behavior<RaftCommand>> next) {
+        super(context);
+        this.env = env;
+        this.raftState = raftState;
+        this.peerState = peerState;
+        this.guardian = guardian;
+        this.timers = timers;
+        this.next = next;
+        MemberSettings settings = env.settings();
+        settings.founding().stream()
+                .map(MemberInfo::id)
+                .filter(id -> id != settings.memberId())
+                .forEach(silent::add);
+        int founders = settings.founding().size();
+        silentMax = founders - (founders / 2 + 1);
+        asksLeft = settings.timing().electionTimeout().dividedBy(REPEAT);
+        timers.startTimerWithFixedDelay(RaftMember.AskAgain.INSTANCE, REPEAT);
+    }
+
+    @Override
+    public Receive<RaftCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessageEquals(RaftMember.AskAgain.INSTANCE, this::ask)
+                .onMessage(RaftCommand.PeerKnows.class, this::onPeerKnows)
+                .onMessage(RaftCommand.HandOver.class, request -> {
+                    request.done().run(); // it leads nobody
+                    return this;
+                })
+                .onMessage(RaftCommand.Crash.class, crash -> {
+                    throw new IllegalStateException("crash injected: " + crash.reason());
+                })
+                .onAnyMessage(any -> this) // nothing is promised yet; peers and clients repeat themselves
+                .onSignal(Terminated.class, stopped -> RaftMember.journalStopped(guardian, stopped))
+                .build();
+    }
+
+    private Behavior<RaftCommand> ask() {
+        if (isAnswered()) {
+            timers.cancelAll();
+            return next.get();
+        }
+        asksLeft--;
+        if (asksLeft == 0) {
+            LOG.warn(
+                    "waiting for a majority of the founding members before taking part; no answer from {}",
+                    silent.stream().map(Long::toHexString).toList());
+        }
+        for (long peer : silent) {
+            peerState.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.AmIKnown()));
+        }
+        return this;
+    }
+
+    private boolean isAnswered() {
+        if (raftState.isRemoved) {
+            return false; // the guardian ends the member
+        }
+        return silent.isEmpty() || asksLeft <= 0 && (silent.size() <= silentMax || Defect.FOUNDS_UNANSWERED.isOn());
+    }
+
+    private Behavior<RaftCommand> onPeerKnows(RaftCommand.PeerKnows answer) {
+        if (answer.started()) {
+            String id = Long.toHexString(env.settings().memberId());
+            guardian.tell(new GuardianCommand.Fatal(
+                    Ending.FORGOTTEN, "member " + id + " has already been bootstrapped", null));
+            return Behaviors.empty(); // the guardian ends the member
+        }
+        silent.remove(answer.from());
+        return isAnswered() ? ask() : this;
+    }
+}

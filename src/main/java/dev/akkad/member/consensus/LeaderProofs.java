@@ -1,0 +1,82 @@
+package dev.akkad.member.consensus;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Response;
+import dev.akkad.member.state.ConfirmedRound;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.LeaderProof;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.PendingRead;
+import dev.akkad.raft.Entry;
+import dev.akkad.raft.Raft;
+import dev.akkad.wire.EntryCodec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Answers those who ask whether this member leads, without waiting for the machine: a leader that has much to apply
+ * still renews leases in time.
+ *
+ * <p>One answer depends on the machine all the same: a lease that was revoked by an entry that is not applied here yet
+ * is gone. Whoever asks for such a lease waits until it is applied.
+ */
+final class LeaderProofs {
+    /** By lease, the last committed entry that revokes it and was not applied when it was looked at. */
+    private final Map<Long, Long> revoked = new HashMap<>();
+
+    private long seen;
+
+    /**
+     * Answers what can be answered now.
+     *
+     * @param ready reads of a round that the leader has answered
+     * @return those that wait for the machine
+     */
+    List<PendingRead> answer(MachineState machineState, InFlight inFlight, Raft raft, ConfirmedRound ready) {
+        List<PendingRead> others = new ArrayList<>(ready.reads().size());
+        for (PendingRead read : ready.reads()) {
+            LeaderProof proof = read.proof();
+            if (proof == null) {
+                others.add(read);
+            } else if (raft.leader() != raft.id()) {
+                inFlight.refuse(read.id(), EtcdError.LEADER_CHANGED);
+            } else if (!proof.isLeaseKnown()
+                    || endsLease(machineState.appliedIndex, ready.index(), raft, proof.leaseId())) {
+                others.add(read);
+            } else {
+                inFlight.pending.complete(read.id(), new Outcome.Done(new Response.Done(machineState.revision())));
+            }
+        }
+        return others;
+    }
+
+    private boolean endsLease(long applied, long committed, Raft raft, long leaseId) {
+        if (applied + 1 < raft.firstIndex()) {
+            return true; // what is between is not known any more
+        }
+        if (applied >= seen) {
+            revoked.clear();
+        }
+        for (long next = Math.max(seen, applied) + 1; next <= committed; next = seen + 1) {
+            for (Entry entry : raft.slice(next, committed, Long.MAX_VALUE)) {
+                note(entry);
+            }
+        }
+        return revoked.getOrDefault(leaseId, 0L) > applied;
+    }
+
+    private void note(Entry entry) {
+        Bytes payload = entry.data();
+        if (entry.kind() == Entry.Kind.COMMAND && !payload.isEmpty()) {
+            long lease = EntryCodec.revokedLease(payload);
+            if (lease != 0) {
+                revoked.put(lease, entry.index());
+            }
+        }
+        seen = entry.index();
+    }
+}

@@ -1,0 +1,16 @@
+package dev.akkad.member.consensus;
+
+import dev.akkad.store.LogOverflow;
+
+/** Messages from {@link OverflowKeeper}. */
+sealed interface OverflowReply {
+
+    enum Plain implements OverflowReply {
+        /** One {@link OverflowCommand.Keep} is on disk. */
+        KEPT,
+        /** All is gone. */
+        LOST
+    }
+
+    record Found(long to, long after, LogOverflow.Part part) implements OverflowReply {}
+}

@@ -1,0 +1,587 @@
+package dev.akkad.member.consensus;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Defect;
+import dev.akkad.base.Dispatch;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Ending;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.auth.Identities;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.journal.JournalCommand;
+import dev.akkad.member.journal.JournalReply;
+import dev.akkad.member.journal.RaftJournal;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.KeyspaceCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.protocol.RaftCommand.Applied;
+import dev.akkad.member.protocol.RaftCommand.ApplyFrom;
+import dev.akkad.member.protocol.RaftCommand.AskChange;
+import dev.akkad.member.protocol.RaftCommand.Crash;
+import dev.akkad.member.protocol.RaftCommand.CrashJournal;
+import dev.akkad.member.protocol.RaftCommand.Drain;
+import dev.akkad.member.protocol.RaftCommand.DrainReads;
+import dev.akkad.member.protocol.RaftCommand.FromPeer;
+import dev.akkad.member.protocol.RaftCommand.HandOver;
+import dev.akkad.member.protocol.RaftCommand.MoveLeader;
+import dev.akkad.member.protocol.RaftCommand.ProposeInTerm;
+import dev.akkad.member.protocol.RaftCommand.SnapshotAcked;
+import dev.akkad.member.protocol.RaftCommand.SnapshotDelivered;
+import dev.akkad.member.protocol.RaftCommand.SnapshotOpened;
+import dev.akkad.member.protocol.RaftCommand.SnapshotReceived;
+import dev.akkad.member.protocol.RaftCommand.StoreDurable;
+import dev.akkad.member.state.ConfirmedRound;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.Proposal;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.raft.Entry;
+import dev.akkad.raft.Input;
+import dev.akkad.raft.Membership;
+import dev.akkad.raft.Message;
+import dev.akkad.raft.Raft;
+import dev.akkad.raft.RaftEvent;
+import dev.akkad.raft.RaftLog;
+import dev.akkad.raft.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shell around the Raft core: feeds it ticks, peer messages, proposals, reads and finished writes, and carries out
+ * every {@link Step}. It decides nothing that Raft decides.
+ *
+ * <p>It falls together with its {@link RaftJournal}: whichever dies, both are rebuilt from the journal. What clients
+ * wait for survives in {@link InFlight}.
+ */
+public final class RaftMember extends AbstractBehavior<RaftCommand> {
+
+    private enum Tick implements RaftCommand.Internal {
+        INSTANCE
+    }
+
+    /** News of commits has waited long enough for company. */
+    private enum SendNews implements RaftCommand.Internal {
+        INSTANCE
+    }
+
+    /** Time to ask the silent ones again. */
+    enum AskAgain implements RaftCommand.Internal {
+        INSTANCE
+    }
+
+    record FromOverflow(OverflowReply reply) implements RaftCommand.Internal {}
+
+    record FromJournal(JournalReply reply) implements RaftCommand.Internal {}
+
+    private static final Dispatch<RaftMember, Step.Signal, Boolean> SIGNALS =
+            Dispatch.<RaftMember, Step.Signal, Boolean>over(Step.Signal.class)
+                    .on(Step.ProposalsDropped.class, (raft, dropped) -> raft.lost.putBack(dropped.payloads()))
+                    .on(Step.ChangeDropped.class, RaftMember::onChangeDropped)
+                    .on(Step.SnapshotNeeded.class, RaftMember::onSnapshotNeeded)
+                    .on(Step.SnapshotAccepted.class, RaftMember::onSnapshotAccepted)
+                    .on(Step.ReadDropped.class, RaftMember::onReadDropped)
+                    .on(Step.LeadershipYielded.class, (raft, yielded) -> raft.leadership.yielded(yielded.to()))
+                    .on(Step.Diverged.class, (raft, diverged) -> raft.promises.diverged(diverged))
+                    .build();
+
+    /** The state that this actor shares with others, and that outlives it. */
+    public record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
+            Identities identities) {}
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final ActorRef<GuardianCommand> guardian;
+    private final ActorRef<JournalCommand> journal;
+    private final ActorRef<JournalReply> journalReplies;
+    private final TimerScheduler<RaftCommand> timers;
+    private final Raft raft;
+    private final WriteQueue writes;
+    private final ReadRounds rounds;
+    private final Outbox outbox;
+    private final ApplyFeed feed;
+    private final LogTrimmer trimmer;
+    private final LogPressure pressure;
+    private final SnapshotSenders senders;
+    private final LeadershipLog leadership;
+    private final MemberChanges changes;
+    private final Transfers transfers = new Transfers();
+    private final LeaderProofs proofs = new LeaderProofs();
+    private final LostProposals lost;
+    private final LostPromises promises;
+    private final SnapshotAdoption adoption;
+
+    private boolean hasTicked;
+    private boolean isNewsTimed;
+    private Optional<ActorRef<KeyspaceCommand>> keyspace = Optional.empty();
+    private long received;
+
+    /** Rebuilds from the journal, then runs. Supervise with restart: children die with it. */
+    public static Behavior<RaftCommand> create(
+            Shared shared, ActorRef<GuardianCommand> guardian, Supervision supervision) {
+        return Behaviors.setup(context -> {
+            ActorRef<JournalReply> replies = context.messageAdapter(JournalReply.class, FromJournal::new);
+            ActorRef<JournalCommand> journal = context.spawn(
+                    supervision.escalating(
+                            "journal",
+                            RaftJournal.create(shared.env().settings().journalId(), replies)),
+                    "journal",
+                    RaftJournal.props());
+            context.watch(journal);
+            return RaftRecovery.create(
+                    shared.env(),
+                    shared.raftState(),
+                    shared.peerState(),
+                    guardian,
+                    events -> journal.tell(new JournalCommand.Persist(0, events, replies)),
+                    log -> Behaviors.setup(running -> Behaviors.withTimers(timers ->
+                            new RaftMember(running, timers, shared, guardian, supervision, journal, replies, log))));
+        });
+    }
+
+    private RaftMember(
+            ActorContext<RaftCommand> context,
+            TimerScheduler<RaftCommand> timers,
+            Shared shared,
+            ActorRef<GuardianCommand> guardian,
+            Supervision supervision,
+            ActorRef<JournalCommand> journal,
+            ActorRef<JournalReply> journalReplies,
+            RaftLog log) {
+        super(context);
+        context.setLoggerName(RaftMember.class); // Akka guesses wrong when another behavior became this one
+        this.env = shared.env();
+        this.raftState = shared.raftState();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.rounds = new ReadRounds(env.meters().reads(), env::nextId);
+        this.guardian = guardian;
+        this.journal = journal;
+        this.journalReplies = journalReplies;
+        this.timers = timers;
+        MemberSettings settings = env.settings();
+        boolean founding = log.lastIndex() == 0
+                && log.membership().voters().isEmpty()
+                && !settings.founding().isEmpty();
+        if (founding) {
+            RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
+                    settings.founding().stream().map(MemberInfo::id).toList()));
+            log.apply(founded);
+            journal.tell(new JournalCommand.Persist(0, List.of(founded), journalReplies));
+        }
+        long stored = Math.max(machineState.appliedIndex, machineState.durableIndex());
+        long applied = Math.max(stored, log.baseIndex());
+        this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
+        this.outbox = new Outbox(shared.peerState().transport(), PeerCodec::encode, env.clock());
+        this.feed = new ApplyFeed(applied);
+        this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
+        this.pressure = new LogPressure(env, machineState);
+        this.trimmer = new LogTrimmer(settings.limits());
+        this.senders =
+                new SnapshotSenders(context, env, machineState, shared.peerState(), shared.identities(), supervision);
+        this.leadership = new LeadershipLog(env, raftState, machineState, guardian);
+        this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
+        this.lost = new LostProposals(inFlight);
+        this.promises = new LostPromises(guardian);
+        this.adoption = new SnapshotAdoption(guardian);
+        // Fixed delay: after a long pause a burst of ticks would look like a lost leader.
+        timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.timing().tick());
+        if (stored < log.baseIndex()) {
+            guardian.tell(new GuardianCommand.AdoptSnapshot(log.baseIndex()));
+        }
+        guardian.tell(new GuardianCommand.RaftStarted(getContext().getSelf()));
+        getContext().getSelf().tell(Drain.INSTANCE);
+        if (!Defect.READS_WAKE_NOBODY.isOn()) {
+            getContext().getSelf().tell(DrainReads.INSTANCE);
+        }
+        context.getLog()
+                .info(
+                        "raft recovered: term {} log {}..{} applied {}",
+                        raft.term(),
+                        raft.firstIndex(),
+                        raft.lastIndex(),
+                        applied);
+        leadership.observe(raft);
+    }
+
+    @Override
+    public Receive<RaftCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(FromPeer.class, this::onFromPeer)
+                .onMessageEquals(Drain.INSTANCE, this::onDrain)
+                .onMessageEquals(DrainReads.INSTANCE, this::onDrainReads)
+                .onMessage(FromJournal.class, this::onFromJournal)
+                .onMessage(Applied.class, this::onApplied)
+                .onMessageEquals(Tick.INSTANCE, this::onTick)
+                .onMessageEquals(SendNews.INSTANCE, this::onSendNews)
+                .onMessage(StoreDurable.class, this::onStoreDurable)
+                .onMessage(ApplyFrom.class, this::onApplyFrom)
+                .onMessage(ProposeInTerm.class, this::onProposeInTerm)
+                .onMessage(AskChange.class, this::onAskChange)
+                .onMessage(MoveLeader.class, this::onMoveLeader)
+                .onMessage(HandOver.class, this::onHandOver)
+                .onMessage(SnapshotOpened.class, opened -> {
+                    senders.opened(opened.to(), opened.index(), raft);
+                    return this;
+                })
+                .onMessage(SnapshotDelivered.class, this::onSnapshotDelivered)
+                .onMessage(SnapshotReceived.class, this::onSnapshotReceived)
+                .onMessage(SnapshotAcked.class, acked -> {
+                    senders.acked(acked.from(), acked.ack());
+                    return this;
+                })
+                .onMessage(FromOverflow.class, this::onFromOverflow)
+                .onMessage(Crash.class, RaftMember::crash)
+                .onMessage(CrashJournal.class, crash -> {
+                    journal.tell(new JournalCommand.Crash(crash.reason()));
+                    return this;
+                })
+                .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
+                .onSignal(PreRestart.class, signal -> returnReads())
+                .onSignal(PostStop.class, signal -> returnReads())
+                .build();
+    }
+
+    /** The next life asks for them again. */
+    private Behavior<RaftCommand> returnReads() {
+        rounds.drain().forEach(inFlight.reads::putBack);
+        return this;
+    }
+
+    private Behavior<RaftCommand> onFromPeer(FromPeer batch) {
+        for (Message message : batch.messages()) {
+            if (message instanceof Message.InstallSnapshot install && !isInstallable(install)) {
+                continue; // told to a former life: without an answer the leader sends the snapshot again
+            }
+            outbox.heard(message);
+            if (!promises.isLost(message, raft) && !pressure.drops(message, raft)) {
+                perform(raft.step(new Input.Receive(message)));
+            }
+            if (promises.isFound()) {
+                return Behaviors.empty(); // the guardian ends the member
+            }
+        }
+        return settle();
+    }
+
+    /** What the log does not cover is installed only if it lies here: the journal must not name what is not there. */
+    private boolean isInstallable(Message.InstallSnapshot install) {
+        return install.index() == received || install.index() <= raft.committed();
+    }
+
+    private Behavior<RaftCommand> onSnapshotReceived(SnapshotReceived snapshot) {
+        received = snapshot.index();
+        discardSnapshots();
+        return this;
+    }
+
+    /** Those that will not be adopted. One that the journal names is, as soon as the machine is ready for it. */
+    private void discardSnapshots() {
+        if (!adoption.isUnderWay() && raft.firstIndex() - 1 <= machineState.durableIndex()) {
+            guardian.tell(new GuardianCommand.DiscardSnapshots(received));
+        }
+    }
+
+    private Behavior<RaftCommand> onDrain() {
+        inFlight.proposals.rearm();
+        drain();
+        return settle();
+    }
+
+    private void drain() {
+        boolean isTaken = raft.leader() != 0 && raft.transferring() == 0;
+        if (!isTaken || inFlight.proposals.isEmpty() || !pressure.admitsBatch(raft)) {
+            return; // they stay queued; a new leader or the next tick comes back here
+        }
+        List<Proposal> taken = inFlight.proposals.take(
+                env.settings().limits().queues().batchBytes(),
+                p -> p.payload().length(),
+                p -> inFlight.pending.handOver(new Pending.Handed(p, raft.term(), raft.committed())));
+        if (!taken.isEmpty()) {
+            perform(raft.step(
+                    new Input.Propose(taken.stream().map(Proposal::payload).toList())));
+        }
+        if (!inFlight.proposals.isEmpty()) {
+            getContext().getSelf().tell(Drain.INSTANCE);
+        }
+    }
+
+    private Behavior<RaftCommand> onDrainReads() {
+        inFlight.reads.rearm();
+        drainReads();
+        return settle();
+    }
+
+    private void drainReads() {
+        if (raft.leader() == 0) {
+            return; // a new leader comes back here
+        }
+        long now = env.clock().monotonicMillis();
+        List<PendingRead> reads =
+                inFlight.reads.take(Integer.MAX_VALUE, read -> 1, read -> inFlight.pending.isWaiting(read.id()));
+        if (!reads.isEmpty() || rounds.isOverdue(now)) {
+            perform(raft.step(new Input.ReadIndex(rounds.begin(reads, now))));
+        }
+    }
+
+    private Behavior<RaftCommand> onFromJournal(FromJournal message) {
+        if (message.reply() instanceof JournalReply.Persisted persisted && persisted.sequence() > 0) {
+            outbox.addAll(writes.persisted(persisted.sequence()));
+            perform(raft.step(new Input.Persisted(persisted.sequence())));
+            adoption.advance(raft);
+        }
+        return settle();
+    }
+
+    /** It has no leader to wait for: without this, each of its starts would cost an election time-out. */
+    private boolean isLoneVoterAtStart() {
+        return !hasTicked && raft.membership().voters().equals(Set.of(raft.id()));
+    }
+
+    private Behavior<RaftCommand> onTick() {
+        long now = env.clock().monotonicMillis();
+        leadership.ticked(raft, now);
+        perform(raft.step(isLoneVoterAtStart() ? Input.Campaign.INSTANCE : Input.Tick.INSTANCE));
+        hasTicked = true;
+        // Whoever woke a former life of this actor thinks that it has woken this one.
+        inFlight.proposals.rearm();
+        if (!Defect.READS_WAKE_NOBODY.isOn()) {
+            inFlight.reads.rearm();
+        }
+        drain();
+        rounds.tick(now, inFlight.pending::isWaiting);
+        drainReads();
+        long successor = pressure.successor(raft, now);
+        if (successor != 0) {
+            leadership.storeStuck(successor);
+            perform(raft.step(new Input.TransferLeadership(successor)));
+        }
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onApplied(Applied applied) {
+        feed.confirmed();
+        trimmer.applied(applied.applied(), applied.durable());
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onStoreDurable(StoreDurable store) {
+        trimmer.durable(store.durable());
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onApplyFrom(ApplyFrom from) {
+        keyspace = Optional.of(from.keyspace());
+        if (from.applied() + 1 < raft.firstIndex()) {
+            feed.pause();
+            keyspace = Optional.empty(); // it goes away: reads wait for the next one
+            adoption.begin(raft.firstIndex() - 1, raft);
+        } else {
+            feed.restart(from.applied());
+            discardSnapshots();
+            from.keyspace().tell(KeyspaceCommand.ReadsConfirmed.INSTANCE); // while there was none, nobody was told
+        }
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onProposeInTerm(ProposeInTerm proposal) {
+        // While leadership moves the core drops what is proposed, and what is dropped goes to whoever leads next.
+        boolean isTaken = raft.leader() == raft.id() && raft.transferring() == 0;
+        if (isTaken && raft.term() == proposal.term()) {
+            perform(raft.step(new Input.Propose(proposal.payloads())));
+        }
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onAskChange(AskChange ask) {
+        changes.ask(ask.from(), ask.asked());
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onMoveLeader(MoveLeader move) {
+        transfers.await(
+                leader -> leader == move.to(),
+                () -> inFlight.pending.isWaiting(move.id()),
+                () -> inFlight.pending.complete(
+                        move.id(), new Outcome.Done(new Response.Done(machineState.revision()))));
+        perform(raft.step(new Input.TransferLeadership(move.to())));
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onHandOver(HandOver request) {
+        long heir = raft.heir();
+        if (heir == 0) {
+            request.done().run();
+            return settle();
+        }
+        transfers.await(leader -> leader != raft.id(), () -> true, request.done());
+        perform(raft.step(new Input.TransferLeadership(heir)));
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onSnapshotDelivered(SnapshotDelivered delivered) {
+        return bring(delivered.to(), senders.delivered(delivered, raft));
+    }
+
+    private Behavior<RaftCommand> onFromOverflow(FromOverflow message) {
+        Message.AppendRequest append = senders.heard(message.reply(), raft);
+        return append == null ? settle() : bring(append.to(), append);
+    }
+
+    /** To a member behind the log, which is given some time to answer; null = there is nothing to go on with. */
+    private Behavior<RaftCommand> bring(long to, @Nullable Message message) {
+        if (message != null) {
+            outbox.addAll(List.of(message));
+        }
+        perform(raft.step(new Input.SnapshotSent(to, message != null)));
+        return settle();
+    }
+
+    private void perform(Step step) {
+        outbox.addAll(step.messages());
+        outbox.addAll(writes.add(step));
+        feed.committed(raft.released());
+        for (Step.ReadReady ready : step.reads()) {
+            release(rounds.ready(ready));
+        }
+        for (Step.Signal signal : step.signals()) {
+            SIGNALS.apply(this, signal);
+        }
+    }
+
+    private void release(ConfirmedRound ready) {
+        List<PendingRead> reads = proofs.answer(machineState, inFlight, raft, ready);
+        if (!reads.isEmpty()) {
+            inFlight.confirmedReads.add(new ConfirmedRound(ready.index(), reads));
+            keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
+        }
+    }
+
+    /** The end of every turn: what was decided leaves, in the order of the rules. */
+    private Behavior<RaftCommand> settle() {
+        changeMembership();
+        compactLog();
+        raftState.logBytes = raft.logBytes();
+        if (writes.isDue()) {
+            WriteQueue.Write write = writes.begin();
+            env.meters().raft().journalEntries.add(write.entries());
+            journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
+        }
+        leadership.noteConfirmedChange(raft);
+        keyspace.ifPresent(this::feedMachine); // before the rest: a client may wait for this, no rule does
+        flush();
+        boolean hasLost = lost.putBackLost(raft);
+        if (leadership.observe(raft) || hasLost) {
+            drain();
+            drainReads();
+            flush();
+        }
+        if (!transfers.isEmpty()) {
+            transfers.leads(raft.leader());
+        }
+        return this;
+    }
+
+    private void flush() {
+        if (outbox.flush() && !isNewsTimed) {
+            isNewsTimed = true;
+            timers.startSingleTimer(SendNews.INSTANCE, Outbox.NEWS_DELAY);
+        }
+    }
+
+    private Behavior<RaftCommand> onSendNews() {
+        isNewsTimed = false;
+        outbox.sendNews();
+        return this;
+    }
+
+    private void changeMembership() {
+        Input change = changes.isEmpty() ? null : changes.next(raft);
+        if (change != null) {
+            perform(raft.step(change));
+        }
+    }
+
+    private void compactLog() {
+        long upTo = trimmer.compactTo(raft, senders.neededAfter(raft));
+        if (upTo > 0) {
+            senders.dropping(raft, upTo);
+            perform(raft.step(new Input.Compact(upTo)));
+        }
+        senders.advance(raft).forEach(to -> perform(raft.step(new Input.SnapshotSent(to, true))));
+    }
+
+    private void feedMachine(ActorRef<KeyspaceCommand> machine) {
+        List<Entry> batch = feed.nextBatch(raft);
+        while (!batch.isEmpty()) {
+            machine.tell(new KeyspaceCommand.Apply(batch));
+            batch = feed.nextBatch(raft);
+        }
+    }
+
+    private boolean onChangeDropped(Step.ChangeDropped dropped) {
+        getContext()
+                .getLog()
+                .warn("membership change dropped: {}", dropped.change().type());
+        return true;
+    }
+
+    private boolean onSnapshotNeeded(Step.SnapshotNeeded needed) {
+        senders.start(needed.to());
+        return true;
+    }
+
+    private boolean onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
+        adoption.begin(snapshot.index(), raft);
+        feed.pause(); // the log begins behind what the machine needs next
+        keyspace = Optional.empty(); // it goes away: reads wait for the next one
+        return true;
+    }
+
+    private boolean onReadDropped(Step.ReadDropped dropped) {
+        rounds.dropped(dropped.context());
+        return true;
+    }
+
+    private static Behavior<RaftCommand> crash(Crash crash) {
+        throw new IllegalStateException("crash injected: " + crash.reason());
+    }
+
+    /**
+     * What is on disk is the only state that counts: start again from it. But a write that failed, or events that could
+     * not be read, are no bug to restart from: the disk cannot be trusted.
+     */
+    static Behavior<RaftCommand> journalStopped(ActorRef<GuardianCommand> guardian, Terminated stopped) {
+        if (stopped instanceof ChildFailed failed && RaftJournal.isWriteFailure(failed.getCause())) {
+            guardian.tell(new GuardianCommand.Fatal(Ending.DISK, "cannot write the journal", failed.getCause()));
+            return Behaviors.empty();
+        }
+        throw new IllegalStateException(
+                "journal stopped", stopped instanceof ChildFailed failed ? failed.getCause() : null);
+    }
+}

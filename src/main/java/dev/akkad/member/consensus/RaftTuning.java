@@ -1,0 +1,22 @@
+package dev.akkad.member.consensus;
+
+import dev.akkad.member.MemberSettings;
+import dev.akkad.raft.RaftSettings;
+
+/** Raft's settings from a member's, and choices that are not Raft's to make. */
+public final class RaftTuning {
+    private static final int INFLIGHT_APPENDS_MAX = 256;
+
+    private RaftTuning() {}
+
+    public static RaftSettings of(MemberSettings settings) {
+        return new RaftSettings(
+                settings.memberId(),
+                settings.timing().electionTicks(),
+                settings.timing().heartbeatTicks(),
+                settings.limits().queues().batchBytes(),
+                INFLIGHT_APPENDS_MAX,
+                settings.limits().queues().inflightBytes(),
+                settings.timing().preVote());
+    }
+}

@@ -1,0 +1,37 @@
+package dev.akkad.member.consensus;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.raft.Raft;
+
+/**
+ * Has the machine go on from a snapshot, once the journal names it: a store that is ahead of its log could not be
+ * started again.
+ */
+final class SnapshotAdoption {
+    private final ActorRef<GuardianCommand> guardian;
+    private long index;
+
+    SnapshotAdoption(ActorRef<GuardianCommand> guardian) {
+        this.guardian = guardian;
+    }
+
+    /** The log begins after {@code snapshotIndex}, which the machine has not applied. */
+    void begin(long snapshotIndex, Raft raft) {
+        index = snapshotIndex;
+        advance(raft);
+    }
+
+    /** Call when something has become durable. */
+    void advance(Raft raft) {
+        if (index > 0 && raft.durable() >= index) {
+            guardian.tell(new GuardianCommand.AdoptSnapshot(index));
+            index = 0;
+        }
+    }
+
+    /** Whether the guardian has not been told yet. */
+    boolean isUnderWay() {
+        return index > 0;
+    }
+}

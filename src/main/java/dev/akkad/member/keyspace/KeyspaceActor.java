@@ -1,0 +1,595 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Defect;
+import dev.akkad.machine.Applied;
+import dev.akkad.machine.AuthChange;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.LeaseChange;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MachineSettings;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.NewerProtocolException;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Ending;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.Milestones;
+import dev.akkad.member.auth.Identities;
+import dev.akkad.member.protocol.CheckCommand;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.KeyspaceCommand;
+import dev.akkad.member.protocol.KeyspaceCommand.Apply;
+import dev.akkad.member.protocol.KeyspaceCommand.CompactionHashed;
+import dev.akkad.member.protocol.KeyspaceCommand.Compared;
+import dev.akkad.member.protocol.KeyspaceCommand.Crash;
+import dev.akkad.member.protocol.KeyspaceCommand.Defragment;
+import dev.akkad.member.protocol.KeyspaceCommand.Defragmented;
+import dev.akkad.member.protocol.KeyspaceCommand.ReadsConfirmed;
+import dev.akkad.member.protocol.KeyspaceCommand.ReportLeases;
+import dev.akkad.member.protocol.KeyspaceCommand.ReportTo;
+import dev.akkad.member.protocol.KeyspaceCommand.StoreWritten;
+import dev.akkad.member.protocol.KeyspaceCommand.ToHub;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.protocol.ReclaimCommand;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.state.MemberRecords;
+import dev.akkad.member.state.Opening;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.watch.HubStarted;
+import dev.akkad.member.watch.SessionsCommand;
+import dev.akkad.member.watch.WatchHub;
+import dev.akkad.member.watch.WatchLane;
+import dev.akkad.raft.ConfigChange;
+import dev.akkad.raft.Entry;
+import dev.akkad.store.CheckpointStore;
+import dev.akkad.wire.EntryCodec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only writer of the machine: folds committed entries, answers this member's clients, tells watchers and leases.
+ *
+ * <p>Clients are answered once their entry is applied in memory, since the journal already holds it; the store follows
+ * behind. A restarted KeyspaceActor opens the store at its durable state and asks RaftMember for what was committed
+ * after it; until it stands where its former life stood, the old machine answers reads.
+ */
+public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
+    /** Applied effects gather this long before they go to disk: one synced write for many entries. */
+    private static final Duration STORE_INTERVAL = Duration.ofMillis(50);
+
+    private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
+
+    /** Who asks for the store to be rewritten hears so long after, that it is under way. */
+    private static final Duration DEFRAGMENT_ANSWER = Duration.ofSeconds(2);
+
+    private enum CompareFirst implements KeyspaceCommand.Internal {
+        INSTANCE
+    }
+
+    private record DefragmentGoesOn(long id) implements KeyspaceCommand.Internal {}
+
+    private enum HubTurn implements KeyspaceCommand.Internal {
+        INSTANCE
+    }
+
+    private enum Seal implements KeyspaceCommand.Internal {
+        INSTANCE
+    }
+
+    private enum CompactSome implements KeyspaceCommand.Internal {
+        INSTANCE
+    }
+
+    /**
+     * @param stores where the machine's store is opened
+     * @param readers where reads run, off this actor's thread
+     * @param watches told which hub to join
+     * @param leases told of each change before the client is answered that caused it: who was granted a lease may ask
+     *     for it at once
+     * @param reclaimer makes the disk give space back
+     * @param checks compares the machine with the others' before it is shown
+     * @param supervision guards the writer of the store
+     */
+    public record Parts(
+            ActorRef<GuardianCommand> guardian,
+            MemberPorts.StoreSource stores,
+            Readers readers,
+            WatchLane watches,
+            ActorRef<LeaseCommand> leases,
+            ActorRef<ReclaimCommand> reclaimer,
+            ActorRef<CheckCommand> checks,
+            Supervision supervision) {}
+
+    private record Answer(long id, Outcome outcome) {}
+
+    /** The state that this actor shares with others, and that outlives it. */
+    public record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            Identities identities,
+            Opening opening,
+            MaintenanceQueues maintenance) {}
+
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final Identities identities;
+    private final Opening opening;
+    private final MaintenanceQueues maintenance;
+    private final Parts parts;
+    private final ActorRef<GuardianCommand> guardian;
+    private final TimerScheduler<KeyspaceCommand> timers;
+    private final CheckpointStore store;
+    private final WriteBehind batches;
+    private final ActorRef<StoreWriter.Write> writer;
+    private final Readers readers;
+    private final ApplyMeter meter;
+    private final Machine machine;
+    private final Upkeeper upkeep;
+    private @Nullable WatchHub hub;
+    private ActorRef<RaftCommand> raft;
+    private boolean serving;
+    private boolean writing;
+    private int unconfirmed;
+
+    /** @param parts what one life is given by the guardian and the next finds again */
+    public static Behavior<KeyspaceCommand> create(Shared shared, Parts parts) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            try {
+                return new KeyspaceActor(context, timers, shared, parts, openStore(shared, parts));
+            } catch (IOException | UncheckedIOException e) {
+                parts.guardian()
+                        .tell(new GuardianCommand.Fatal(Ending.DISK, "cannot open the store: " + e.getMessage(), e));
+                return Behaviors.empty();
+            } catch (NewerProtocolException e) {
+                return endedBy(e, parts);
+            }
+        }));
+    }
+
+    /** It would differ from the others if it left out what it cannot read, and fail for ever if it tried again. */
+    private static Behavior<KeyspaceCommand> endedBy(NewerProtocolException unknown, Parts parts) {
+        parts.guardian()
+                .tell(new GuardianCommand.Fatal(Ending.REFUSED, "cannot read the log: " + unknown.getMessage(), null));
+        return Behaviors.empty();
+    }
+
+    /** What a former life staged may be half an entry's effect: only what is durable counts, the log has the rest. */
+    private static CheckpointStore openStore(Shared shared, Parts parts) throws IOException {
+
+        if (Defect.READS_DIE_WITH_KEYSPACE.isOn()) {
+            shared.inFlight().confirmedReads.keepOnly(id -> false);
+        }
+        if (Defect.COMPACTION_FORGOTTEN.isOn()) {
+            shared.maintenance().compactions.clear();
+        }
+        shared.machineState().closeStore();
+        CheckpointStore store = parts.stores().open();
+        shared.machineState().store(store);
+        return store;
+    }
+
+    private KeyspaceActor(
+            ActorContext<KeyspaceCommand> context,
+            TimerScheduler<KeyspaceCommand> timers,
+            Shared shared,
+            Parts parts,
+            CheckpointStore store) {
+        super(context);
+        this.env = shared.env();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.identities = shared.identities();
+        this.opening = shared.opening();
+        this.maintenance = shared.maintenance();
+        this.parts = parts;
+        this.guardian = parts.guardian();
+        this.timers = timers;
+        this.store = store;
+        this.batches = new WriteBehind(store, env.clock(), env.meters());
+        this.readers = parts.readers();
+        this.meter = new ApplyMeter(env, shared.raftState());
+        MemberSettings settings = env.settings();
+        this.machine = Machine.open(
+                store,
+                new MachineSettings(
+                        settings.limits().txnOpsMax(),
+                        settings.limits().quotaBytes(),
+                        settings.reconfiguration().learnersMax()));
+        if (machine.appliedIndex() > machineState.appliedIndex) {
+            identities.tokens().skipTo(machine.appliedIndex());
+        }
+        boolean isNew = machine.appliedIndex() == 0 && machine.members().isEmpty();
+        if (isNew && !settings.founding().isEmpty()) {
+            machine.bootstrapMembers(MemberRecords.of(settings.founding()));
+            machine.applied();
+        }
+        this.writer = parts.supervision()
+                .spawn(
+                        context,
+                        "store-writer",
+                        StoreWriter.create(batches, context.getSelf(), guardian),
+                        DispatcherSelector.fromConfig("akkad.blocking-dispatcher"));
+        this.raft = context.getSystem().deadLetters().unsafeUpcast();
+        this.upkeep = new Upkeeper(maintenance, parts, machine, store, batches, context.getSelf());
+        timers.startTimerWithFixedDelay(Seal.INSTANCE, STORE_INTERVAL);
+        context.getSelf().tell(CompactSome.INSTANCE);
+        maintenance.defragments.forEach(id -> context.getSelf().tell(new Defragment(id)));
+        context.getLog().info("keyspace open at revision {} applied {}", machine.revision(), machine.appliedIndex());
+        machineState.opened = machine;
+        if (machineState.comparedFirst || !settings.upkeep().compareFirst() || machine.appliedIndex() == 0) {
+            serve();
+        } else {
+            timers.startTimerWithFixedDelay(CompareFirst.INSTANCE, Duration.ZERO, COMPARE_AGAIN);
+        }
+    }
+
+    /** From here on committed entries come in, and clients may see this machine. */
+    private void serve() {
+        serving = true;
+        defragmentIfWorthIt();
+        guardian.tell(new GuardianCommand.KeyspaceStarted(getContext().getSelf()));
+        publish();
+    }
+
+    private void defragmentIfWorthIt() {
+        long above = env.settings().upkeep().defragmentAbove();
+        if (above > 0 && !machineState.comparedFirst && store.sizeBytes() - store.sizeInUseBytes() >= above) {
+            upkeep.defragment(0);
+            advanceDefragment();
+        } else if (above > 0 && !machineState.comparedFirst) {
+            getContext().getLog().info("Skipping defragmentation: it would free less than {} bytes", above);
+        }
+        machineState.comparedFirst = true;
+    }
+
+    /**
+     * Shows this machine to readers and watchers, once it stands where its former life stood: until then the old one
+     * answers, so that nobody sees time run backwards.
+     */
+    private void publish() {
+        if (hub != null || machine.appliedIndex() < machineState.appliedIndex) {
+            return;
+        }
+        machineState.machine = machine;
+        env.meters().keys().live = machine::liveKeys;
+        env.meters().keys().authRevision = () -> machine.accounts().revision();
+        // Before the index: a lease that an entry up to there has ended is not renewed any more.
+        parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
+        machineState.appliedIndex = machine.appliedIndex();
+        hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
+        ActorRef<KeyspaceCommand> self = getContext().getSelf();
+        parts.watches().tell(new HubStarted(command -> self.tell(new ToHub(command)), hub.token()));
+        guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
+        opening.opened();
+    }
+
+    @Override
+    public Receive<KeyspaceCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Apply.class, this::onApply)
+                .onMessageEquals(ReadsConfirmed.INSTANCE, this::releaseReads)
+                .onMessage(ToHub.class, this::onToHub)
+                .onMessageEquals(HubTurn.INSTANCE, this::onHubTurn)
+                .onMessageEquals(Seal.INSTANCE, this::onSeal)
+                .onMessage(StoreWritten.class, this::onStoreWritten)
+                .onMessageEquals(CompactSome.INSTANCE, this::onCompactSome)
+                .onMessage(ReportTo.class, this::onReportTo)
+                .onMessageEquals(ReportLeases.INSTANCE, this::onReportLeases)
+                .onMessage(CompactionHashed.class, this::onCompactionHashed)
+                .onMessage(Defragment.class, this::onDefragment)
+                .onMessage(DefragmentGoesOn.class, this::onDefragmentGoesOn)
+                .onMessageEquals(Defragmented.INSTANCE, this::onDefragmented)
+                .onMessageEquals(CompareFirst.INSTANCE, this::onCompareFirst)
+                .onMessage(Compared.class, this::onCompared)
+                .onMessage(Crash.class, this::onCrash)
+                .build();
+    }
+
+    private Behavior<KeyspaceCommand> onApply(Apply batch) {
+        try (AnswerBatch answers = new AnswerBatch(inFlight, batch.entries().size())) {
+            return apply(batch, answers);
+        } catch (NewerProtocolException e) {
+            return endedBy(e, parts);
+        }
+    }
+
+    private Behavior<KeyspaceCommand> apply(Apply batch, AnswerBatch answers) {
+        if (batch.entries().get(0).index() > machine.appliedIndex() + 1) {
+            return this; // fed to a former life; RaftMember has been told where this one stands
+        }
+        List<LeaseChange> leaseChanges = new ArrayList<>();
+        List<Answer> changes = new ArrayList<>();
+        meter.batch(batch.entries().size());
+        for (Entry entry : batch.entries()) {
+            if (entry.index() <= machine.appliedIndex()) {
+                continue;
+            }
+            if (entry.kind() == Entry.Kind.CONFIG) {
+                changeMembers(entry, changes);
+            } else if (entry.data().isEmpty()) {
+                machine.skip(entry.index(), entry.term());
+            } else {
+                applyCommand(entry, answers, leaseChanges);
+            }
+        }
+        meter.endBatch();
+        machine.applied();
+        // Before the index is published: from then on MembershipDesk believes the refusal of a repeated request.
+        changes.forEach(change -> inFlight.changes.complete(change.id(), change.outcome()));
+        announce(leaseChanges, !changes.isEmpty());
+        answers.send();
+        releaseReads();
+        unconfirmed++;
+        confirm();
+        return this;
+    }
+
+    private void announce(List<LeaseChange> leaseChanges, boolean membersChanged) {
+        if (hub == null) {
+            publish();
+            return;
+        }
+        hub.flush();
+        if (!leaseChanges.isEmpty()) {
+            parts.leases().tell(new LeaseCommand.Changed(leaseChanges));
+        }
+        if (membersChanged) {
+            guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
+        }
+        machineState.appliedIndex = machine.appliedIndex();
+    }
+
+    private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
+        EntryCodec.Decoded command = EntryCodec.decode(entry.data());
+        if (hub != null && command.request() instanceof Request.Compact) {
+            hub.finishJoins(); // they came first, and may need what is about to go
+        }
+        long compactedBefore = machine.compactRevision();
+        meter.before(command.request());
+        Applied applied = machine.apply(
+                entry.index(),
+                entry.term(),
+                command.asker(),
+                command.request(),
+                answers.room(command.requestId(), command.request()));
+        meter.after(command.requestId(), command.request(), applied);
+        if (hub != null && !applied.events().isEmpty()) {
+            hub.publish(applied.revision(), applied.events());
+        }
+        leaseChanges.addAll(applied.leaseChanges());
+        if (!applied.authChanges().isEmpty()) {
+            onAuthChanges(entry.index(), applied.authChanges());
+        }
+        if (command.request() instanceof Request.Compact compact && applied.outcome() instanceof Outcome.Done) {
+            if (hub != null) {
+                hub.compacted(compact.revision());
+            }
+            upkeep.compacted(compactedBefore, compact.revision());
+            getContext().getSelf().tell(CompactSome.INSTANCE);
+            if (compact.physical()) {
+                maintenance.compactions.add(
+                        new PendingCompaction(entry.index(), command.requestId(), applied.outcome()));
+                return;
+            }
+        }
+        answers.add(command.requestId(), applied.outcome());
+    }
+
+    /** Tokens outlive this actor: told again what a former life told them, they would take back what was revoked. */
+    private void onAuthChanges(long index, List<AuthChange> changes) {
+        if (index > machineState.appliedIndex) {
+            changes.forEach(identities.tokens()::apply);
+        }
+        if (hub != null && changes.contains(new AuthChange.RightsChanged())) {
+            parts.watches().tell(SessionsCommand.Recheck.INSTANCE);
+        }
+    }
+
+    private void changeMembers(Entry entry, List<Answer> changes) {
+        ConfigChange change = ConfigChange.decode(entry.data());
+        if (change.type() == ConfigChange.Type.CONFIRM) {
+            machine.skip(entry.index(), entry.term());
+            return;
+        }
+        Applied applied = machine.applyMemberChange(
+                entry.index(), entry.term(), MemberChange.of(kind(change.type()), change.memberId(), change.context()));
+        if (applied.outcome() instanceof Outcome.Done) {
+            Milestones.membersChanged(change);
+        }
+        changes.add(new Answer(MemberChange.requestId(change.context()), applied.outcome()));
+    }
+
+    private static MemberChange.Kind kind(ConfigChange.Type type) {
+        return switch (type) {
+            case ADD_VOTER -> MemberChange.Kind.ADD;
+            case ADD_LEARNER -> MemberChange.Kind.ADD_LEARNER;
+            case PROMOTE -> MemberChange.Kind.PROMOTE;
+            case REMOVE -> MemberChange.Kind.REMOVE;
+            case UPDATE -> MemberChange.Kind.UPDATE;
+            case CONFIRM -> throw new AssertionError("a confirmation changes nothing");
+        };
+    }
+
+    private Behavior<KeyspaceCommand> releaseReads() {
+        if (hub != null) { // before that, readers are not shown this machine
+            inFlight.confirmedReads.release(machine.appliedIndex(), readers::read);
+        }
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onToHub(ToHub message) {
+        if (hub != null && hub.handle(message.command())) {
+            getContext().getSelf().tell(HubTurn.INSTANCE);
+        }
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onHubTurn() {
+        if (hub != null && hub.takeTurn()) {
+            getContext().getSelf().tell(HubTurn.INSTANCE);
+        }
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onSeal() {
+        if (!writing) {
+            CheckpointStore.Sealed sealed = store.seal();
+            if (sealed != null) {
+                batches.add(sealed);
+            }
+            if (!batches.isEmpty()) {
+                writing = true;
+                writer.tell(StoreWriter.Write.NOW);
+            }
+        }
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onStoreWritten(StoreWritten written) {
+        writing = false;
+        upkeep.written();
+        raft.tell(new RaftCommand.StoreDurable(written.durableIndex()));
+        advanceDefragment();
+        confirm();
+        return this;
+    }
+
+    /** Confirms applied batches, unless the disk is too far behind: then the next finished write does. */
+    private void confirm() {
+        if (store.pendingBytes() > env.settings().limits().queues().unstoredBytes()) {
+            onSeal();
+            return;
+        }
+        for (; unconfirmed > 0; unconfirmed--) {
+            raft.tell(new RaftCommand.Applied(machine.appliedIndex(), store.durableIndex()));
+        }
+    }
+
+    private Behavior<KeyspaceCommand> onCompactSome() {
+        if (upkeep.isHashing()) {
+            return this; // the hash tells when it is there
+        }
+        if (upkeep.isAheadOfStore()) {
+            timers.startSingleTimer(CompactSome.INSTANCE, STORE_INTERVAL);
+            return this;
+        }
+        long since = meter.compacting();
+        long before = machine.removedRevisions();
+        boolean more = machine.compactSome(env.settings().upkeep().compactionBatch());
+        machine.applied();
+        meter.compacted(since, machine.removedRevisions() - before, more);
+        if (more) {
+            timers.startSingleTimer(
+                    CompactSome.INSTANCE, env.settings().upkeep().compactionPause());
+        } else {
+            answerCompactions();
+            advanceDefragment();
+        }
+        return this;
+    }
+
+    /** One that a former incarnation had applied and this one has not is not done yet. */
+    private void answerCompactions() {
+        maintenance.compactions.removeIf(compaction -> {
+            boolean isDone = compaction.index() <= machine.appliedIndex();
+            if (isDone) {
+                inFlight.pending.complete(compaction.requestId(), compaction.outcome());
+            }
+            return isDone;
+        });
+    }
+
+    private Behavior<KeyspaceCommand> onCompactionHashed(CompactionHashed hashed) {
+        upkeep.hashed(hashed.machine());
+        return onCompactSome();
+    }
+
+    private Behavior<KeyspaceCommand> onDefragment(Defragment defragment) {
+        if (!inFlight.pending.isWaiting(defragment.id())) {
+            return this;
+        }
+        upkeep.defragment(defragment.id());
+        timers.startSingleTimer(new DefragmentGoesOn(defragment.id()), DEFRAGMENT_ANSWER);
+        advanceDefragment();
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onDefragmentGoesOn(DefragmentGoesOn defragment) {
+        boolean isStuck = machineState.spaceLow() && !batches.isEmpty();
+        inFlight.pending.complete(
+                defragment.id(),
+                isStuck
+                        ? new Outcome.Refused(EtcdError.NO_SPACE)
+                        : new Outcome.Done(new Response.Done(machine.revision())));
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onDefragmented() {
+        upkeep.defragmented();
+        advanceDefragment();
+        return this;
+    }
+
+    private void advanceDefragment() {
+        if (upkeep.advance() && !writing) {
+            writing = true;
+            writer.tell(StoreWriter.Write.NOW);
+        }
+    }
+
+    private Behavior<KeyspaceCommand> onCompareFirst() {
+        parts.checks().tell(new CheckCommand.CompareFirst(machine, getContext().getSelf()));
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onCompared(Compared compared) {
+        if (compared.machine() == machine && !serving) {
+            timers.cancel(CompareFirst.INSTANCE);
+            serve();
+        }
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onReportTo(ReportTo report) {
+        raft = report.raft();
+        unconfirmed = 0;
+        if (!serving) {
+            return this; // asked again when this machine may serve
+        }
+        raft.tell(new RaftCommand.ApplyFrom(machine.appliedIndex(), getContext().getSelf()));
+        return this;
+    }
+
+    /** Through the guardian, as every change: so that facts and changes arrive in order. */
+    private Behavior<KeyspaceCommand> onReportLeases() {
+        if (hub != null) { // before that, this machine may stand behind the one before it
+            parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
+        }
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onCrash(Crash crash) {
+        throw new IllegalStateException("crash injected: " + crash.reason());
+    }
+}

@@ -1,0 +1,190 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.lease.Checkpoint;
+import dev.akkad.lease.CheckpointPlan;
+import dev.akkad.lease.LeaseClock;
+import dev.akkad.machine.Asker;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Protocol;
+import dev.akkad.machine.Request;
+import dev.akkad.member.Reply;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.Pending;
+import dev.akkad.wire.EntryCodec;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of {@link LeaseManager} that proposes what a {@link CheckpointPlan} asks for, and holds renewals back until
+ * their checkpoints are cleared. Does nothing unless the feature gate LeaseCheckpoint is on.
+ */
+final class LeaseCheckpointer {
+    private static final int LEASES_PER_ENTRY = 1_000;
+    private static final int ENTRIES_PER_CHECK = 10;
+
+    /** Outlives the actor, whose next incarnation must know which checkpoints may be in the log. */
+    static final class Kept {
+        private long term;
+        private CheckpointPlan plan = new CheckpointPlan();
+    }
+
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
+    private final Kept kept;
+    private final ActorRef<LeaseCommand> manager;
+    private final ActorRef<RaftCommand> raft;
+    private final long intervalMillis;
+    /** By lease. Lost with the actor; unanswered renewals are asked for again. */
+    private final SortedMap<Long, Set<Renewal>> held = new TreeMap<>();
+
+    /** Null unless this member leads and uses checkpoints. */
+    private @Nullable CheckpointPlan plan;
+
+    LeaseCheckpointer(
+            MemberEnvironment env,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
+            Kept kept,
+            ActorRef<LeaseCommand> manager,
+            ActorRef<RaftCommand> raft) {
+        this.env = env;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+        this.peerState = peerState;
+        this.kept = kept;
+        this.manager = manager;
+        this.raft = raft;
+        this.intervalMillis = env.settings().upkeep().leaseCheckpointEvery().toMillis();
+    }
+
+    /** @return the renewals that were held, to be asked of whoever leads now */
+    List<Renewal> leadershipChanged(long term, boolean leads) {
+        if (term > kept.term) {
+            kept.term = term;
+            kept.plan = new CheckpointPlan();
+        }
+        plan = intervalMillis > 0 && leads && term == kept.term ? kept.plan : null;
+        return release(List.copyOf(held.keySet()));
+    }
+
+    /** @return by lease, the seconds to arm it with instead of its TTL */
+    Map<Long, Long> arm(LeaseClock clock, long nowMillis) {
+        Machine machine = machineState.machine;
+        if (plan == null || machine == null) {
+            return Map.of();
+        }
+        Map<Long, Long> inherited = plan.arm(clock.byExpiry(), machine.inheritedCheckpoints(kept.term), nowMillis);
+        check();
+        return inherited;
+    }
+
+    void granted(long id, long nowMillis) {
+        if (plan != null) {
+            plan.granted(id, nowMillis);
+        }
+    }
+
+    void revoked(long id) {
+        if (plan != null) {
+            plan.revoked(id);
+        }
+    }
+
+    /** Notes a renewal. @return whether it must not be answered before {@link #cleared} returns it */
+    boolean holdsBack(Renewal renewal, long nowMillis) {
+        long id = renewal.keepAlive().leaseId();
+        if (plan == null || !plan.renewed(id, nowMillis)) {
+            return false;
+        }
+        if (!isHeld(id)) {
+            clear(List.of(id));
+        }
+        held.computeIfAbsent(id, same -> new LinkedHashSet<>()).add(renewal);
+        return true;
+    }
+
+    boolean isHeld(long id) {
+        return held.containsKey(id);
+    }
+
+    /** Repeats clearings, which Raft drops while leadership moves, and has {@link #proposeDue} called. */
+    void check() {
+        if (plan == null) {
+            return;
+        }
+        if (!held.isEmpty()) {
+            clear(held.keySet().stream().limit(LEASES_PER_ENTRY).toList());
+        }
+        // Through the mailbox, so that every grant and revocation up to this index is handled first.
+        manager.tell(new LeaseManager.CheckpointsDue(machineState.appliedIndex));
+    }
+
+    void proposeDue(long seenIndex, LeaseClock clock, long nowMillis) {
+        if (plan == null
+                || !clock.isPromoted()
+                || !peerState.protocols.allSpeak(Protocol.SECOND, machineState.protocol())) {
+            return;
+        }
+        for (int i = 0; i < ENTRIES_PER_CHECK; i++) {
+            List<Checkpoint> due = plan.due(clock, nowMillis, intervalMillis, LEASES_PER_ENTRY, this::isHeld);
+            if (due.isEmpty()) {
+                return;
+            }
+            propose(env.nextId(), new Request.LeaseCheckpoint(seenIndex, due));
+        }
+    }
+
+    /** Even when a member has gone back to the first release: the others hold the checkpoint, and it ignores this. */
+    private void clear(List<Long> ids) {
+        long id = env.nextId();
+        LeaseManager.Cleared cleared = new LeaseManager.Cleared(kept.term, kept.plan.round(), ids);
+        Reply<Outcome> reply = outcome -> {
+            if (outcome instanceof Outcome.Done) {
+                manager.tell(cleared);
+            }
+        };
+        if (inFlight.pending.register(
+                new Pending.Waiting(id, Pending.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
+            List<Checkpoint> clearings = ids.stream().map(Checkpoint::clearing).toList();
+            propose(id, new Request.LeaseCheckpoint(machineState.appliedIndex, clearings));
+        }
+    }
+
+    /** @return the renewals that waited for it */
+    List<Renewal> cleared(LeaseManager.Cleared cleared) {
+        if (cleared.term() != kept.term) {
+            return List.of();
+        }
+        cleared.ids().forEach(id -> kept.plan.cleared(id, cleared.round()));
+        return release(cleared.ids());
+    }
+
+    private List<Renewal> release(List<Long> ids) {
+        List<Renewal> released = new ArrayList<>();
+        for (long id : ids) {
+            released.addAll(held.getOrDefault(id, Set.of()));
+            held.remove(id);
+        }
+        return released;
+    }
+
+    private void propose(long id, Request request) {
+        raft.tell(new RaftCommand.ProposeInTerm(kept.term, List.of(EntryCodec.encode(id, Asker.SELF, request))));
+    }
+}

@@ -1,0 +1,501 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
+import dev.akkad.lease.HeardTime;
+import dev.akkad.lease.Lease;
+import dev.akkad.lease.LeaseClock;
+import dev.akkad.machine.Asker;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.LeaseChange;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Reply;
+import dev.akkad.member.auth.Caller;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.LeaseCommand.Changed;
+import dev.akkad.member.protocol.LeaseCommand.Crash;
+import dev.akkad.member.protocol.LeaseCommand.Facts;
+import dev.akkad.member.protocol.LeaseCommand.FromPeer;
+import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
+import dev.akkad.member.protocol.LeaseCommand.LeadershipChanged;
+import dev.akkad.member.protocol.LeaseCommand.ListLeases;
+import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.LeaderProof;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.Proposal;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.wire.EntryCodec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Owns time: when each lease runs out, keep-alives and remaining TTLs. The facts (id, TTL, keys) are the machine's;
+ * this folds their changes into timers and can be rebuilt from them at any moment.
+ *
+ * <p>Only a leader counts time, and only once it can answer: when an entry of its term is applied. A keep-alive or a
+ * look-up is answered only after the leader has confirmed itself with a quorum; an expired lease is revoked through the
+ * log, and only by the leader of the term in which it was found expired.
+ *
+ * <p>A leader that is busy ends no lease that is kept alive: the renewal of a known lease does not wait for the machine
+ * ({@code LeaderProofs}), none is revoked while a renewal that came in time is under way, and time in which the whole
+ * member stood still does not count ({@link HeardTime}).
+ */
+public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
+    /** etcd's pace: twice a second, at most 500 leases a round (semantics 8.4). */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+
+    private static final int REVOKES_MAX = 500;
+
+    enum Check implements LeaseCommand.Internal {
+        INSTANCE
+    }
+
+    /**
+     * Leadership was confirmed (or not) after {@code command} came in.
+     *
+     * @param barrier request id of the read that was to confirm it
+     * @param from 0 = a client of this member
+     * @param inTime whether it is a keep-alive that came before its lease ran out
+     */
+    private record Confirmed(long barrier, long from, LeaseCommand command, long term, boolean inTime, boolean leads)
+            implements LeaseCommand.Internal {}
+
+    /** Every change of leases up to {@code seenIndex} was told before this. */
+    record CheckpointsDue(long seenIndex) implements LeaseCommand.Internal {}
+
+    /** An entry is applied that clears what was checkpointed of these leases up to that round of that term. */
+    record Cleared(long term, long round, List<Long> ids) implements LeaseCommand.Internal {}
+
+    /** The state that this actor shares with others, and that outlives it. */
+    public record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState,
+            LeaseWork leaseWork) {}
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
+    private final ActorRef<RaftCommand> raft;
+    private final LeaseWork unfinished;
+    private final HeardTime time;
+    private final LeaseCheckpointer checkpoints;
+    /** How many renewals of a lease are under way that came in time. */
+    private final Map<Long, Integer> renewing = new HashMap<>();
+    /** Reads that are to confirm leadership, by the request id of each. */
+    private final Set<Long> barriers = new TreeSet<>();
+
+    private LeaseClock clock = new LeaseClock();
+    private boolean informed;
+    private long term;
+    private boolean leads;
+    private boolean established;
+
+    public static Behavior<LeaseCommand> create(
+            Shared shared, ActorRef<GuardianCommand> guardian, ActorRef<RaftCommand> raft) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            guardian.tell(new GuardianCommand.LeasesStarted(context.getSelf()));
+            return new LeaseManager(context, timers, shared, raft);
+        }));
+    }
+
+    private LeaseManager(
+            ActorContext<LeaseCommand> context,
+            TimerScheduler<LeaseCommand> timers,
+            Shared shared,
+            ActorRef<RaftCommand> raft) {
+        super(context);
+        this.env = shared.env();
+        this.raftState = shared.raftState();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.peerState = shared.peerState();
+        this.raft = raft;
+        this.unfinished = shared.leaseWork();
+        this.checkpoints = new LeaseCheckpointer(
+                env, machineState, inFlight, peerState, unfinished.checkpoints, context.getSelf(), raft);
+        this.time = new HeardTime(env.clock().monotonicMillis(), CHECK_INTERVAL.toMillis());
+        timers.startTimerWithFixedDelay(Check.INSTANCE, CHECK_INTERVAL);
+    }
+
+    @Override
+    public Receive<LeaseCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(KeepAlive.class, this::onOwnClient)
+                .onMessage(TimeToLive.class, this::onOwnClient)
+                .onMessage(ListLeases.class, this::onListLeases)
+                .onMessage(Confirmed.class, this::onConfirmed)
+                .onMessage(FromPeer.class, this::onFromPeer)
+                .onMessage(Changed.class, this::onChanged)
+                .onMessage(Facts.class, this::onFacts)
+                .onMessage(LeadershipChanged.class, this::onLeadershipChanged)
+                .onMessageEquals(Check.INSTANCE, this::onCheck)
+                .onMessage(CheckpointsDue.class, this::onCheckpointsDue)
+                .onMessage(Cleared.class, this::onCleared)
+                .onMessage(Crash.class, this::onCrash)
+                .build();
+    }
+
+    private long now() {
+        return time.at(env.clock().monotonicMillis());
+    }
+
+    private Behavior<LeaseCommand> onFacts(Facts all) {
+        long now = now();
+        clock = new LeaseClock();
+        informed = true;
+        all.leases().forEach(lease -> clock.granted(lease, now));
+        unfinished.revoking.removeIf(id -> clock.find(id) == null);
+        if (leads && established) {
+            promote();
+        }
+        unfinished.lists.forEach(this::answerList);
+        unfinished.lists.clear();
+        for (long id : List.copyOf(unfinished.late.keySet())) {
+            if (clock.find(id) == null) {
+                answerRevoked(id); // revoked between two lives of this actor
+            }
+        }
+        return this;
+    }
+
+    private void answerRevoked(long leaseId) {
+        List<Renewal> waiting = unfinished.late.remove(leaseId);
+        if (waiting != null) {
+            waiting.forEach(query -> answerKeepAlive(query.from(), query.keepAlive(), 0));
+        }
+    }
+
+    private Behavior<LeaseCommand> onChanged(Changed changed) {
+        for (LeaseChange change : changed.changes()) {
+            unfinished.revoking.remove(change.id());
+        }
+        if (!informed) {
+            return this; // the facts that are on their way contain it
+        }
+        long now = now();
+        for (LeaseChange change : changed.changes()) {
+            if (change instanceof LeaseChange.Granted granted) {
+                clock.granted(granted.lease(), now);
+                checkpoints.granted(granted.id(), now);
+            } else if (change instanceof LeaseChange.Revoked revoked) {
+                clock.revoked(revoked.id());
+                checkpoints.revoked(revoked.id());
+                answerRevoked(revoked.id());
+            }
+        }
+        return this;
+    }
+
+    private Behavior<LeaseCommand> onLeadershipChanged(LeadershipChanged change) {
+        boolean isSame = leads && change.leads() && term == change.term();
+        boolean promoted = change.leads() && change.established() && !(isSame && established);
+        established = change.established() || isSame && established;
+        term = change.term();
+        leads = change.leads();
+        if (!isSame) {
+            checkpoints.leadershipChanged(term, leads).forEach(held -> notLeading(held.from(), held.keepAlive()));
+        }
+        if (promoted) {
+            promote();
+        } else if (!established && !Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
+            // They would wait until this member has applied what is committed, which a disk that hangs can put off for
+            // longer than a lease lasts; whoever leads now answers at once.
+            List.copyOf(barriers).forEach(barrier -> inFlight.refuse(barrier, EtcdError.LEADER_CHANGED));
+            clock.demote();
+            List<Renewal> late =
+                    unfinished.late.values().stream().flatMap(List::stream).toList();
+            unfinished.late.clear();
+            late.forEach(query -> notLeading(query.from(), query.keepAlive()));
+        }
+        return this;
+    }
+
+    private void promote() {
+        // Only the former leader knows of the last keep-alive: without a checkpoint a lease starts anew.
+        long now = now();
+        Map<Long, Long> remaining = informed ? checkpoints.arm(clock, now) : Map.of();
+        clock.promote(now, env.settings().timing().electionTimeout().toMillis(), remaining);
+        if (!Defect.LEASE_REVIVED.isOn()) {
+            clock.runOut(unfinished.revokingIn(term), now);
+        }
+    }
+
+    private Behavior<LeaseCommand> onOwnClient(LeaseCommand command) {
+        if (command instanceof KeepAlive keepAlive && Defect.LEASE_RENEWED_BY_FOLLOWER.isOn()) {
+            Lease known = clock.find(keepAlive.leaseId());
+            completeKeepAlive(keepAlive, known == null ? 0 : known.ttlSeconds());
+        } else if (raftState.leads()) {
+            confirm(0, command);
+        } else {
+            unfinished.forwarded.put(LeaseWork.idOf(command), command);
+            forward(command);
+        }
+        return this;
+    }
+
+    private void forward(LeaseCommand command) {
+        long leader = raftState.view.leader();
+        if (leader == 0 || leader == env.settings().memberId()) {
+            return; // asked again by the next check, until the client's time-out
+        }
+        send(
+                leader,
+                command instanceof KeepAlive keepAlive
+                        ? new PeerMessage.KeepAliveRequest(keepAlive.id(), keepAlive.leaseId())
+                        : new PeerMessage.TimeToLiveRequest(
+                                LeaseWork.idOf(command),
+                                ((TimeToLive) command).leaseId(),
+                                ((TimeToLive) command).keys()));
+    }
+
+    /** One quorum round for everything that waits: a leader that was deposed without knowing must not answer. */
+    private void confirm(long from, LeaseCommand command) {
+        ActorRef<LeaseCommand> self = getContext().getSelf();
+        long barrier = env.nextId();
+        long asked = term;
+        long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
+        boolean isKnown = clock.find(renewed) != null && !Defect.RENEWAL_AWAITS_APPLY.isOn();
+        boolean inTime = isKnown && isAlive(renewed);
+        if (inTime) {
+            renewing.merge(renewed, 1, Integer::sum);
+        }
+        Reply<Outcome> reply = outcome ->
+                self.tell(new Confirmed(barrier, from, command, asked, inTime, outcome instanceof Outcome.Done));
+        barriers.add(barrier);
+        if (inFlight.pending.register(
+                new Pending.Waiting(barrier, Pending.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
+            LeaderProof proof = new LeaderProof(renewed, isKnown);
+            inFlight.reads.offer(
+                    new PendingRead(barrier, null, Caller.NOBODY, proof),
+                    () -> raft.tell(RaftCommand.DrainReads.INSTANCE));
+        }
+    }
+
+    private boolean isAlive(long leaseId) {
+        return !unfinished.revokingIn(term).contains(leaseId) && clock.isAlive(leaseId, now());
+    }
+
+    private Behavior<LeaseCommand> onConfirmed(Confirmed confirmed) {
+        barriers.remove(confirmed.barrier());
+        // Without the facts every lease would seem to be gone: asked again by the next check, like by a follower.
+        boolean answers = informed && confirmed.leads() && leadsIn(confirmed.term());
+        if (confirmed.command() instanceof KeepAlive keepAlive) {
+            if (confirmed.inTime()) {
+                renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
+            }
+            renew(confirmed.from(), keepAlive, confirmed.inTime(), answers);
+        } else if (confirmed.command() instanceof TimeToLive query) {
+            answerTimeToLive(confirmed.from(), query, answers);
+        }
+        return this;
+    }
+
+    /** Raft may be in a later term than this actor has heard of. */
+    private boolean leadsIn(long asked) {
+        return leads && asked == term && raftState.leads() && raftState.view.term() == term;
+    }
+
+    private Behavior<LeaseCommand> onCheckpointsDue(CheckpointsDue due) {
+        if (informed) {
+            checkpoints.proposeDue(due.seenIndex(), clock, now());
+        }
+        return this;
+    }
+
+    private Behavior<LeaseCommand> onCleared(Cleared cleared) {
+        for (Renewal held : checkpoints.cleared(cleared)) {
+            renew(held.from(), held.keepAlive(), true, leadsIn(cleared.term()));
+        }
+        return this;
+    }
+
+    private void renew(long from, KeepAlive keepAlive, boolean inTime, boolean answers) {
+        if (!answers) {
+            notLeading(from, keepAlive);
+            return;
+        }
+        boolean isRevoking = unfinished.revokingIn(term).contains(keepAlive.leaseId());
+        long ttlSeconds = inTime && !isRevoking
+                ? clock.renewInTime(keepAlive.leaseId(), now())
+                : clock.renew(keepAlive.leaseId(), now());
+        if (ttlSeconds > 0) {
+            if (checkpoints.holdsBack(new Renewal(from, keepAlive), now())) {
+                return;
+            }
+            env.meters().leases().renewed.increment();
+        }
+        if (ttlSeconds == LeaseClock.RAN_OUT) {
+            unfinished
+                    .late
+                    .computeIfAbsent(keepAlive.leaseId(), id -> new ArrayList<>())
+                    .add(new Renewal(from, keepAlive));
+        } else {
+            answerKeepAlive(from, keepAlive, ttlSeconds == LeaseClock.UNKNOWN ? 0 : ttlSeconds);
+        }
+    }
+
+    private void notLeading(long from, LeaseCommand command) {
+        if (from == 0) {
+            unfinished.forwarded.put(LeaseWork.idOf(command), command);
+        } else if (command instanceof KeepAlive keepAlive) {
+            send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), -1));
+        } else {
+            send(from, new PeerMessage.TimeToLiveResponse(LeaseWork.idOf(command), false, -1, 0, List.of()));
+        }
+    }
+
+    private void answerKeepAlive(long from, KeepAlive keepAlive, long ttlSeconds) {
+        if (from == 0) {
+            completeKeepAlive(keepAlive, ttlSeconds);
+        } else {
+            send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds));
+        }
+    }
+
+    private void completeKeepAlive(KeepAlive keepAlive, long ttlSeconds) {
+        long revision = Defect.RENEWAL_REVISION_LATE.isOn() ? machineState.revision() : keepAlive.revision();
+        inFlight.pending.complete(
+                keepAlive.id(),
+                new Outcome.Done(new Response.LeaseKeepAlive(revision, keepAlive.leaseId(), ttlSeconds)));
+    }
+
+    private void answerTimeToLive(long from, TimeToLive query, boolean answers) {
+        if (!answers) {
+            notLeading(from, query);
+            return;
+        }
+        long remaining = clock.remainingSeconds(query.leaseId(), now());
+        Lease lease = clock.find(query.leaseId());
+        long granted = lease == null ? 0 : lease.ttlSeconds();
+        Machine machine = machineState.machine;
+        List<Bytes> keys =
+                query.keys() && lease != null && machine != null ? machine.leaseKeys(query.leaseId()) : List.of();
+        if (from == 0) {
+            completeTimeToLive(query, remaining, granted, keys);
+        } else {
+            send(from, new PeerMessage.TimeToLiveResponse(query.id(), true, remaining, granted, keys));
+        }
+    }
+
+    private void completeTimeToLive(TimeToLive query, long remaining, long granted, List<Bytes> keys) {
+        inFlight.pending.complete(
+                query.id(),
+                new Outcome.Done(new Response.LeaseTimeToLive(
+                        machineState.revision(), query.leaseId(), remaining, granted, keys)));
+    }
+
+    private Behavior<LeaseCommand> onFromPeer(FromPeer peer) {
+        if (peer.message() instanceof PeerMessage.KeepAliveRequest request) {
+            confirm(peer.from(), new KeepAlive(request.correlation(), request.leaseId(), 0));
+        } else if (peer.message() instanceof PeerMessage.TimeToLiveRequest request) {
+            confirm(peer.from(), new TimeToLive(request.correlation(), request.leaseId(), request.keys()));
+        } else if (peer.message() instanceof PeerMessage.KeepAliveResponse response) {
+            if (response.ttlSeconds() >= 0
+                    && unfinished.forwarded.remove(response.correlation()) instanceof KeepAlive keepAlive) {
+                completeKeepAlive(keepAlive, response.ttlSeconds());
+            }
+        } else if (peer.message() instanceof PeerMessage.TimeToLiveResponse response
+                && response.leads()
+                && unfinished.forwarded.remove(response.correlation()) instanceof TimeToLive query) {
+            completeTimeToLive(query, response.ttlSeconds(), response.grantedTtlSeconds(), response.keys());
+        }
+        return this;
+    }
+
+    private Behavior<LeaseCommand> onListLeases(ListLeases query) {
+        if (informed) {
+            answerList(query);
+        } else {
+            unfinished.lists.add(query);
+        }
+        return this;
+    }
+
+    private void answerList(ListLeases query) {
+        inFlight.pending.complete(
+                query.id(), new Outcome.Done(new Response.LeaseLeases(machineState.revision(), clock.byExpiry())));
+    }
+
+    private Behavior<LeaseCommand> onCheck() {
+        now();
+        unfinished.asked.keySet().removeIf(id -> !inFlight.pending.isWaiting(id));
+        askAgain();
+        if (!leads && Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
+            endAsDeposed();
+        }
+        if (leads && raftState.leads()) {
+            checkpoints.check();
+            List<Bytes> revokes = new ArrayList<>();
+            for (long id : clock.expired(
+                    now(), REVOKES_MAX, lease -> renewing.containsKey(lease) || checkpoints.isHeld(lease))) {
+                unfinished.revoking(term, id);
+                revokes.add(EntryCodec.encode(env.nextId(), Asker.SELF, new Request.LeaseRevoke(id)));
+            }
+            if (!revokes.isEmpty()) {
+                env.meters().leases().expired.add(revokes.size());
+                raft.tell(new RaftCommand.ProposeInTerm(term, revokes));
+            }
+        }
+        return this;
+    }
+
+    /** As {@link Defect#LEASE_ENDED_BY_DEPOSED} has it: through whoever leads now. */
+    private void endAsDeposed() {
+        for (long id : clock.expired(now(), REVOKES_MAX, id -> false)) {
+            long request = env.nextId();
+            Bytes revoke = EntryCodec.encode(request, Asker.SELF, new Request.LeaseRevoke(id));
+            inFlight.pending.register(new Pending.Waiting(
+                    request, Pending.Kind.PROPOSAL, env.clock().monotonicMillis(), outcome -> {}));
+            inFlight.proposals.offer(new Proposal(request, revoke), () -> raft.tell(RaftCommand.Drain.INSTANCE));
+        }
+    }
+
+    private void askAgain() {
+        List<LeaseCommand> open = new ArrayList<>();
+        for (Map.Entry<Long, LeaseCommand> entry : unfinished.forwarded.entrySet()) {
+            if (inFlight.pending.isWaiting(entry.getKey())) {
+                open.add(entry.getValue());
+            }
+        }
+        unfinished.forwarded.clear();
+        open.forEach(this::onOwnClient);
+    }
+
+    private Behavior<LeaseCommand> onCrash(Crash crash) {
+        throw new IllegalStateException("crash injected: " + crash.reason());
+    }
+
+    private void send(long to, PeerMessage message) {
+        peerState.transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
+    }
+}

@@ -1,0 +1,211 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.auth.Identities;
+import dev.akkad.member.protocol.KeyspaceCommand;
+import dev.akkad.member.protocol.ReadWork;
+import dev.akkad.member.protocol.ReadWork.Hash;
+import dev.akkad.member.protocol.ReadWork.HashCompaction;
+import dev.akkad.member.protocol.ReadWork.HashKv;
+import dev.akkad.member.protocol.ReadWork.HashToCompare;
+import dev.akkad.member.protocol.ReadWork.History;
+import dev.akkad.member.protocol.ReadWork.Reads;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.RaftState;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs reads against the machine at a fixed revision, off the writer's thread. */
+public final class Reader {
+    private static final Logger LOG = LoggerFactory.getLogger(Reader.class);
+
+    sealed interface Command {}
+
+    /** There is something to do; more of these than there is work do no harm. */
+    enum Next implements Command {
+        INSTANCE
+    }
+
+    private static final Duration AGAIN = Duration.ofMillis(50);
+
+    /** The state that this actor shares with others, and that outlives it. */
+    public record Shared(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            Identities identities) {}
+
+    private final ActorContext<Command> context;
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final Identities identities;
+    private final Queue<ReadWork> work;
+    private final ReadMeter meter;
+
+    private Reader(ActorContext<Command> context, Shared shared, Queue<ReadWork> work) {
+        this.context = context;
+        this.env = shared.env();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.identities = shared.identities();
+        this.work = work;
+        this.meter = new ReadMeter(env, shared.raftState());
+    }
+
+    /** @param work what there is to do, outliving each reader; a {@link Next} follows each piece */
+    static Behavior<Command> create(Shared shared, Queue<ReadWork> work) {
+        return Behaviors.setup(context -> {
+            // What a reader before this one was told of it may be lost: with that reader, or with its actor system.
+            work.forEach(left -> context.getSelf().tell(Next.INSTANCE));
+            Reader reader = new Reader(context, shared, work);
+            return Behaviors.receive(Command.class)
+                    .onMessageEquals(Next.INSTANCE, reader::onNext)
+                    .build();
+        });
+    }
+
+    private Behavior<Command> onNext() {
+        ReadWork next = work.poll();
+        return next == null ? Behaviors.same() : carryOut(next);
+    }
+
+    private Behavior<Command> carryOut(ReadWork piece) {
+        if (piece instanceof Reads reads) {
+            return onReads(reads);
+        }
+        if (piece instanceof History history) {
+            return onHistory(history);
+        }
+        if (piece instanceof HashKv query) {
+            return hash(query, query.id(), machine -> machine.hashKv(query.revision()));
+        }
+        if (piece instanceof Hash query) {
+            return hash(query, query.id(), Machine::hash);
+        }
+        return piece instanceof HashCompaction compaction
+                ? onHashCompaction(compaction)
+                : onHashToCompare((HashToCompare) piece);
+    }
+
+    private Behavior<Command> onReads(Reads batch) {
+        meter.begin();
+        for (PendingRead read : batch.reads()) {
+            if (!inFlight.pending.begin(read.id())) {
+                continue; // timed out while long lists were read
+            }
+            Machine machine = machineState.machine;
+            if (machine == null) {
+                again(read);
+                continue;
+            }
+            try {
+                Outcome outcome = answer(machine, read);
+                meter.read(read.request(), outcome);
+                inFlight.pending.complete(read.id(), outcome);
+            } catch (RuntimeException e) {
+                // The store was replaced under this read; the next machine can answer it.
+                LOG.warn("read again: {}", e.toString());
+                again(read);
+            }
+        }
+        meter.end();
+        return Behaviors.same();
+    }
+
+    private Outcome answer(Machine machine, PendingRead read) {
+        Request request = read.request();
+        if (request == null) {
+            return new Outcome.Done(new Response.Done(machine.revision()));
+        }
+        Identities.Identity identity = identities.of(read.caller(), machine.accounts());
+        if (identity.error() != null) {
+            return new Outcome.Refused(identity.error());
+        }
+        AnswerMemory.Loan loan = inFlight.answers.loan(request);
+        try {
+            return machine.read(identity.asker(), request, loan);
+        } finally {
+            loan.giveBack(); // who is answered takes what it keeps, and may be refused it
+        }
+    }
+
+    /** Back into the queue; the next tick drains it. Bounded by the read's time-out. */
+    private void again(PendingRead read) {
+        inFlight.pending.putBack(read.id());
+        inFlight.reads.putBack(read);
+    }
+
+    private Behavior<Command> hash(ReadWork query, long id, Function<Machine, Outcome> hashing) {
+        if (!inFlight.pending.begin(id)) {
+            return Behaviors.same();
+        }
+        Machine machine = machineState.machine;
+        try {
+            if (machine != null) {
+                long started = env.clock().monotonicNanos();
+                Outcome outcome = hashing.apply(machine);
+                meter.hashed(query instanceof HashKv, started);
+                inFlight.pending.complete(id, outcome);
+                return Behaviors.same();
+            }
+        } catch (RuntimeException e) {
+            // The store was replaced under the hashing; the next machine can answer.
+            LOG.warn("hash again: {}", e.toString());
+        }
+        inFlight.pending.putBack(id);
+        ActorRef<Command> self = context.getSelf();
+        Runnable again = () -> {
+            work.add(query); // not in a message, which a reader that dies takes with it
+            self.tell(Next.INSTANCE);
+        };
+        var unused = context.getSystem().scheduler().scheduleOnce(AGAIN, again, context.getExecutionContext());
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onHashCompaction(HashCompaction compaction) {
+        try {
+            compaction.machine().hashCompaction(compaction.previous(), compaction.revision());
+        } catch (RuntimeException e) {
+            // Lost as it is with a restart: members are compared by the next one.
+            LOG.warn("compaction at {} leaves no hash: {}", compaction.revision(), e.toString());
+        }
+        compaction.replyTo().tell(new KeyspaceCommand.CompactionHashed(compaction.machine()));
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onHashToCompare(HashToCompare query) {
+        Machine machine = machineState.opened;
+        Outcome outcome = new Outcome.Refused(EtcdError.STOPPED);
+        try {
+            if (machine != null) {
+                outcome = machine.hashToCompare(query.revision(), query.compactRevision());
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("cannot hash to compare: {}", e.toString());
+        }
+        query.reply().complete(outcome);
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onHistory(History history) {
+        history.read().run();
+        return Behaviors.same();
+    }
+}

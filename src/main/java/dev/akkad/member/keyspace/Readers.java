@@ -1,0 +1,98 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.ActorContext;
+import dev.akkad.machine.Request;
+import dev.akkad.member.protocol.ReadWork;
+import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.supervision.Supervision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+
+/**
+ * Where reads run: those of few keys in one lane with its own thread, so that a large list never delays them, nor a
+ * health check; everything else in the others, in turn. Hashes, which read everything, have a lane of their own: one at
+ * a time and in the order asked, so that who asks for the hash of a compaction that was answered finds it.
+ */
+public final class Readers {
+    /** A first part of a stream, a health check, a look at the oldest key: what reads no more is no list. */
+    private static final int FEW_KEYS = 16;
+
+    private static final int LISTS = 2;
+    private static final DispatcherSelector POINT = DispatcherSelector.fromConfig("akkad.point-dispatcher");
+    private static final DispatcherSelector READ = DispatcherSelector.fromConfig("akkad.read-dispatcher");
+
+    private final ReaderLane points;
+    private final List<ReaderLane> lists;
+    private final ReaderLane hashes;
+    private final Pending pending;
+    private final AtomicInteger turn = new AtomicInteger();
+
+    Readers(ReaderLane points, List<ReaderLane> lists, ReaderLane hashes, Pending pending) {
+        this.points = points;
+        this.lists = List.copyOf(lists);
+        this.hashes = hashes;
+        this.pending = pending;
+    }
+
+    /** Starts the readers as children of {@code context}; {@code lanes} keeps their queues by name. */
+    public static Readers spawn(
+            ActorContext<?> context, Reader.Shared shared, Map<String, ReaderLane> lanes, Supervision supervision) {
+        BiFunction<String, Props, ReaderLane> start = (name, props) -> {
+            ReaderLane lane = lanes.computeIfAbsent(name, unused -> new ReaderLane());
+            lane.servedBy(supervision.spawn(context, name, lane.reader(shared), props));
+            return lane;
+        };
+        List<ReaderLane> lists = new ArrayList<>();
+        for (int i = 0; i < LISTS; i++) {
+            lists.add(start.apply("reader-" + i, READ));
+        }
+        ReaderLane hashes = start.apply("reader-hashes", READ);
+        ReaderLane points = start.apply("reader-points", POINT);
+        return new Readers(points, lists, hashes, shared.inFlight().pending);
+    }
+
+    public void read(List<PendingRead> reads) {
+        List<PendingRead> small = new ArrayList<>(reads.size());
+        for (PendingRead read : reads) {
+            if (isSmall(read)) {
+                small.add(read);
+            } else if (pending.begin(read.id())) {
+                // It may wait for other long lists, but not in vain.
+                list(new ReadWork.Reads(List.of(read)));
+            }
+        }
+        if (!small.isEmpty()) {
+            points.add(new ReadWork.Reads(small));
+        }
+    }
+
+    void list(ReadWork piece) {
+        lists.get(Math.floorMod(turn.getAndIncrement(), lists.size())).add(piece);
+    }
+
+    public void hash(ReadWork piece) {
+        hashes.add(piece);
+    }
+
+    private static boolean isSmall(PendingRead read) {
+        return read.request() == null
+                || (read.request() instanceof Request.Range range
+                        && (range.range().isSingle() || range.options().countOnly() || isShort(range.options())));
+    }
+
+    /** In the order of keys and without a filter the limit is what is read; else it is only what is told. */
+    private static boolean isShort(Request.RangeOptions options) {
+        boolean isInKeyOrder =
+                options.target() == Request.SortTarget.KEY && options.order() != Request.SortOrder.DESCEND;
+        return options.limit() > 0
+                && options.limit() <= FEW_KEYS
+                && isInKeyOrder
+                && options.filter().equals(Request.RevisionFilter.NONE);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Defect;
+import dev.akkad.member.Ending;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.KeyspaceCommand;
+import dev.akkad.store.level.NoSpaceException;
+import java.io.IOException;
+import java.time.Duration;
+
+/**
+ * Makes the machine's batches durable behind the apply, in order, each with one synced write. It runs on a thread that
+ * may block; nobody waits for it but the log's compaction.
+ */
+final class StoreWriter {
+    private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
+
+    /** Batches wait. */
+    enum Write {
+        NOW
+    }
+
+    private final ActorContext<Write> context;
+    private final TimerScheduler<Write> timers;
+    private final WriteBehind batches;
+    private final ActorRef<KeyspaceCommand> keyspace;
+    private final ActorRef<GuardianCommand> guardian;
+
+    private StoreWriter(
+            ActorContext<Write> context,
+            TimerScheduler<Write> timers,
+            WriteBehind batches,
+            ActorRef<KeyspaceCommand> keyspace,
+            ActorRef<GuardianCommand> guardian) {
+        this.context = context;
+        this.timers = timers;
+        this.batches = batches;
+        this.keyspace = keyspace;
+        this.guardian = guardian;
+    }
+
+    static Behavior<Write> create(
+            WriteBehind batches, ActorRef<KeyspaceCommand> keyspace, ActorRef<GuardianCommand> guardian) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            if (!Defect.WRITER_FORGETS.isOn()) {
+                context.getSelf().tell(Write.NOW); // what a former life left behind
+            }
+            StoreWriter writer = new StoreWriter(context, timers, batches, keyspace, guardian);
+            return Behaviors.receiveMessage(writer::onWrite);
+        }));
+    }
+
+    private Behavior<Write> onWrite(Write write) {
+        try {
+            keyspace.tell(new KeyspaceCommand.StoreWritten(batches.writeAll()));
+        } catch (NoSpaceException e) {
+            // The batch stays queued; KeyspaceActor hears nothing, so it stops when enough waits.
+            context.getLog().warn("store waits for space: {}", e.getMessage());
+            timers.startSingleTimer(Write.NOW, SPACE_RETRY);
+        } catch (IOException e) {
+            guardian.tell(new GuardianCommand.Fatal(Ending.DISK, "cannot write the store: " + e.getMessage(), e));
+        }
+        return Behaviors.same();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.akkad.member.node;
+
+import dev.akkad.member.Clock;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.auth.Identities;
+import dev.akkad.member.consensus.RaftMember;
+import dev.akkad.member.keyspace.CorruptionChecks;
+import dev.akkad.member.keyspace.KeyspaceActor;
+import dev.akkad.member.keyspace.LeaseManager;
+import dev.akkad.member.keyspace.LeaseWork;
+import dev.akkad.member.keyspace.MaintenanceQueues;
+import dev.akkad.member.keyspace.Reader;
+import dev.akkad.member.keyspace.ReaderLane;
+import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.Opening;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.member.watch.WatchLane;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * All state of one member that outlives its actors and their ActorSystem. The guardian hands each actor the parts that
+ * it uses.
+ */
+public record MemberContext(
+        MemberEnvironment env,
+        RaftState raftState,
+        MachineState machineState,
+        InFlight inFlight,
+        PeerState peerState,
+        Identities identities,
+        Opening opening,
+        MaintenanceQueues maintenance,
+        LeaseWork leaseWork,
+        Map<String, ReaderLane> readerLanes,
+        WatchLane watches) {
+    public static MemberContext create(
+            MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
+        MemberEnvironment env = new MemberEnvironment(settings, clock, random, ids, new MemberMeters());
+        MachineState machineState = new MachineState(spaceLow);
+        InFlight inFlight = new InFlight(settings.limits().queues());
+        LongSupplier wallSeconds = () -> TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
+        return new MemberContext(
+                env,
+                new RaftState(settings),
+                machineState,
+                inFlight,
+                new PeerState(),
+                new Identities(settings.auth(), clock::monotonicMillis, wallSeconds),
+                new Opening(env, machineState, inFlight),
+                new MaintenanceQueues(),
+                new LeaseWork(),
+                new ConcurrentHashMap<>(),
+                new WatchLane());
+    }
+
+    RaftMember.Shared forRaft() {
+        return new RaftMember.Shared(env, raftState, machineState, inFlight, peerState, identities);
+    }
+
+    KeyspaceActor.Shared forKeyspace() {
+        return new KeyspaceActor.Shared(env, raftState, machineState, inFlight, identities, opening, maintenance);
+    }
+
+    public LeaseManager.Shared forLeases() {
+        return new LeaseManager.Shared(env, raftState, machineState, inFlight, peerState, leaseWork);
+    }
+
+    public CorruptionChecks.Shared forChecks() {
+        return new CorruptionChecks.Shared(env, raftState, machineState, peerState);
+    }
+
+    public Reader.Shared forReaders() {
+        return new Reader.Shared(env, raftState, machineState, inFlight, identities);
+    }
+}

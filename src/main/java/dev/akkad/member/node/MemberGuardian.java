@@ -1,0 +1,461 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import dev.akkad.member.Ending;
+import dev.akkad.member.Member;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.Milestones;
+import dev.akkad.member.auth.Caller;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.consensus.MembershipDesk;
+import dev.akkad.member.consensus.RaftMember;
+import dev.akkad.member.consensus.SnapshotReceiver;
+import dev.akkad.member.keyspace.AutoCompactor;
+import dev.akkad.member.keyspace.CorruptionChecks;
+import dev.akkad.member.keyspace.Exports;
+import dev.akkad.member.keyspace.KeyspaceActor;
+import dev.akkad.member.keyspace.LeaseManager;
+import dev.akkad.member.keyspace.MachineHistory;
+import dev.akkad.member.keyspace.Readers;
+import dev.akkad.member.keyspace.Reclaimer;
+import dev.akkad.member.protocol.CheckCommand;
+import dev.akkad.member.protocol.ForwarderCommand;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.GuardianCommand.AdoptSnapshot;
+import dev.akkad.member.protocol.GuardianCommand.Defragment;
+import dev.akkad.member.protocol.GuardianCommand.DiscardSnapshots;
+import dev.akkad.member.protocol.GuardianCommand.Fatal;
+import dev.akkad.member.protocol.GuardianCommand.FromPeer;
+import dev.akkad.member.protocol.GuardianCommand.KeyspaceStarted;
+import dev.akkad.member.protocol.GuardianCommand.Kill;
+import dev.akkad.member.protocol.GuardianCommand.LeadershipChanged;
+import dev.akkad.member.protocol.GuardianCommand.LeasesStarted;
+import dev.akkad.member.protocol.GuardianCommand.MembersChanged;
+import dev.akkad.member.protocol.GuardianCommand.OpenExport;
+import dev.akkad.member.protocol.GuardianCommand.RaftStarted;
+import dev.akkad.member.protocol.GuardianCommand.Retire;
+import dev.akkad.member.protocol.KeyspaceCommand;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.protocol.ReclaimCommand;
+import dev.akkad.member.protocol.SnapshotReceiverCommand;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.state.MemberRecords;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.watch.SessionsCommand;
+import dev.akkad.member.watch.WatchSessions;
+import dev.akkad.member.watch.WatchSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The root of one member: spawns and supervises the others, owns the store, and tells each what the others became.
+ *
+ * <pre>
+ * MemberGuardian ─┬─ raft ── journal        fall together, rebuilt from the journal
+ *                 ├─ keyspace ── store-writer  rebuilt from the store
+ *                 ├─ leases                 rebuilt from the machine's facts
+ *                 ├─ watch-N                one per client stream, resumes by revision
+ *                 ├─ reader-N, snapshots, publisher, compactor, timeouts
+ *                 ├─ reclaimer              tries again
+ *                 ├─ checks                 compares the members anew
+ *                 ├─ membership             asks the leader again
+ *                 └─ peers, cluster         (member.remote)
+ * </pre>
+ *
+ * <p>What follows when one of them fails, {@link Supervision} says. An unwritable disk ends the member.
+ */
+public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
+    private static final DispatcherSelector CONSENSUS = DispatcherSelector.fromConfig("akkad.raft-dispatcher");
+    private static final DispatcherSelector STATE = DispatcherSelector.fromConfig("akkad.keyspace-dispatcher");
+    private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
+    private static final Props DEFAULT = Props.empty();
+    private static final int FAREWELLS_MAX = 9;
+    private static final Duration FAREWELL_MIN = Duration.ofSeconds(1);
+
+    /** First message: begin. */
+    record Start(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision)
+            implements GuardianCommand.Internal {}
+
+    /** The member was removed: time to go, or to wait again. */
+    private record Leave(int left) implements GuardianCommand.Internal {}
+
+    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
+    private final MemberPorts ports;
+    private final Member requests;
+    private final Supervision supervision;
+    private final Readers readers;
+    private final ActorRef<RaftCommand> raft;
+    private final ActorRef<LeaseCommand> leases;
+    private final ActorRef<SnapshotReceiverCommand> snapshots;
+    private final ActorRef<ReclaimCommand> reclaimer;
+    private final ActorRef<CheckCommand> checks;
+    private final ActorRef<ForwarderCommand> desk;
+    private final Exports exports;
+    private ActorRef<KeyspaceCommand> keyspace;
+    private Optional<Long> adopting = Optional.empty();
+    private boolean isEstablished;
+    private boolean isLeaving;
+    private boolean othersKnow;
+
+    static Behavior<GuardianCommand> create(
+            MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision) {
+        return supervision.root(
+                Behaviors.setup(context -> new MemberGuardian(context, member, ports, node, supervision)));
+    }
+
+    private MemberGuardian(
+            ActorContext<GuardianCommand> context,
+            MemberContext member,
+            MemberPorts ports,
+            MemberNode node,
+            Supervision supervision) {
+        super(context);
+        this.member = member;
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.machineState = member.machineState();
+        this.inFlight = member.inFlight();
+        this.peerState = member.peerState();
+        this.ports = ports;
+        this.requests = node;
+        this.supervision = supervision;
+        this.readers = Readers.spawn(context, member.forReaders(), member.readerLanes(), supervision);
+        WatchSettings watchSettings = WatchSettings.of(
+                env.settings().timing().watchProgress(), env.settings().limits().requestBytesMax());
+        context.watch(WatchSessions.spawn(
+                context,
+                member.watches(),
+                new MachineHistory(machineState, readers),
+                watchSettings,
+                env.random()::nextDouble,
+                env.meters().watches(),
+                supervision));
+        this.raft = supervision.spawn(
+                context,
+                Victim.RAFT_MEMBER,
+                "raft",
+                RaftMember.create(member.forRaft(), context.getSelf(), supervision),
+                CONSENSUS);
+        this.reclaimer = supervision.spawn(
+                context,
+                "reclaimer",
+                Reclaimer.create(
+                        env, machineState, inFlight, member.maintenance(), ports.reclaim(), node::raiseNoSpace),
+                BLOCKING);
+        this.checks = supervision.spawn(
+                context,
+                "checks",
+                CorruptionChecks.create(
+                        member.forChecks(), context.getSelf(), readers, node::linearize, node::raiseCorrupt),
+                DEFAULT);
+        this.leases = supervision.spawn(
+                context,
+                Victim.LEASE_MANAGER,
+                "leases",
+                LeaseManager.create(member.forLeases(), context.getSelf(), raft),
+                DEFAULT);
+        this.keyspace = spawnKeyspace();
+        this.snapshots = supervision.spawn(
+                context,
+                "snapshots",
+                SnapshotReceiver.create(env, peerState, member.identities(), ports.incoming(), raft),
+                BLOCKING);
+        this.exports = new Exports(context, env, machineState, supervision, BLOCKING);
+        if (env.settings().autoCompaction().retention() > 0) {
+            supervision.spawn(
+                    context,
+                    "compactor",
+                    AutoCompactor.create(env, raftState, machineState, requests.as(Caller.SELF)::submit),
+                    DEFAULT);
+        }
+        supervision.spawn(
+                context,
+                "publisher",
+                Publisher.create(env, raftState, machineState, peerState, requests.as(Caller.SELF), node::ready),
+                DEFAULT);
+        supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
+        this.desk = supervision.spawn(
+                context,
+                "membership",
+                MembershipDesk.create(env, raftState, machineState, inFlight, peerState, raft),
+                DEFAULT);
+        node.connect(raft, readers);
+        node.membership().connect(desk, raft);
+        PeerRouter router = new PeerRouter(
+                env,
+                peerState,
+                raft,
+                context.getSelf(),
+                supervision.spawn(context, "peer-probe", PeerProbe.create(env, machineState, peerState), DEFAULT));
+        peerState.transport().receiver(router);
+        resolvePeers(env.settings().founding());
+    }
+
+    private ActorRef<KeyspaceCommand> spawnKeyspace() {
+        return supervision.spawn(
+                getContext(),
+                Victim.KEYSPACE,
+                "keyspace",
+                KeyspaceActor.create(
+                        member.forKeyspace(),
+                        new KeyspaceActor.Parts(
+                                getContext().getSelf(),
+                                ports.stores(),
+                                readers,
+                                member.watches(),
+                                leases,
+                                reclaimer,
+                                checks,
+                                supervision)),
+                STATE);
+    }
+
+    @Override
+    public Receive<GuardianCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(RaftStarted.class, this::onRaftStarted)
+                .onMessage(KeyspaceStarted.class, this::onKeyspaceStarted)
+                .onMessage(LeasesStarted.class, this::onLeasesStarted)
+                .onMessage(LeadershipChanged.class, this::onLeadershipChanged)
+                .onMessageEquals(MembersChanged.INSTANCE, this::onMembersChanged)
+                .onMessage(AdoptSnapshot.class, this::onAdoptSnapshot)
+                .onMessage(DiscardSnapshots.class, this::onDiscardSnapshots)
+                .onMessage(Fatal.class, this::onFatal)
+                .onMessage(FromPeer.class, this::onFromPeer)
+                .onMessage(Leave.class, this::onLeave)
+                .onMessageEquals(Retire.INSTANCE, this::onRetire)
+                .onMessage(Defragment.class, this::onDefragment)
+                .onMessage(OpenExport.class, this::onOpenExport)
+                .onMessage(Kill.class, this::onKill)
+                .onSignal(Terminated.class, this::onTerminated)
+                .build();
+    }
+
+    private Behavior<GuardianCommand> onRaftStarted(RaftStarted started) {
+        env.meters().raft().lives.of("raft").increment();
+        keyspace.tell(new KeyspaceCommand.ReportTo(started.raft()));
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onKeyspaceStarted(KeyspaceStarted started) {
+        env.meters().raft().lives.of("keyspace").increment();
+        started.keyspace().tell(new KeyspaceCommand.ReportTo(raft));
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onLeasesStarted(LeasesStarted started) {
+        env.meters().raft().lives.of("leases").increment();
+        keyspace.tell(KeyspaceCommand.ReportLeases.INSTANCE);
+        member.leaseWork().servedBy(started.leases());
+        started.leases()
+                .tell(new LeaseCommand.LeadershipChanged(raftState.view.term(), raftState.leads(), isEstablished));
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onLeadershipChanged(LeadershipChanged change) {
+        boolean leads = change.leader() == env.settings().memberId();
+        isEstablished = leads && change.established();
+        leases.tell(new LeaseCommand.LeadershipChanged(change.term(), leads, isEstablished));
+        ports.cluster().leaderChanged(change.leader(), leads && change.established());
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onMembersChanged() {
+        var machine = machineState.machine;
+        if (machine != null) {
+            resolvePeers(MemberRecords.infos(machine.members()));
+            if (raftState.changeConfirmed) { // before, those who stay may need the vote of who was removed
+                machine.removedMembers()
+                        .forEach(removed -> peerState.transport().resolve(removed, ""));
+            }
+            if (machine.removedMembers().contains(env.settings().memberId())) {
+                leave(raftState.changeConfirmed);
+            }
+        }
+        return this;
+    }
+
+    /**
+     * As etcd does, a little later: the others may need this member to hear that it is gone. And whoever asked it for
+     * its own removal waits for the answer, which comes with the log; the others may be faster to tell.
+     */
+    private void leave(boolean isTold) {
+        othersKnow = othersKnow || isTold;
+        if (!isLeaving) {
+            isLeaving = true;
+            raftState.isRemoved = true;
+            leaveLater(FAREWELLS_MAX);
+        }
+    }
+
+    /**
+     * Whoever is removed may be the only one who knows that its vote is not needed any more: it stays until a majority
+     * of the others knows, and once more as long.
+     */
+    private Behavior<GuardianCommand> onLeave(Leave leave) {
+        boolean isNeeded = raftState.leads() || !othersKnow;
+        othersKnow = othersKnow || raftState.changeConfirmed;
+        if (isNeeded && leave.left() > 0) {
+            leaveLater(leave.left() - 1);
+            return this;
+        }
+        return onFatal(new Fatal(Ending.REMOVED, "the member has been permanently removed from the cluster", null));
+    }
+
+    private void leaveLater(int left) {
+        Duration election = env.settings().timing().electionTimeout();
+        Duration farewell = election.compareTo(FAREWELL_MIN) > 0 ? election : FAREWELL_MIN;
+        getContext().scheduleOnce(farewell, getContext().getSelf(), new Leave(left));
+    }
+
+    private void resolvePeers(List<MemberInfo> members) {
+        for (MemberInfo peer : members) {
+            if (peer.id() != env.settings().memberId() && !peer.peerUrls().isEmpty()) {
+                peerState.transport().resolve(peer.id(), peer.peerUrls().get(0));
+            }
+        }
+        ports.cluster().membersChanged(members);
+    }
+
+    private Behavior<GuardianCommand> onAdoptSnapshot(AdoptSnapshot adopt) {
+        if (adopting.isEmpty() && machineState.store() != null && machineState.durableIndex() < adopt.index()) {
+            adopting = Optional.of(adopt.index());
+            env.meters().raft().adopting.increment();
+            getContext().getLog().info("adopting the snapshot at {}", adopt.index());
+            getContext().stop(keyspace);
+        }
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onDiscardSnapshots(DiscardSnapshots discard) {
+        if (adopting.isEmpty()) {
+            snapshots.tell(new SnapshotReceiverCommand.Discard(discard.wanted()));
+        }
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onTerminated(Terminated child) {
+        if (child.getRef().path().equals(keyspace.path()) && adopting.isPresent()) {
+            long index = adopting.get();
+            adopting = Optional.empty();
+            try {
+                ports.stores().adopt(index);
+                machineState.storeReplaced(); // or who asks once more before the new one is open would be believed
+                env.meters().raft().adopting.decrement();
+                Milestones.appliedSnapshot(index);
+            } catch (IOException e) {
+                return onFatal(
+                        new Fatal(Ending.DISK, "cannot adopt the snapshot at " + index + ": " + e.getMessage(), e));
+            }
+            keyspace = spawnKeyspace();
+            return this;
+        }
+        return onFatal(
+                new Fatal(Ending.INVARIANT, "actor " + child.getRef().path().name() + " stopped", null));
+    }
+
+    private Behavior<GuardianCommand> onFatal(Fatal fatal) {
+        supervision.end(fatal.ending(), fatal.reason(), fatal.cause());
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onFromPeer(FromPeer peer) {
+        if (peer.message() instanceof PeerMessage.SnapshotChunk chunk) {
+            snapshots.tell(new SnapshotReceiverCommand.Chunk(peer.from(), chunk));
+        } else if (peer.message() instanceof PeerMessage.SnapshotAck ack) {
+            raft.tell(new RaftCommand.SnapshotAcked(peer.from(), ack));
+        } else if (peer.message() instanceof PeerMessage.AmIKnown) {
+            tellWhetherKnown(peer.from());
+        } else if (peer.message() instanceof PeerMessage.YouAreKnown known) {
+            raft.tell(new RaftCommand.PeerKnows(peer.from(), known.started()));
+        } else if (peer.message() instanceof PeerMessage.YouAreRemoved) {
+            leave(true);
+        } else if (peer.message() instanceof PeerMessage.ChangeAsked asked) {
+            raft.tell(new RaftCommand.AskChange(peer.from(), asked));
+        } else if (peer.message() instanceof PeerMessage.ChangeRefused refusal) {
+            desk.tell(new ForwarderCommand.Refused(refusal));
+        } else if (peer.message() instanceof PeerMessage.HashQuestion question) {
+            checks.tell(new CheckCommand.Asked(peer.from(), question));
+        } else if (peer.message() instanceof PeerMessage.HashAnswer answer) {
+            checks.tell(new CheckCommand.Answered(peer.from(), answer));
+        } else {
+            leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
+        }
+        return this;
+    }
+
+    /** Akka lets go of whom it watches in an order that chance decides; by name, a run can be repeated. */
+    private Behavior<GuardianCommand> onRetire() {
+        getContext().getChildren().forEach(getContext()::unwatch);
+        getContext().getSystem().terminate();
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onDefragment(Defragment defragment) {
+        member.maintenance().defragments.removeIf(id -> !inFlight.pending.isWaiting(id));
+        member.maintenance().defragments.add(defragment.id());
+        keyspace.tell(new KeyspaceCommand.Defragment(defragment.id()));
+        return this;
+    }
+
+    private Behavior<GuardianCommand> onOpenExport(OpenExport open) {
+        exports.open(open.handle());
+        return this;
+    }
+
+    /**
+     * A member has client URLs in the machine once it has taken part in the log. One that is compared with others
+     * before it serves tells so too: the asker may be who it waits for.
+     */
+    private void tellWhetherKnown(long asker) {
+        var machine = machineState.opened;
+        if (machine != null && machine.removedMembers().contains(asker)) { // its record, which would tell, is gone
+            peerState
+                    .transport()
+                    .send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreRemoved()));
+        } else if (machine != null) {
+            boolean started = machine.members().stream()
+                    .anyMatch(record ->
+                            record.id() == asker && !record.clientUrls().isEmpty());
+            peerState
+                    .transport()
+                    .send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreKnown(started)));
+        }
+    }
+
+    private Behavior<GuardianCommand> onKill(Kill kill) {
+        String reason = "kill " + kill.victim();
+        switch (kill.victim()) {
+            case RAFT_MEMBER -> raft.tell(new RaftCommand.Crash(reason));
+            case RAFT_JOURNAL -> raft.tell(new RaftCommand.CrashJournal(reason));
+            case KEYSPACE -> keyspace.tell(new KeyspaceCommand.Crash(reason));
+            case LEASE_MANAGER -> leases.tell(new LeaseCommand.Crash(reason));
+            case WATCH_SESSIONS -> member.watches().tell(new SessionsCommand.CrashSessions(reason));
+        }
+        return this;
+    }
+}

@@ -1,0 +1,584 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
+import dev.akkad.machine.Asker;
+import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Privilege;
+import dev.akkad.machine.Protocol;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.Export;
+import dev.akkad.member.ExportListener;
+import dev.akkad.member.Member;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.MemberStatus;
+import dev.akkad.member.Reply;
+import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchStream;
+import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Identities;
+import dev.akkad.member.consensus.LogPressure;
+import dev.akkad.member.keyspace.Readers;
+import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.protocol.ExportHandle;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.protocol.ReadWork;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MemberRecords;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.Proposal;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.member.state.RaftView;
+import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.watch.SessionsCommand;
+import dev.akkad.member.watch.WatchStreamHandle;
+import dev.akkad.store.CheckpointStore;
+import dev.akkad.wire.EntryCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One running member as the client port sees it. Checks a request, gives it an id, and leaves it where the actor that
+ * must carry it out will find it, whichever incarnation that is.
+ */
+public final class MemberNode implements Member {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberNode.class);
+
+    private final MemberContext member;
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final MembershipCalls membership;
+    private final AlarmsUnderWay alarms = new AlarmsUnderWay();
+    private final Set<ExportHandle> exports = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable ActorRef<RaftCommand> raft;
+    private volatile @Nullable Readers readers;
+    private volatile @Nullable ActorRef<GuardianCommand> guardian;
+    private volatile @Nullable Authenticator authenticator;
+
+    public MemberNode(MemberContext member) {
+        this.member = member;
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.machineState = member.machineState();
+        this.inFlight = member.inFlight();
+        this.peerState = member.peerState();
+        this.membership = new MembershipCalls(env, raftState, machineState, inFlight, peerState);
+        env.meters().raft().proposalsPending = inFlight.pending::proposals;
+    }
+
+    MembershipCalls membership() {
+        return membership;
+    }
+
+    /** Called by the guardian once its children exist. */
+    void connect(ActorRef<RaftCommand> raftMember, Readers reads) {
+        readers = reads;
+        raft = raftMember;
+    }
+
+    /** @param secrets chance that nobody can predict */
+    void attach(ActorSystem<GuardianCommand> system, RandomGenerator secrets) {
+        Executor hashing = system.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.password-dispatcher"));
+        authenticator = new Authenticator(this, machineState, member.identities(), secrets, hashing);
+        guardian = system;
+        endExports(EtcdError.LEADER_CHANGED); // the system that read for them is gone
+    }
+
+    /** Ends every copy of the store that is under way. */
+    void endExports(EtcdError error) {
+        exports.forEach(export -> export.fail(error));
+    }
+
+    void ready() {
+        ready.complete(null);
+    }
+
+    /** Completes when this member's own publication went through the log and was applied here. */
+    public CompletableFuture<Void> whenReady() {
+        return ready;
+    }
+
+    /** Ends every watch stream: the actor system that serves them goes away. */
+    void endWatches(EtcdError error) {
+        member.watches().tell(new SessionsCommand.EndAll(error));
+    }
+
+    /** Gives leadership away if it is here; completes when it is gone. */
+    public CompletableFuture<Void> handOver() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        ActorRef<RaftCommand> target = raft;
+        if (target == null || !raftState.leads()) {
+            done.complete(null);
+        } else {
+            target.tell(new RaftCommand.HandOver(() -> done.complete(null)));
+        }
+        return done;
+    }
+
+    /** Fault injection: kills one kind of actor as a bug would. */
+    public void kill(Victim victim) {
+        tellGuardian(new GuardianCommand.Kill(victim));
+    }
+
+    @Override
+    public Member as(Caller caller) {
+        return new AskedMember(this, caller);
+    }
+
+    @Nullable
+    Machine machine() {
+        return machineState.machine;
+    }
+
+    long revision() {
+        return machineState.revision();
+    }
+
+    Authenticator authenticator() {
+        Authenticator current = authenticator;
+        if (current == null) {
+            throw new IllegalStateException("no passwords before the actor system");
+        }
+        return current;
+    }
+
+    @Override
+    public boolean isAuthEnabled() {
+        Machine machine = machineState.machine;
+        return machine == null || machine.accounts().isEnabled();
+    }
+
+    /** Whether the caller's token was issued by an entry that is not applied here yet. */
+    boolean isAhead(Caller caller) {
+        return caller.token() != null
+                && isAuthEnabled()
+                && member.identities().isAhead(caller, machineState.appliedIndex);
+    }
+
+    /** Finds out who calls, and goes on with that; or refuses who is not known. */
+    void identified(Caller caller, Reply<Outcome> reply, BiConsumer<Machine, Asker> then) {
+        if (machineState.machine == null) {
+            whenOpen(caller, reply, () -> identified(caller, reply, then));
+        } else if (isAhead(caller)) {
+            linearize(outcome -> {
+                if (outcome instanceof Outcome.Done) {
+                    identifiedNow(caller, reply, then);
+                } else {
+                    reply.complete(outcome);
+                }
+            });
+        } else {
+            identifiedNow(caller, reply, then);
+        }
+    }
+
+    /** The member itself is refused at once: it asks again, and who probes its health wants to know. */
+    private void whenOpen(Caller caller, Reply<Outcome> reply, Runnable then) {
+        if (caller == Caller.SELF) {
+            refuse(reply, EtcdError.STOPPED);
+        } else {
+            member.opening().hold(reply, then);
+        }
+    }
+
+    private void identifiedNow(Caller caller, Reply<Outcome> reply, BiConsumer<Machine, Asker> then) {
+        Machine machine = machineState.machine;
+        if (machine == null || inFlight.stopping) {
+            refuse(reply, EtcdError.STOPPED);
+            return;
+        }
+        Identities.Identity identity = member.identities().of(caller, machine.accounts());
+        if (identity.error() != null) {
+            refuse(reply, identity.error());
+        } else {
+            then.accept(machine, identity.asker());
+        }
+    }
+
+    @Override
+    public void authorize(Privilege privilege, Reply<Outcome> reply) {
+        as(Caller.NOBODY).authorize(privilege, reply);
+    }
+
+    @Override
+    public void authenticate(String name, String password, Reply<Outcome> reply) {
+        authenticator().authenticate(name, password, reply);
+    }
+
+    @Override
+    public void addUser(String name, String password, boolean noPassword, Reply<Outcome> reply) {
+        as(Caller.NOBODY).addUser(name, password, noPassword, reply);
+    }
+
+    @Override
+    public void changePassword(String name, String password, Reply<Outcome> reply) {
+        as(Caller.NOBODY).changePassword(name, password, reply);
+    }
+
+    @Override
+    public void submit(Request request, Reply<Outcome> reply) {
+        submit(Caller.NOBODY, request, reply);
+    }
+
+    void submit(Caller caller, Request request, Reply<Outcome> reply) {
+        Machine machine = machineState.machine;
+        if (machine == null) {
+            whenOpen(caller, reply, () -> submit(caller, request, reply));
+            return;
+        }
+        if (inFlight.stopping) {
+            refuse(reply, EtcdError.STOPPED);
+            return;
+        }
+        Optional<EtcdError> invalid = machine.validate(request);
+        if (invalid.isPresent()) {
+            refuse(reply, invalid.get());
+        } else if (Machine.isReadOnly(request)) {
+            read(caller, request, request instanceof AuthRequest ? endingAsProposal(reply) : reply);
+        } else if (caller == Caller.NOBODY) {
+            propose(machine, Asker.NOBODY, request, reply);
+        } else {
+            identified(caller, reply, (same, asker) -> propose(same, same.proposer(asker, request), request, reply));
+        }
+    }
+
+    /** etcd sends questions about users through its log, and without a leader they end as writes do. */
+    private Reply<Outcome> endingAsProposal(Reply<Outcome> reply) {
+        return outcome -> reply.complete(
+                outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT)) && raftState.view.leader() == 0
+                        ? new Outcome.Refused(EtcdError.DEADLINE_EXCEEDED)
+                        : outcome);
+    }
+
+    private void read(Caller caller, Request request, Reply<Outcome> reply) {
+        long id = register(Pending.Kind.READ, reply);
+        if (id == 0) {
+            return;
+        }
+        PendingRead read = new PendingRead(id, request, caller);
+        boolean isLocal = Machine.isSerializable(request) || Defect.READ_LOCAL.isOn();
+        if (isLocal && !isAhead(caller)) {
+            withReaders(id, pool -> pool.read(List.of(read)));
+        } else {
+            inFlight.reads.offer(read, this::wakeReads);
+        }
+    }
+
+    void propose(Machine machine, Asker asker, Request asked, Reply<Outcome> reply) {
+        Request request = withChoices(asked);
+        if (raftState.view.committed() - machineState.appliedIndex
+                        > env.settings().limits().queues().unappliedEntries()
+                || LogPressure.refusesWrites(env, raftState, inFlight)) {
+            refuse(reply, EtcdError.TOO_MANY_REQUESTS);
+            return;
+        }
+        if (machineState.spaceLow() && Machine.cost(request) > 0) {
+            raiseNoSpace();
+            refuse(reply, EtcdError.NO_SPACE); // at once: on a full disk the alarm may have to wait
+            return;
+        }
+        if (machine.overQuota(request)) {
+            // As in etcd: who is refused finds the alarm in the list.
+            raise(Request.AlarmType.NOSPACE, env.settings().memberId(), () -> refuse(reply, EtcdError.NO_SPACE));
+            return;
+        }
+        long id = env.nextId();
+        Bytes payload = EntryCodec.encode(id, asker, request);
+        if (payload.length() > env.settings().limits().requestBytesMax()) {
+            refuse(reply, EtcdError.REQUEST_TOO_LARGE);
+            return;
+        }
+        if (!(request instanceof Request.Put)
+                && !EntryCodec.isReadable(
+                        payload, !peerState.protocols.allSpeak(Protocol.SECOND, machineState.protocol()))) {
+            refuse(reply, EtcdError.TOO_MANY_OPS); // nothing but its depth can make it so
+            return;
+        }
+        if (request instanceof AuthRequest.RoleGrantPermission grant
+                && !grant.permission().type().isKnown()
+                && !allHaveTold(machine, Protocol.THIRD)) {
+            refuse(reply, EtcdError.INVALID_AUTH_MANAGEMENT);
+            return;
+        }
+        enqueue(id, payload, reply);
+    }
+
+    private boolean allHaveTold(Machine machine, Protocol protocol) {
+        return machine.members().stream()
+                .allMatch(other ->
+                        other.id() == env.settings().memberId() || peerState.protocols.speaks(other.id(), protocol));
+    }
+
+    private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
+        if (inFlight.pending.register(new Pending.Waiting(
+                id, Pending.Kind.PROPOSAL, env.clock().monotonicMillis(), payload.length(), reply))) {
+            inFlight.proposals.offer(new Proposal(id, payload), this::wakeProposals);
+        }
+    }
+
+    void raiseNoSpace() {
+        raise(Request.AlarmType.NOSPACE, env.settings().memberId(), null);
+    }
+
+    /** Histories differ, and this member's is the odd one; 0 = which one, is not known. */
+    public void raiseCorrupt(long memberId) {
+        raise(Request.AlarmType.CORRUPT, memberId, null);
+    }
+
+    /** The alarm goes through the log, so that every member refuses alike; once is enough. */
+    private void raise(Request.AlarmType type, long memberId, @Nullable Runnable then) {
+        Response.AlarmMember raised = new Response.AlarmMember(memberId, type);
+        if (!alarms.join(raised, then)) {
+            return;
+        }
+        Machine machine = machineState.machine;
+        if (machine == null || machine.alarms().contains(raised)) {
+            alarms.answered(raised);
+            return;
+        }
+        LOG.warn("raising alarm {} of member {}", type, Long.toHexString(memberId));
+        Request alarm = new Request.Alarm(Request.Alarm.Action.ACTIVATE, memberId, type);
+        long id = env.nextId();
+        enqueue(id, EntryCodec.encode(id, Asker.SELF, alarm), outcome -> alarms.answered(raised));
+    }
+
+    /** Choices that must be made once, before the log, so that all members apply the same. */
+    private Request withChoices(Request request) {
+        if (request instanceof Request.LeaseGrant grant) {
+            long id = grant.id() != 0 ? grant.id() : Math.max(1, env.nextId() & Long.MAX_VALUE);
+            long ttl = Math.max(grant.ttlSeconds(), env.settings().timing().leaseTtlSecondsMin());
+            return new Request.LeaseGrant(id, ttl);
+        }
+        return request;
+    }
+
+    @Override
+    public void linearize(Reply<Outcome> reply) {
+        long id = register(Pending.Kind.READ, reply);
+        if (id != 0) {
+            inFlight.reads.offer(new PendingRead(id, null), this::wakeReads);
+        }
+    }
+
+    @Override
+    public void keepAlive(long leaseId, Reply<Outcome> reply) {
+        long id = register(Pending.Kind.LEASE, reply);
+        if (id != 0) {
+            member.leaseWork().ask(new LeaseCommand.KeepAlive(id, leaseId, machineState.revision()));
+        }
+    }
+
+    @Override
+    public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
+        long id = register(Pending.Kind.LEASE, reply);
+        if (id != 0) {
+            member.leaseWork().ask(new LeaseCommand.TimeToLive(id, leaseId, keys));
+        }
+    }
+
+    @Override
+    public void leases(Reply<Outcome> reply) {
+        long id = register(Pending.Kind.LEASE, reply);
+        if (id != 0) {
+            member.leaseWork().ask(new LeaseCommand.ListLeases(id));
+        }
+    }
+
+    @Override
+    public void hashKv(long revision, Reply<Outcome> reply) {
+        long id = register(Pending.Kind.READ, reply);
+        if (id != 0) {
+            withReaders(id, pool -> pool.hash(new ReadWork.HashKv(id, revision)));
+        }
+    }
+
+    @Override
+    public void hash(Reply<Outcome> reply) {
+        long id = register(Pending.Kind.READ, reply);
+        if (id != 0) {
+            withReaders(id, pool -> pool.hash(new ReadWork.Hash(id)));
+        }
+    }
+
+    @Override
+    public void defragment(Reply<Outcome> reply) {
+        long id = register(Pending.Kind.READ, reply);
+        if (id != 0) {
+            tellGuardian(new GuardianCommand.Defragment(id));
+        }
+    }
+
+    @Override
+    public void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
+        as(Caller.NOBODY).changeMembers(kind, memberId, peerUrls, reply);
+    }
+
+    @Override
+    public void moveLeader(long memberId, Reply<Outcome> reply) {
+        as(Caller.NOBODY).moveLeader(memberId, reply);
+    }
+
+    @Override
+    public MemberMeters meters() {
+        return env.meters();
+    }
+
+    @Override
+    public AnswerMemory answers() {
+        return inFlight.answers;
+    }
+
+    @Override
+    public WatchStream openWatch(WatchListener listener) {
+        return openWatch(Caller.NOBODY, listener);
+    }
+
+    WatchStream openWatch(Caller caller, WatchListener listener) {
+        return new GuardedWatch(
+                this,
+                machineState,
+                inFlight,
+                member.identities(),
+                member.opening(),
+                caller,
+                WatchStreamHandle.open(member.watches(), listener));
+    }
+
+    @Override
+    public Export export(ExportListener listener) {
+        ExportHandle handle = exportHandle(listener);
+        start(handle);
+        return handle;
+    }
+
+    ExportHandle exportHandle(ExportListener listener) {
+        return new ExportHandle(listener, exports::remove);
+    }
+
+    void start(ExportHandle handle) {
+        exports.add(handle); // before the guardian is looked up: whoever replaces it finds the handle
+        if (handle.isClosed()) { // the client did not wait for its permission
+            exports.remove(handle);
+            return;
+        }
+        ActorRef<GuardianCommand> target = guardian;
+        if (target == null || inFlight.stopping) {
+            handle.fail(EtcdError.STOPPED);
+        } else {
+            target.tell(new GuardianCommand.OpenExport(handle));
+        }
+    }
+
+    @Override
+    public MemberStatus status() {
+        MemberSettings settings = env.settings();
+        RaftView view = raftState.view;
+        Machine machine = machineState.machine;
+        MemberStatus.Raft positions = new MemberStatus.Raft(
+                view.term(),
+                view.committed(),
+                machineState.appliedIndex,
+                view.leaderChanges(),
+                inFlight.pending.size(),
+                env.meters().raft().proposalsFailed.sum());
+        CheckpointStore disk = machineState.store();
+        MemberStatus.Store store = new MemberStatus.Store(
+                machineState.revision(),
+                machineState.compactRevision(),
+                disk == null ? 1 : disk.sizeBytes(),
+                disk == null ? 0 : disk.sizeInUseBytes(),
+                settings.limits().quotaBytes());
+        return new MemberStatus(
+                settings.clusterId(),
+                settings.memberId(),
+                view.leader(),
+                view.learner(),
+                positions,
+                store,
+                machine == null
+                        ? MemberStatus.Version.UNKNOWN
+                        : new MemberStatus.Version(machine.clusterVersion(), machine.downgrade()),
+                machine == null ? List.of() : machine.alarms());
+    }
+
+    @Override
+    public List<MemberInfo> members() {
+        Machine machine = machineState.machine;
+        return machine == null ? List.of() : MemberRecords.infos(machine.members());
+    }
+
+    private long register(Pending.Kind kind, Reply<Outcome> reply) {
+        if (inFlight.stopping) {
+            refuse(reply, EtcdError.STOPPED);
+            return 0;
+        }
+        long id = env.nextId();
+        return inFlight.pending.register(
+                        new Pending.Waiting(id, kind, env.clock().monotonicMillis(), reply))
+                ? id
+                : 0;
+    }
+
+    private void withReaders(long id, java.util.function.Consumer<Readers> use) {
+        Readers pool = readers;
+        if (pool == null) {
+            inFlight.refuse(id, EtcdError.STOPPED);
+        } else {
+            use.accept(pool);
+        }
+    }
+
+    private void wakeProposals() {
+        ActorRef<RaftCommand> target = raft;
+        if (target != null) {
+            target.tell(RaftCommand.Drain.INSTANCE);
+        }
+    }
+
+    private void wakeReads() {
+        ActorRef<RaftCommand> target = raft;
+        if (target != null) {
+            target.tell(RaftCommand.DrainReads.INSTANCE);
+        }
+    }
+
+    private void tellGuardian(GuardianCommand command) {
+        ActorRef<GuardianCommand> target = guardian;
+        if (target != null) {
+            target.tell(command);
+        }
+    }
+
+    private static void refuse(Reply<Outcome> reply, EtcdError error) {
+        reply.complete(new Outcome.Refused(error));
+    }
+}

@@ -1,0 +1,456 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.member.Clock;
+import dev.akkad.member.Ending;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.remote.ArteryPeerTransport;
+import dev.akkad.member.remote.ClusterJoiner;
+import dev.akkad.member.remote.ClusterNode;
+import dev.akkad.member.remote.JoinerCommand;
+import dev.akkad.member.remote.OwnAddress;
+import dev.akkad.member.remote.PeerAddress;
+import dev.akkad.member.remote.PeerTraffic;
+import dev.akkad.member.remote.QuarantineWatch;
+import dev.akkad.member.remote.RemoteConfig;
+import dev.akkad.member.remote.RemoteListener;
+import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.remote.Roster;
+import dev.akkad.member.remote.RosterDesk;
+import dev.akkad.member.remote.RosterInquiry;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.system.FreshThread;
+import dev.akkad.member.system.Mailboxes;
+import dev.akkad.member.system.RequestIds;
+import dev.akkad.member.system.Secrets;
+import dev.akkad.member.system.SystemClock;
+import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.LevelJournal;
+import dev.akkad.store.LevelStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member in production: real clock, real disk, Akka remoting, an ActorSystem of its own. Several may live in one
+ * JVM.
+ *
+ * <p>When a peer shuts this incarnation out (Artery's quarantine is for life), a new ActorSystem takes its place on the
+ * same addresses, journal and store. Requests in flight survive it; watch streams end with a retryable error.
+ */
+public final class MemberSystem {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
+    private static final Duration JOIN_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
+    private static final long HAND_OVER_MILLIS_MAX = 700;
+    private static final long SETTLE_MILLIS_MAX = 1000;
+    private static final Duration SETTLE_POLL = Duration.ofMillis(10);
+
+    private final HostedMember hosted;
+    private final MemberContext member;
+    private final MemberNode node;
+    private final DataDir directory;
+    private final LevelJournal journal;
+    private final Surroundings surroundings;
+    private final SplittableRandom random;
+    private final BiConsumer<Ending, String> fatal;
+    private final Executor rebuilding = new FreshThread("akkad-rebuild");
+    private volatile RemoteSettings remote;
+    /** The store that was opened last: the machine's own may be something put around it. */
+    private volatile @Nullable LevelStore opened;
+
+    private final OwnAddress ownAddress;
+
+    private volatile ActorSystem<GuardianCommand> system;
+    /** Ends, and another one comes after it. */
+    private volatile @Nullable ActorSystem<GuardianCommand> replaced;
+
+    private MemberSystem(
+            HostedMember hosted,
+            OwnAddress ownAddress,
+            RemoteSettings remote,
+            DataDir directory,
+            LevelJournal journal,
+            Surroundings surroundings,
+            SplittableRandom random,
+            BiConsumer<Ending, String> fatal) {
+        this.hosted = hosted;
+        this.member = hosted.context();
+        this.node = hosted.node();
+        this.ownAddress = ownAddress;
+        this.remote = remote;
+        this.directory = directory;
+        this.journal = journal;
+        this.surroundings = surroundings;
+        this.random = random;
+        this.fatal = fatal;
+        directory.space().keepRoomFor(this::owedBytes);
+        this.system = boot();
+    }
+
+    /**
+     * Starts a member on an open data directory that has this member's identity; {@link #stop} closes it.
+     *
+     * @param remote as the flags have it
+     * @param isAddressNamed whether the flags name the member's own address
+     * @param surroundings what is put between the member and its world
+     * @param fatal told once when the member cannot go on, with the reason
+     * @throws IOException when journal or store cannot be opened, {@code JournalDamagedException} among them
+     */
+    public static MemberSystem start(
+            MemberSettings settings,
+            RemoteSettings remote,
+            boolean isAddressNamed,
+            DataDir directory,
+            Surroundings surroundings,
+            BiConsumer<Ending, String> fatal)
+            throws IOException {
+        Clock clock = surroundings.clock(new SystemClock());
+        // Chance must differ between members and lives, or elections would tie for ever.
+        SplittableRandom random = new SplittableRandom(settings.memberId() ^ clock.monotonicNanos());
+        LevelJournal journal = directory.openJournal();
+        HostedMember hosted = new HostedMember(
+                settings,
+                directory.space()::low,
+                clock,
+                new RequestIds(settings.memberId(), clock.wallMillis()),
+                random.split());
+        hosted.context().peerState().source = directory.source();
+        OwnAddress ownAddress;
+        try (LevelStore store = directory.openStore()) {
+            ownAddress = OwnAddress.of(settings.memberId(), store);
+        }
+        RemoteSettings first = ownAddress.atStart(remote, isAddressNamed);
+        return new MemberSystem(hosted, ownAddress, first, directory, journal, surroundings, random, fatal);
+    }
+
+    /** A proposal is written twice: to the journal, and to the store. */
+    private long owedBytes() {
+        LevelStore store = opened;
+        return 2 * member.inFlight().pending.bytes() + (store == null ? 0 : store.pendingBytes());
+    }
+
+    private ActorSystem<GuardianCommand> boot() {
+        ActorSystem<GuardianCommand> booted =
+                ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, RemoteConfig.setup(remote));
+        MemberSettings settings = member.env().settings();
+        RemoteListener listener = rebuildOnce();
+        // Set before the guardian starts, which alone tells it anything.
+        AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
+        MemberPorts ports = surroundings.ports(
+                new MemberPorts(incoming(), stores(), reclaim(), view(joiner::get, listener), fatal));
+        Supervision supervision = hosted.supervision(ports);
+        ArteryPeerTransport transport = ArteryPeerTransport.start(
+                booted, supervision, settings.clusterId(), settings.memberId(), random.nextLong());
+        PeerTraffic traffic = transport.traffic();
+        member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
+        remote.greeted().forEach(transport::greet);
+        RosterDesk.start(booted, supervision, settings.clusterId(), () -> {
+            Machine machine = member.machineState().machine;
+            return machine == null ? List.of() : machine.members();
+        });
+        QuarantineWatch.start(booted, supervision, listener);
+        joiner.set(ClusterJoiner.start(
+                booted,
+                supervision,
+                new ClusterJoiner.Settings(settings.clusterId(), settings.memberId(), JOIN_INTERVAL),
+                listener));
+        hosted.start(
+                booted,
+                surroundings.journal(journal),
+                surroundings.transport(transport),
+                ports,
+                Secrets.random(),
+                supervision);
+        var unused = booted.getWhenTerminated().thenRun(() -> ended(booted));
+        watchDatabases(booted, supervision);
+        PeerAddress other = remote.otherwise();
+        if (other != null) {
+            Duration patience = OwnAddress.patience(remote);
+            var unusedTimer = booted.scheduler()
+                    .scheduleWithFixedDelay(
+                            patience,
+                            patience,
+                            () -> moveUnlessHeard(transport, other, listener),
+                            booted.executionContext());
+        }
+        return booted;
+    }
+
+    /** On a reader's thread: all that write may be waiting for the very driver that has failed. */
+    private void watchDatabases(ActorSystem<?> actors, Supervision supervision) {
+        Runnable look = () -> {
+            try {
+                directory.requireHealthy();
+            } catch (IOException e) {
+                supervision.end(Ending.DISK, String.valueOf(e.getMessage()), null);
+            }
+        };
+        var readers = actors.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.read-dispatcher"));
+        var unused = actors.scheduler().scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, look, readers);
+    }
+
+    private void moveUnlessHeard(ArteryPeerTransport transport, PeerAddress other, RemoteListener listener) {
+        PeerAddress here = remote.advertise();
+        boolean isAlone =
+                member.raftState().view.leader() == member.env().settings().memberId();
+        if (!isAlone && transport.traffic().receivedBytes().isEmpty()) {
+            remote = remote.withAdvertised(other, here);
+            listener.rebuildNeeded("no member is heard at " + here + ", trying " + other);
+        }
+    }
+
+    /** Nobody restarts the guardian: when it fails all end with it, and the member must not look alive. */
+    private void ended(ActorSystem<?> dead) {
+        if (!member.inFlight().stopping && dead != replaced) {
+            fatal.accept(Ending.INVARIANT, "its actors ended");
+        }
+    }
+
+    /** For tests. */
+    ActorSystem<GuardianCommand> actors() {
+        return system;
+    }
+
+    private MemberPorts.StoreSource stores() {
+        return new MemberPorts.StoreSource() {
+            @Override
+            public CheckpointStore open() throws IOException {
+                LevelStore store = directory.openStore();
+                opened = store;
+                return store;
+            }
+
+            @Override
+            public void adopt(long index) throws IOException {
+                directory.adopt(index);
+            }
+        };
+    }
+
+    private MemberPorts.Incoming incoming() {
+        return new MemberPorts.Incoming() {
+            @Override
+            public CheckpointStore.Incoming open(long index) throws IOException {
+                return directory.incoming(index);
+            }
+
+            @Override
+            public void discard(Set<Long> wanted) throws IOException {
+                directory.discardReceived(wanted);
+            }
+        };
+    }
+
+    private MemberPorts.Reclaim reclaim() {
+        return new MemberPorts.Reclaim() {
+            @Override
+            public void measure() throws IOException {
+                directory.space().refresh();
+            }
+
+            @Override
+            public void run() throws IOException {
+                try {
+                    journal.reclaim();
+                } finally {
+                    LevelStore store = opened;
+                    if (store != null) {
+                        store.reclaim(member.env().settings().limits().quotaBytes());
+                    }
+                }
+            }
+
+            @Override
+            public void defragment() throws IOException {
+                LevelStore store = opened;
+                if (store != null) {
+                    store.compact();
+                }
+            }
+        };
+    }
+
+    private RemoteListener rebuildOnce() {
+        AtomicBoolean asked = new AtomicBoolean();
+        return new RemoteListener() {
+            @Override
+            public void rebuildNeeded(String reason) {
+                if (!member.inFlight().stopping && asked.compareAndSet(false, true)) {
+                    rebuild(reason);
+                }
+            }
+
+            @Override
+            public void peerQuarantined(String address) {
+                LOG.warn("quarantined {}", address);
+            }
+        };
+    }
+
+    private void rebuild(String reason) {
+        LOG.warn("rebuilding the actor system: {}", reason);
+        ActorSystem<GuardianCommand> old = system;
+        member.inFlight().proposals.pause();
+        retireWhenSettled(old, member.env().clock().monotonicMillis() + SETTLE_MILLIS_MAX);
+    }
+
+    /**
+     * A proposal that is still queued for the leader ends with the actor system. Within one term nobody can tell it
+     * from one that arrived, so it cannot be proposed again, and its client would wait for the time-out.
+     */
+    private void retireWhenSettled(ActorSystem<GuardianCommand> old, long deadlineMillis) {
+        if (member.inFlight().stopping) {
+            return;
+        }
+        boolean isSettled =
+                member.inFlight().pending.handedBefore(Long.MAX_VALUE).isEmpty();
+        if (!isSettled && member.env().clock().monotonicMillis() < deadlineMillis) {
+            var unused = old.scheduler()
+                    .scheduleOnce(SETTLE_POLL, () -> retireWhenSettled(old, deadlineMillis), old.executionContext());
+            return;
+        }
+        replaced = old;
+        hosted.retire(old);
+        rebuilding.execute(() -> bootAfter(old));
+    }
+
+    /** The old system ends only when its last access to the disk has: meanwhile no actor looks after time-outs. */
+    private void bootAfter(ActorSystem<GuardianCommand> old) {
+        CountDownLatch ended = new CountDownLatch(1);
+        var unused = old.getWhenTerminated().thenRun(ended::countDown);
+        try {
+            while (!ended.await(HostedMember.OVERDUE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                hosted.refuseOverdue();
+            }
+            bootAgain();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            fatal.accept(Ending.TERMINATED, "interrupted between two actor systems");
+        }
+    }
+
+    private void bootAgain() {
+        if (member.inFlight().stopping) {
+            return;
+        }
+        member.inFlight().proposals.resume(); // they wait on until the new system hears a leader
+        try {
+            system = boot();
+        } catch (RuntimeException e) {
+            fatal.accept(Ending.TERMINATED, "cannot start remoting again: " + e.getMessage());
+        }
+    }
+
+    private void followOwnAddress(List<MemberInfo> members, RemoteListener listener) {
+        Machine machine = member.machineState().machine;
+        if (machine == null || members == member.env().settings().founding()) {
+            return; // what the flags say, told at each start before the log is read
+        }
+        ownAddress
+                .news(members, machine.appliedIndex())
+                .filter(address -> !address.equals(remote.advertise()))
+                .ifPresent(address -> {
+                    remote = remote.withAdvertised(address, remote.advertise()); // a slip would shut it out for good
+                    var unused = yieldLeadership()
+                            .thenRun(() -> listener.rebuildNeeded("own peer address is " + address + " now"));
+                });
+    }
+
+    private MemberPorts.ClusterView view(Supplier<ActorRef<JoinerCommand>> joiner, RemoteListener listener) {
+        return new MemberPorts.ClusterView() {
+            @Override
+            public void leaderChanged(long leader, boolean selfLeads) {
+                joiner.get().tell(new JoinerCommand.LeaderChanged(leader, selfLeads));
+            }
+
+            @Override
+            public void membersChanged(List<MemberInfo> members) {
+                followOwnAddress(members, listener);
+                SortedMap<Long, String> urls = new TreeMap<>();
+                members.forEach(
+                        info -> info.peerUrls().stream().findFirst().ifPresent(url -> urls.put(info.id(), url)));
+                joiner.get().tell(new JoinerCommand.MembersChanged(urls));
+            }
+        };
+    }
+
+    public MemberNode node() {
+        return node;
+    }
+
+    /** Asks those at {@code others} who the members are, once; for a member that the others do not let in. */
+    public CompletionStage<Roster.Answer> askRoster(List<PeerAddress> others) {
+        return RosterInquiry.ask(system, remote.advertise(), others);
+    }
+
+    /** The Akka Cluster as this member sees it; to show, never to decide. */
+    public List<ClusterNode> cluster() {
+        return ClusterNode.all(system);
+    }
+
+    /** Messages that wait for each of this member's actors. */
+    public SortedMap<String, Long> mailboxes() {
+        return Mailboxes.of(system).waiting();
+    }
+
+    /** What goes away while it leads makes all others wait for an election. Completes soon, also if nobody takes it. */
+    private CompletableFuture<Void> yieldLeadership() {
+        return node.handOver().completeOnTimeout(null, HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    }
+
+    /** Hands leadership over if it is here, then ends every actor and releases the data directory. */
+    public CompletionStage<Void> stop() {
+        member.inFlight().stopping = true;
+        return yieldLeadership()
+                .thenRun(() -> {
+                    member.inFlight().pending.failAll(EtcdError.STOPPED);
+                    member.inFlight().changes.failAll(EtcdError.STOPPED);
+                    node.endExports(EtcdError.STOPPED);
+                })
+                .thenCompose(done -> {
+                    system.terminate();
+                    return system.getWhenTerminated();
+                })
+                .thenRunAsync(this::release, rebuilding);
+    }
+
+    private void release() {
+        try {
+            journal.close();
+            member.machineState().closeStore();
+            directory.close();
+        } catch (IOException e) {
+            LOG.warn("cannot close the data directory", e);
+        }
+    }
+
+    /** Completes when the member has gone through the log once and may be called ready. */
+    public CompletableFuture<Void> whenReady() {
+        return node.whenReady();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Response;
+import dev.akkad.member.MemberIds;
+import dev.akkad.member.Reply;
+import dev.akkad.member.consensus.HealthyPeers;
+import dev.akkad.member.protocol.ForwarderCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.member.state.ChangeRequests;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.RaftState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Calls about who is a member and who leads: what this member can judge by itself, before the leader is asked. */
+final class MembershipCalls {
+    private static final long MILLIS_PER_SECOND = 1000;
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerState peerState;
+    private volatile @Nullable ActorRef<ForwarderCommand> desk;
+    private volatile @Nullable ActorRef<RaftCommand> raft;
+
+    MembershipCalls(
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            InFlight inFlight,
+            PeerState peerState) {
+        this.env = env;
+        this.raftState = raftState;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+        this.peerState = peerState;
+    }
+
+    void connect(ActorRef<ForwarderCommand> membershipDesk, ActorRef<RaftCommand> raftMember) {
+        desk = membershipDesk;
+        raft = raftMember;
+    }
+
+    void change(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
+        boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
+        Machine machine = machineState.machine;
+        ActorRef<ForwarderCommand> target = desk;
+        if (machine == null || target == null || inFlight.stopping) {
+            refuse(reply, EtcdError.STOPPED);
+        } else if (hasUrls && !PeerUrls.areValid(peerUrls)) {
+            refuse(reply, EtcdError.MEMBER_URLS_INVALID);
+        } else {
+            boolean adds = kind == MemberChange.Kind.ADD || kind == MemberChange.Kind.ADD_LEARNER;
+            long now = env.clock().wallMillis() / MILLIS_PER_SECOND;
+            long id = adds ? MemberIds.added(peerUrls, now) : memberId;
+            bring(machine, target, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
+        }
+    }
+
+    private void bring(Machine machine, ActorRef<ForwarderCommand> target, MemberChange change, Reply<Outcome> reply) {
+        boolean strict = env.settings().reconfiguration().strict();
+        EtcdError refusal = strict ? strictRefusal(machine, change) : null;
+        if (refusal != null) {
+            refuse(reply, refusal);
+            return;
+        }
+        long after = Math.max(1, raftState.view.committed()); // the first entry is a leader's own
+        inFlight.changes.register(new ChangeRequests.Waiting(
+                env.nextId(), change, strict, after, env.clock().monotonicMillis(), reply));
+        target.tell(ForwarderCommand.Look.NOW);
+    }
+
+    /** By what this member sees; the leader looks at the members again, when it is the change's turn. */
+    private @Nullable EtcdError strictRefusal(Machine machine, MemberChange change) {
+        if (change.kind() == MemberChange.Kind.PROMOTE) {
+            return null; // whether it is a learner, and in sync, comes first
+        }
+        if (!machine.hasEnoughStarted(change)) {
+            return EtcdError.NOT_ENOUGH_STARTED;
+        }
+        boolean isHealthy = HealthyPeers.areEnough(
+                machine.members(),
+                env.settings().memberId(),
+                peerState.connections,
+                env.clock().monotonicMillis(),
+                change);
+        return isHealthy ? null : EtcdError.UNHEALTHY;
+    }
+
+    void moveLeader(long to, Reply<Outcome> reply) {
+        Machine machine = machineState.machine;
+        ActorRef<RaftCommand> target = raft;
+        if (machine == null || target == null || inFlight.stopping) {
+            refuse(reply, EtcdError.STOPPED);
+        } else if (!raftState.leads()) {
+            refuse(reply, EtcdError.NOT_LEADER);
+        } else if (!isVoter(machine, to)) {
+            refuse(reply, EtcdError.BAD_TRANSFEREE);
+        } else if (to == env.settings().memberId()) {
+            reply.complete(new Outcome.Done(new Response.Done(machine.revision())));
+        } else {
+            transfer(target, to, reply);
+        }
+    }
+
+    private void transfer(ActorRef<RaftCommand> target, long to, Reply<Outcome> reply) {
+        long id = env.nextId();
+        Pending.Waiting waiting =
+                new Pending.Waiting(id, Pending.Kind.TRANSFER, env.clock().monotonicMillis(), reply);
+        if (inFlight.pending.register(waiting)) {
+            target.tell(new RaftCommand.MoveLeader(to, id));
+        }
+    }
+
+    private static boolean isVoter(Machine machine, long id) {
+        return machine.members().stream().filter(record -> record.id() == id).anyMatch(record -> !record.learner());
+    }
+
+    private static void refuse(Reply<Outcome> reply, EtcdError error) {
+        reply.complete(new Outcome.Refused(error));
+    }
+}

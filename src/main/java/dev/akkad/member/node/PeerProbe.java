@@ -1,0 +1,133 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.machine.Protocol;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MemberRecords;
+import dev.akkad.member.state.PeerState;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends every other member a small message each second and measures how long it is until it comes back: for metrics
+ * and the log, never for a decision. Who answers none between two of them is away.
+ */
+final class PeerProbe {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerProbe.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    sealed interface Command {}
+
+    private enum Probe implements Command {
+        NOW
+    }
+
+    /** What was sent at {@code sentNanos} came back. */
+    record Echoed(long from, long sentNanos, long wallMillis) implements Command {}
+
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final PeerState peerState;
+    private final SortedMap<Long, ProbedLink> links = new TreeMap<>();
+    private final SortedMap<Long, Boolean> active = new TreeMap<>();
+
+    private PeerProbe(MemberEnvironment env, MachineState machineState, PeerState peerState) {
+        this.env = env;
+        this.machineState = machineState;
+        this.peerState = peerState;
+    }
+
+    static Behavior<Command> create(MemberEnvironment env, MachineState machineState, PeerState peerState) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            PeerProbe probe = new PeerProbe(env, machineState, peerState);
+            timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
+            return Behaviors.receive(Command.class)
+                    .onMessageEquals(Probe.NOW, probe::onProbe)
+                    .onMessage(Echoed.class, probe::onEchoed)
+                    .build();
+        }));
+    }
+
+    private Behavior<Command> onProbe() {
+        SortedMap<Long, String> peers = peers();
+        active.keySet().removeIf(id -> {
+            boolean gone = !peers.containsKey(id);
+            if (gone) {
+                env.meters().peers().forget(Long.toHexString(id));
+            }
+            return gone;
+        });
+        links.keySet().retainAll(peers.keySet());
+        peerState.connections.keepOnly(peers.keySet());
+        peerState.protocols.keepOnly(peers.keySet());
+        peers.keySet().forEach(this::probe);
+        return Behaviors.same();
+    }
+
+    /** Says by the way which protocol this member speaks, and what it was restored from. */
+    static PeerMessage.RoundTrip roundTrip(MemberEnvironment env, PeerState peerState, long sentNanos, boolean echo) {
+        return new PeerMessage.RoundTrip(
+                sentNanos,
+                echo,
+                Protocol.CURRENT.number(),
+                peerState.source,
+                env.clock().wallMillis());
+    }
+
+    private SortedMap<Long, String> peers() {
+        var machine = machineState.machine;
+        SortedMap<Long, String> peers = new TreeMap<>();
+        if (machine != null) {
+            MemberRecords.infos(machine.members()).forEach(info -> peers.put(info.id(), info.name()));
+            peers.remove(env.settings().memberId());
+        }
+        return peers;
+    }
+
+    private void probe(long peer) {
+        ProbedLink link = links.computeIfAbsent(peer, ProbedLink::new);
+        if (link.isSilent()) {
+            env.meters().peers().sendFailures.of(Long.toHexString(peer)).increment();
+            show(peer, false);
+        }
+        long now = env.clock().monotonicNanos();
+        link.sent(now);
+        peerState
+                .transport()
+                .send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(env, peerState, now, false)));
+    }
+
+    private Behavior<Command> onEchoed(Echoed echo) {
+        ProbedLink link = links.get(echo.from());
+        if (link != null
+                && link.answered(echo, env.clock().monotonicNanos(), env.clock().wallMillis())) {
+            env.meters().peers().roundTrips.of(Long.toHexString(echo.from())).add(link.roundTripNanos());
+            peerState.connections.heard(echo.from(), env.clock().monotonicMillis());
+            show(echo.from(), true);
+        }
+        return Behaviors.same();
+    }
+
+    private void show(long peer, boolean isActive) {
+        Boolean before = active.put(peer, isActive);
+        env.meters().peers().active(Long.toHexString(peer), isActive);
+        if (before == null || before != isActive) {
+            tell(peer, isActive);
+        }
+    }
+
+    private void tell(long peer, boolean isActive) {
+        (isActive ? LOG.atInfo() : LOG.atWarn())
+                .addKeyValue("local-member-id", Long.toHexString(env.settings().memberId()))
+                .addKeyValue("peer-id", Long.toHexString(peer))
+                .log(isActive ? "peer became active" : "peer became inactive");
+    }
+}

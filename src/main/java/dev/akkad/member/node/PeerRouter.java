@@ -1,0 +1,133 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.base.Bytes;
+import dev.akkad.member.Ending;
+import dev.akkad.member.codec.CodecException;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.raft.Message;
+import dev.akkad.store.Identity;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decodes what peers send, on the transport's thread, and hands it to who it is for. Damaged bytes and messages under a
+ * false name are dropped: Raft repeats itself.
+ */
+final class PeerRouter implements PeerTransport.Receiver {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerRouter.class);
+
+    private static final Bytes GONE = PeerCodec.encode(new PeerMessage.YouAreRemoved());
+
+    /** What each peer was restored from, as it last said. */
+    private final Map<Long, Long> sources = new ConcurrentHashMap<>();
+
+    /** Leaders of another source. They are asked once more: they may have been restored anew since they told. */
+    private final Set<Long> outvotedBy = ConcurrentHashMap.newKeySet();
+
+    private final long self;
+    private final ActorRef<RaftCommand> raft;
+    private final ActorRef<GuardianCommand> guardian;
+    private final MemberEnvironment env;
+    private final PeerState peerState;
+    private final ActorRef<PeerProbe.Command> probe;
+
+    PeerRouter(
+            MemberEnvironment env,
+            PeerState peerState,
+            ActorRef<RaftCommand> raft,
+            ActorRef<GuardianCommand> guardian,
+            ActorRef<PeerProbe.Command> probe) {
+        this.self = env.settings().memberId();
+        this.raft = raft;
+        this.guardian = guardian;
+        this.env = env;
+        this.peerState = peerState;
+        this.probe = probe;
+    }
+
+    @Override
+    public void receive(long from, Bytes payload) {
+        PeerMessage message;
+        try {
+            message = PeerCodec.decode(payload);
+        } catch (CodecException e) {
+            env.meters().peers().receiveFailures.of(Long.toHexString(from)).increment();
+            LOG.warn("dropped {} damaged bytes from {}: {}", payload.length(), Long.toHexString(from), e.getMessage());
+            return;
+        }
+        peerState.connections.met(from, env.clock());
+        if (message instanceof PeerMessage.RaftBatch batch) {
+            List<Message> genuine = batch.messages().stream()
+                    .filter(m -> m.from() == from && m.to() == self)
+                    .toList();
+            if (peerState.source == 0 || sharesSource(from, genuine)) {
+                raft.tell(new RaftCommand.FromPeer(genuine));
+            }
+        } else if (message instanceof PeerMessage.RoundTrip trip) {
+            onRoundTrip(from, trip);
+        } else {
+            guardian.tell(new GuardianCommand.FromPeer(from, message));
+        }
+    }
+
+    /** Who was removed while it was away learns of it from whomever it speaks to. */
+    @Override
+    public void turnedAway(long from) {
+        peerState.transport().send(from, PeerTransport.Lane.RAFT, GONE);
+    }
+
+    /** Sent back from here: what is measured is the way, not how busy an actor is. */
+    private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
+        peerState.protocols.told(from, trip.protocol());
+        Long before = sources.put(from, trip.source());
+        if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
+            LOG.error(
+                    "member {} was restored from another snapshot than this one, or only one was; it is not heard",
+                    Long.toHexString(from));
+        }
+        if (outvotedBy.remove(from) && differs(trip.source())) {
+            guardian.tell(new GuardianCommand.Fatal(
+                    Ending.REFUSED,
+                    "this member was restored from another snapshot than the majority, or only one side was;"
+                            + " restore all members from one file",
+                    null));
+        }
+        if (trip.echo()) {
+            probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), trip.wallMillis()));
+        } else {
+            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(env, peerState, trip.sentNanos(), true));
+            peerState.transport().send(from, PeerTransport.Lane.RAFT, echo);
+        }
+    }
+
+    private boolean differs(long source) {
+        return source != 0 && peerState.source != 0 && source != peerState.source;
+    }
+
+    /** Members of different snapshots would apply one log to different data. Raft hears nobody who may be one. */
+    private boolean sharesSource(long from, List<Message> messages) {
+        Long source = sources.get(from);
+        if (source == null ? peerState.source == Identity.NO_SNAPSHOT : !differs(source)) {
+            return true;
+        }
+        if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {
+            outvotedBy.add(from);
+        }
+        peerState
+                .transport()
+                .send(from, PeerTransport.Lane.RAFT, PeerCodec.encode(PeerProbe.roundTrip(env, peerState, 0, false)));
+        return false;
+    }
+}

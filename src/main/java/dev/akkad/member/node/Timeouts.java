@@ -1,0 +1,76 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.base.Defect;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.member.state.RaftView;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Refuses requests that have waited too long, and frees what they hold. It is an actor of its own, because clients need
+ * it most when the others wait for a disk.
+ */
+final class Timeouts {
+    static final Duration INTERVAL = Duration.ofMillis(250);
+
+    enum Check {
+        INSTANCE
+    }
+
+    private Timeouts() {}
+
+    static Behavior<Check> create(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
+        return Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(Check.INSTANCE, Duration.ZERO, INTERVAL);
+            return Behaviors.receiveMessage(check -> {
+                refuseOverdue(env, raftState, inFlight);
+                return Behaviors.same();
+            });
+        });
+    }
+
+    static void refuseOverdue(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
+        Pending pending = inFlight.pending;
+        long timeout = env.settings().timing().requestTimeout().toMillis();
+        List<Pending.Kind> expired =
+                pending.expire(env.clock().monotonicMillis() - timeout, waiting -> reason(env, raftState, waiting));
+        for (int failed = Collections.frequency(expired, Pending.Kind.PROPOSAL) + pending.takeGivenUp();
+                failed > 0;
+                failed--) {
+            env.meters().raft().proposalsFailed.increment();
+        }
+        // Without a leader nobody takes from these queues.
+        if (!Defect.EXPIRED_STAY_QUEUED.isOn()) {
+            inFlight.proposals.keepOnly(proposal -> pending.isWaiting(proposal.id()));
+            inFlight.reads.keepOnly(read -> pending.isWaiting(read.id()));
+            inFlight.confirmedReads.keepOnly(pending::isWaiting);
+        }
+    }
+
+    /** Why a request was not answered in time, in etcd's words (semantics 9.2). */
+    static EtcdError reason(MemberEnvironment env, RaftState raftState, Pending.Waiting waiting) {
+        RaftView view = raftState.view;
+        long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();
+        long electionMillis = env.settings().timing().electionTimeout().toMillis();
+        boolean crossedElection = beforeElection > 0 && beforeElection < 2 * electionMillis;
+        return switch (waiting.kind()) {
+            case LEASE -> view.leader() == 0 ? EtcdError.NO_LEADER : EtcdError.TIMEOUT;
+            case OPENING -> EtcdError.TIMEOUT;
+            case TRANSFER -> EtcdError.TIMEOUT_LEADER_TRANSFER;
+            case READ -> crossedElection ? EtcdError.LEADER_CHANGED : EtcdError.TIMEOUT;
+            case PROPOSAL -> {
+                if (view.leader() == 0 && !waiting.handedOver()) {
+                    yield EtcdError.DEADLINE_EXCEEDED;
+                }
+                yield crossedElection ? EtcdError.TIMEOUT_LEADER_FAIL : EtcdError.TIMEOUT;
+            }
+        };
+    }
+}

@@ -1,0 +1,15 @@
+package dev.akkad.member.protocol;
+
+import dev.akkad.member.codec.PeerMessage;
+
+/** Messages to {@code MembershipDesk}. */
+public sealed interface ForwarderCommand {
+
+    /** There is a new request, or time has passed. */
+    enum Look implements ForwarderCommand {
+        NOW
+    }
+
+    /** The leader will not have it. */
+    record Refused(PeerMessage.ChangeRefused refusal) implements ForwarderCommand {}
+}

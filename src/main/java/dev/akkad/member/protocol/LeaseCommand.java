@@ -1,0 +1,40 @@
+package dev.akkad.member.protocol;
+
+import dev.akkad.lease.Lease;
+import dev.akkad.machine.LeaseChange;
+import dev.akkad.member.codec.PeerMessage;
+import java.util.List;
+
+/** Messages to {@code LeaseManager}. */
+public sealed interface LeaseCommand {
+
+    /** All facts, after the machine was (re)opened. */
+    record Facts(List<Lease> leases) implements LeaseCommand {}
+
+    /** Facts that changed, in order. */
+    record Changed(List<LeaseChange> changes) implements LeaseCommand {}
+
+    /** @param established whether an entry of this term is applied here, if this member leads */
+    record LeadershipChanged(long term, boolean leads, boolean established) implements LeaseCommand {}
+
+    /**
+     * A client's keep-alive; answered through {@code Pending} under {@code id}.
+     *
+     * @param revision of this member when it came: at a later one the lease may have ended
+     */
+    record KeepAlive(long id, long leaseId, long revision) implements LeaseCommand {}
+
+    record TimeToLive(long id, long leaseId, boolean keys) implements LeaseCommand {}
+
+    /** All leases known here, soonest to expire first. */
+    record ListLeases(long id) implements LeaseCommand {}
+
+    /** A lease message of a peer. */
+    record FromPeer(long from, PeerMessage message) implements LeaseCommand {}
+
+    /** Fault injection: dies as if a bug had struck. */
+    record Crash(String reason) implements LeaseCommand {}
+
+    /** Timers and other messages that are private to the actor. */
+    non-sealed interface Internal extends LeaseCommand {}
+}

@@ -1,0 +1,68 @@
+package dev.akkad.member.protocol;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.base.Bytes;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.raft.Message;
+import java.util.List;
+
+/** Messages to {@code RaftMember}. */
+public sealed interface RaftCommand {
+
+    /** An answer to {@link PeerMessage.AmIKnown}. */
+    record PeerKnows(long from, boolean started) implements RaftCommand {}
+
+    /** Proposals wait in the intake. */
+    enum Drain implements RaftCommand {
+        INSTANCE
+    }
+
+    /** Reads wait in the intake. */
+    enum DrainReads implements RaftCommand {
+        INSTANCE
+    }
+
+    /** Messages of one peer, in order. */
+    record FromPeer(List<Message> messages) implements RaftCommand {}
+
+    /** The machine says where it stands; feed it from there. */
+    record ApplyFrom(long applied, ActorRef<KeyspaceCommand> keyspace) implements RaftCommand {}
+
+    /** A batch was applied up to {@code applied}; the store on disk stands at {@code durable}. */
+    record Applied(long applied, long durable) implements RaftCommand {}
+
+    /** The store on disk stands at {@code durable} now. */
+    record StoreDurable(long durable) implements RaftCommand {}
+
+    /** A command that only the leader of {@code term} may propose; dropped in any other case. */
+    record ProposeInTerm(long term, List<Bytes> payloads) implements RaftCommand {}
+
+    /** A member, this one or another, wants the membership changed. */
+    record AskChange(long from, PeerMessage.ChangeAsked asked) implements RaftCommand {}
+
+    /** A client wants {@code to} to lead; answered through {@code Pending} under {@code id}. */
+    record MoveLeader(long to, long id) implements RaftCommand {}
+
+    /** Hand leadership over to the member that is most up to date; answers when there is nothing (more) to do. */
+    record HandOver(Runnable done) implements RaftCommand {}
+
+    /** A snapshot transfer begins. */
+    record SnapshotOpened(long to, long index) implements RaftCommand {}
+
+    /** A snapshot transfer ended. {@code index} 0 = it failed. */
+    record SnapshotDelivered(long to, long index, long term) implements RaftCommand {}
+
+    /** The snapshot at {@code index} lies here, whole and synced. */
+    record SnapshotReceived(long index) implements RaftCommand {}
+
+    record SnapshotAcked(long from, PeerMessage.SnapshotAck ack) implements RaftCommand {}
+
+    /** Fault injection: dies as if a bug had struck. */
+    record Crash(String reason) implements RaftCommand {}
+
+    /** Fault injection: the journal dies. */
+    record CrashJournal(String reason) implements RaftCommand {}
+
+    /** Timers and other messages that are private to the actor. */
+    non-sealed interface Internal extends RaftCommand {}
+}

@@ -1,0 +1,34 @@
+package dev.akkad.member.protocol;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.member.Reply;
+import dev.akkad.member.state.PendingRead;
+import java.util.List;
+
+/** Work for a {@code Reader}. */
+public sealed interface ReadWork {
+
+    record Reads(List<PendingRead> reads) implements ReadWork {}
+
+    /** Hash of the keys at {@code revision}, 0 = current. */
+    record HashKv(long id, long revision) implements ReadWork {}
+
+    record Hash(long id) implements ReadWork {}
+
+    /** The hash of what a compaction is about to remove; always answered, so that the removal begins. */
+    record HashCompaction(Machine machine, long previous, long revision, ActorRef<KeyspaceCommand> replyTo)
+            implements ReadWork {}
+
+    /**
+     * {@code Response.HashKv} to compare members by, or why not; STOPPED when the store cannot be read now.
+     *
+     * @param revision 0 = current
+     * @param compactRevision with which it should be computed, where there is a choice
+     */
+    record HashToCompare(long revision, long compactRevision, Reply<Outcome> reply) implements ReadWork {}
+
+    /** Work for a watch session that catches up; it hands its result over itself. */
+    record History(Runnable read) implements ReadWork {}
+}

@@ -1,0 +1,53 @@
+package dev.akkad.member.state;
+
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.member.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * Changes of the membership that this member's clients wait for, by request id. It outlives every actor; an answer is
+ * given once.
+ */
+public final class ChangeRequests {
+    static final int REQUESTS_MAX = 64;
+
+    /**
+     * @param strict whether enough members must have started
+     * @param after index that was committed when the client asked
+     */
+    public record Waiting(
+            long id, MemberChange change, boolean strict, long after, long startedMillis, Reply<Outcome> reply) {}
+
+    private final Map<Long, Waiting> byId = new ConcurrentSkipListMap<>();
+
+    /** Takes a request in, or answers it at once when there are too many. */
+    public void register(Waiting waiting) {
+        if (wanted().size() >= REQUESTS_MAX) {
+            waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
+        } else {
+            byId.put(waiting.id(), waiting);
+        }
+    }
+
+    /** Those that somebody still waits for, by id. */
+    public List<Waiting> wanted() {
+        byId.values().removeIf(waiting -> !waiting.reply().isWanted());
+        return List.copyOf(byId.values());
+    }
+
+    /** Answers a request; one that is unknown here (another member's, or given up) is ignored. */
+    public void complete(long id, Outcome outcome) {
+        Waiting waiting = byId.remove(id);
+        if (waiting != null) {
+            waiting.reply().complete(outcome);
+        }
+    }
+
+    public void failAll(EtcdError error) {
+        byId.keySet().forEach(id -> complete(id, new Outcome.Refused(error)));
+    }
+}

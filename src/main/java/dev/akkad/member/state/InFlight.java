@@ -1,0 +1,27 @@
+package dev.akkad.member.state;
+
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.QueueLimits;
+
+/** Client requests that are not answered yet. Thread-safe; outlives every actor, so that no restart loses one. */
+public final class InFlight {
+    public final Pending pending;
+    public final Intake<Proposal> proposals = new Intake<>();
+    public final Intake<PendingRead> reads = new Intake<>();
+    public final ConfirmedReads confirmedReads = new ConfirmedReads();
+    public final ChangeRequests changes = new ChangeRequests();
+    public final AnswerMemory answers = new AnswerMemory();
+
+    /** Whether new requests are refused. */
+    public volatile boolean stopping;
+
+    public InFlight(QueueLimits limits) {
+        this.pending = new Pending(limits);
+    }
+
+    public void refuse(long id, EtcdError error) {
+        pending.complete(id, new Outcome.Refused(error));
+    }
+}

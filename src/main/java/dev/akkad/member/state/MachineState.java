@@ -1,0 +1,83 @@
+package dev.akkad.member.state;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Protocol;
+import dev.akkad.store.CheckpointStore;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The state machine and its store, as KeyspaceActor publishes them to other threads. Outlives every actor. */
+public final class MachineState {
+    private final BooleanSupplier spaceLow;
+
+    public volatile @Nullable Machine machine;
+
+    /** The machine of KeyspaceActor's present life: members are compared by it even before clients are shown it. */
+    public volatile @Nullable Machine opened;
+
+    public volatile long appliedIndex;
+
+    /** Whether this process has been found not to differ from the others, or was not to be compared. */
+    public volatile boolean comparedFirst;
+
+    /** Whoever opens the next one closes it. */
+    private volatile @Nullable CheckpointStore store;
+
+    private volatile boolean storeReplaced;
+
+    public MachineState(BooleanSupplier spaceLow) {
+        this.spaceLow = spaceLow;
+    }
+
+    /** The machine's store, null until KeyspaceActor has opened it, also after a snapshot was adopted. */
+    public @Nullable CheckpointStore store() {
+        return storeReplaced ? null : store;
+    }
+
+    public void store(CheckpointStore opened) {
+        store = opened;
+        storeReplaced = false;
+    }
+
+    /** Another one has its place on disk, and is not open yet: what it holds says nothing any more. */
+    public void storeReplaced() {
+        storeReplaced = true;
+    }
+
+    public void closeStore() throws IOException {
+        CheckpointStore open = store;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    /** Index up to which the store on disk holds the machine, 0 = not open yet. */
+    public long durableIndex() {
+        CheckpointStore open = store();
+        return open == null ? 0 : open.durableIndex();
+    }
+
+    /** Whether the disk has so little space left that nothing may grow. */
+    public boolean spaceLow() {
+        return spaceLow.getAsBoolean();
+    }
+
+    /** Current revision of the store as applied here, 1 = empty. */
+    public long revision() {
+        Machine current = machine;
+        return current == null ? 1 : current.revision();
+    }
+
+    /** −1 = never compacted. */
+    public long compactRevision() {
+        Machine current = machine;
+        return current == null ? -1 : current.compactRevision();
+    }
+
+    /** The protocol that the log says all members speak. */
+    public Protocol protocol() {
+        Machine current = machine;
+        return current == null ? Protocol.FIRST : current.protocol();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.akkad.member.state;
+
+import dev.akkad.member.Clock;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.meter.MemberMeters;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * A member's settings and meters, and its sources of time, randomness and ids, which the simulation replaces.
+ *
+ * @param ids request ids that no other member and no earlier process of this one has used
+ */
+public record MemberEnvironment(
+        MemberSettings settings, Clock clock, RandomGenerator random, LongSupplier ids, MemberMeters meters) {
+    public long nextId() {
+        return ids.getAsLong();
+    }
+}

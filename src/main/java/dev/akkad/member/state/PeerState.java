@@ -1,0 +1,29 @@
+package dev.akkad.member.state;
+
+import dev.akkad.member.remote.PeerTransport;
+import org.jspecify.annotations.Nullable;
+
+/** The transport to the other members, and what is known of them. Thread-safe; outlives every actor. */
+public final class PeerState {
+    public final Connections connections = new Connections();
+
+    public final Protocols protocols = new Protocols();
+
+    /** Hash of the snapshot that the data directory was restored from, 0 = none. */
+    public volatile long source;
+
+    private volatile @Nullable PeerTransport transport;
+
+    /** There before the first actor starts; a rebuilt actor system brings its own. */
+    public PeerTransport transport() {
+        PeerTransport current = transport;
+        if (current == null) {
+            throw new IllegalStateException("no transport before the actor system");
+        }
+        return current;
+    }
+
+    public void transport(PeerTransport started) {
+        transport = started;
+    }
+}

@@ -1,0 +1,26 @@
+package dev.akkad.member.state;
+
+import dev.akkad.machine.Request;
+import dev.akkad.member.auth.Caller;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A linearizable read.
+ *
+ * @param request null: only the barrier is wanted
+ * @param proof null: it does not matter who leads
+ */
+public record PendingRead(
+        long id,
+        @Nullable Request request,
+        Caller caller,
+        @Nullable LeaderProof proof) {
+    public PendingRead(long id, @Nullable Request request, Caller caller) {
+        this(id, request, caller, null);
+    }
+
+    /** For nobody in particular. */
+    public PendingRead(long id, @Nullable Request request) {
+        this(id, request, Caller.NOBODY);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.akkad.member.state;
+
+import dev.akkad.member.MemberSettings;
+
+/** What the other actors may read of Raft. Outlives every actor; each field has one writer. */
+public final class RaftState {
+    private final long memberId;
+
+    public volatile RaftView view = new RaftView(0, 0, 0, 0, 0, false);
+
+    /** Size of the log in memory. */
+    public volatile long logBytes;
+
+    /** {@link dev.akkad.raft.Raft#isChangeConfirmed}, of the last change that the machine can have applied. */
+    public volatile boolean changeConfirmed;
+
+    /** Whether it has heard that it was removed from the cluster. */
+    public volatile boolean isRemoved;
+
+    /** Whether the member is to make itself a cluster of one: until it has, once for each process. */
+    public volatile boolean isForcedAlone;
+
+    public RaftState(MemberSettings settings) {
+        this.memberId = settings.memberId();
+        this.isForcedAlone = settings.reconfiguration().alone();
+    }
+
+    public boolean leads() {
+        return view.leader() == memberId;
+    }
+}

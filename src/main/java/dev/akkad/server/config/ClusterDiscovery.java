@@ -1,0 +1,63 @@
+package dev.akkad.server.config;
+
+import dev.akkad.input.SrvRecords;
+import dev.akkad.member.MemberIds;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the initial cluster in DNS or at a discovery service, by etcd's rules. */
+record ClusterDiscovery(FlagValues values, DiscoveryService service, String name, EtcdUrl own) {
+    /** @throws StartupException when the flags contradict each other */
+    boolean isAskedFor() {
+        long ways = Stream.of("discovery", "discovery-srv", "discovery-endpoints")
+                .filter(this::isGiven)
+                .count();
+        if (ways + (isGiven("initial-cluster") ? 1 : 0) > 1) {
+            throw StartupException.settings("multiple discovery or bootstrap flags are set. Choose one of "
+                    + "\"initial-cluster\", \"discovery-endpoints\" or \"discovery-srv\"");
+        }
+        if (isGiven("discovery-endpoints") != isGiven("discovery-token") && !isGiven("initial-cluster")) {
+            throw StartupException.settings("both --discovery-token and --discovery-endpoints must be set");
+        }
+        return ways > 0 || isGiven("discovery-srv-name") && !isGiven("initial-cluster");
+    }
+
+    private boolean isGiven(String flag) {
+        return !values.given(flag).orElse("").isEmpty();
+    }
+
+    /** As {@code --initial-cluster} has them. Who counts on the v2 service finds nobody, and founds nothing alone. */
+    String members() {
+        if (isGiven("discovery-endpoints")) {
+            if (!values.text("initial-cluster-state").equals("new")) {
+                throw StartupException.settings(
+                        "discovery URL should not be set when joining existing initial cluster");
+            }
+            long id = MemberIds.founder(List.of(own.text()), values.text("discovery-token"));
+            return service.join(flag -> values.text("discovery-" + flag), id, name + "=" + own.text());
+        }
+        return isGiven("discovery-srv") ? inDns() : "";
+    }
+
+    /** The others get numbers, until they publish their names. */
+    private String inDns() {
+        String suffix = isGiven("discovery-srv-name") ? "-" + values.text("discovery-srv-name") : "";
+        String records =
+                "_etcd-server" + (own.isTls() ? "-ssl" : "") + suffix + "._tcp." + values.text("discovery-srv");
+        Map<String, EtcdUrl> members = new TreeMap<>();
+        int number = 0;
+        for (String place : SrvRecords.of(records)) {
+            EtcdUrl url = EtcdUrl.parse((own.isTls() ? "https://" : "http://") + place);
+            number += name.equals(Integer.toString(number)) ? 1 : 0;
+            members.put(DefaultHost.isSame(url, own) ? name : Integer.toString(number++), url);
+        }
+        if (!members.containsKey(name)) {
+            throw StartupException.refused("cannot find local etcd member \"" + name + "\" in SRV records: " + records
+                    + " names " + members.values());
+        }
+        return members.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    }
+}

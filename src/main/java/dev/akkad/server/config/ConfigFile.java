@@ -1,0 +1,182 @@
+package dev.akkad.server.config;
+
+import dev.akkad.base.TextFiles;
+import dev.akkad.input.FileText;
+import dev.akkad.input.GoParse;
+import dev.akkad.input.Suggestions;
+import java.io.IOException;
+import java.io.StringReader;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * etcd's configuration file, YAML or JSON: keys are names of flags in any case, TLS is nested, durations are
+ * nanoseconds. It replaces every other flag and variable. An unknown key is worth a warning.
+ */
+final class ConfigFile {
+    /** Keys that hold settings of their own, and what their keys begin with as flags. */
+    private static final Map<String, String> PREFIX_BY_SECTION = Map.of(
+            "client-transport-security",
+            "",
+            "peer-transport-security",
+            "peer-",
+            "socket-options",
+            "socket-",
+            "discovery-config",
+            "discovery-",
+            "discovery-config.client",
+            "discovery-",
+            "discovery-config.client.secure",
+            "discovery-",
+            "discovery-config.client.auth",
+            "discovery-");
+
+    /** Keys of the sections that are spelled otherwise as flags. */
+    private static final Map<String, String> FLAG_BY_KEY = Map.of(
+            "allowed-cn", "client-cert-allowed-cn",
+            "allowed-hostname", "client-cert-allowed-hostname",
+            "peer-allowed-cn", "peer-cert-allowed-cn",
+            "peer-allowed-hostname", "peer-cert-allowed-hostname",
+            "discovery-username", "discovery-user");
+
+    private final Path file;
+    private final List<String> warnings;
+    private final FlagValues values = new FlagValues();
+
+    private ConfigFile(Path file, List<String> warnings) {
+        this.file = file;
+        this.warnings = warnings;
+    }
+
+    /** @throws StartupException when the file cannot be read or holds a value of the wrong kind */
+    static FlagValues read(Path file, List<String> warnings) {
+        ConfigFile config = new ConfigFile(file, warnings);
+        config.addAll("", config.parse());
+        return config.values;
+    }
+
+    private @Nullable Node parse() {
+        try {
+            byte[] bytes = Files.readAllBytes(file);
+            String text = TextFiles.decode(bytes);
+            if (text.contains("\uFFFD")) {
+                throw refused("neither UTF-8 nor UTF-16 with a byte order mark");
+            }
+            LoaderOptions options = new LoaderOptions();
+            options.setMergeOnCompose(true);
+            // JSON may be indented with tabs.
+            StringReader reader = new StringReader(text.strip().startsWith("{") ? text.replace('\t', ' ') : text);
+            Iterator<Node> documents = new Yaml(options).composeAll(reader).iterator();
+            return documents.hasNext() ? documents.next() : null;
+        } catch (MarkedYAMLException e) {
+            throw refused("line " + (e.getProblemMark().getLine() + 1) + ": " + e.getProblem());
+        } catch (YAMLException | IllegalArgumentException e) {
+            throw refused(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw StartupException.refused("cannot use --config-file " + file + ": " + FileText.of(e));
+        }
+    }
+
+    private void addAll(String section, @Nullable Node node) {
+        if (node == null || node.getTag().equals(Tag.NULL)) {
+            return;
+        }
+        if (!(node instanceof MappingNode map)) {
+            throw refused(line(node) + "not a map of settings");
+        }
+        for (NodeTuple entry : map.getValue()) {
+            String key = scalar("a key", entry.getKeyNode()).toLowerCase(Locale.ROOT);
+            String inner = section.isEmpty() ? key : section + "." + key;
+            if (PREFIX_BY_SECTION.containsKey(inner)) {
+                addAll(inner, entry.getValueNode());
+            } else {
+                Flags.find(flagName(section, key))
+                        .ifPresentOrElse(
+                                flag -> add(flag, entry.getValueNode()), () -> warn(section, key, entry.getKeyNode()));
+            }
+        }
+    }
+
+    /** What a key of a section is called on the command line. */
+    static String flagName(String section, String key) {
+        String name = PREFIX_BY_SECTION.getOrDefault(section, "") + key;
+        return FLAG_BY_KEY.getOrDefault(name, name);
+    }
+
+    private void warn(String section, String key, Node node) {
+        String prefix = PREFIX_BY_SECTION.getOrDefault(section, "");
+        List<String> known = Stream.of(Flags.bySpellings(), FLAG_BY_KEY, PREFIX_BY_SECTION)
+                .flatMap(names -> names.keySet().stream())
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .toList();
+        String nearest = Suggestions.of(key.replace('_', '-'), known);
+        warnings.add(file + ", " + line(node) + "unknown key " + key + " is ignored"
+                + (nearest.isEmpty() ? "" : "; did you mean " + nearest + "?"));
+    }
+
+    private void add(Flag flag, Node node) {
+        if (flag.support() == Flag.Support.FORGOTTEN || node.getTag().equals(Tag.NULL)) {
+            return;
+        }
+        String value = node instanceof SequenceNode list
+                ? list.getValue().stream()
+                        .map(part -> scalar(flag.name(), part))
+                        .collect(Collectors.joining(","))
+                : scalar(flag.name(), node);
+        try {
+            if (!value.isEmpty()) {
+                values.set(flag, asOnCommandLine(flag, node.getTag(), value));
+            }
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw refused(line(node) + "invalid value \"" + value + "\" for " + flag.name() + ": " + e.getMessage());
+        }
+    }
+
+    private static String asOnCommandLine(Flag flag, Tag tag, String value) {
+        if (flag.isBool() && tag.equals(Tag.BOOL)) {
+            return String.valueOf(value.matches("(?i)true|yes|on"));
+        }
+        if (flag.kind() == FlagKind.TEXT || !(tag.equals(Tag.INT) || tag.equals(Tag.FLOAT))) {
+            return value;
+        }
+        long number = tag.equals(Tag.INT)
+                ? GoParse.flagNumber(value)
+                : BigDecimal.valueOf(GoParse.fraction(value)).longValueExact();
+        return number + (flag.kind() == FlagKind.DURATION ? "ns" : "");
+    }
+
+    private String scalar(String what, Node node) {
+        if (node instanceof ScalarNode scalar) {
+            return scalar.getValue();
+        }
+        throw refused(
+                line(node) + "invalid value for " + what + (node instanceof MappingNode ? ": a map" : ": a list"));
+    }
+
+    private static String line(Node node) {
+        return "line " + (node.getStartMark().getLine() + 1) + ": ";
+    }
+
+    private StartupException refused(String reason) {
+        return StartupException.settings("cannot use --config-file " + file + ": " + reason);
+    }
+}

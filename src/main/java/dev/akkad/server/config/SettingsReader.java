@@ -1,0 +1,406 @@
+package dev.akkad.server.config;
+
+import dev.akkad.input.GoDuration;
+import dev.akkad.input.Typed;
+import dev.akkad.input.TypedPaths;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.remote.PeerAddress;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.EtcdDirectory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns flag values into {@link ServerSettings} with etcd's checks, in etcd's order and words. */
+public final class SettingsReader {
+    private static final String DEFAULT_NAME = "default";
+    private static final Duration WATCH_PROGRESS_MIN = Duration.ofMillis(100);
+    private static final Map<String, String> DEPRECATED = Map.of(
+            "max-snapshots",
+            "is deprecated in 3.6 and will be decommissioned in 3.8.",
+            "v2-deprecation",
+            "is deprecated and scheduled for removal in v3.8."
+                    + " The default value is enforced, ignoring user input.");
+    private static final int ELECTION_MILLIS_MAX = 50_000;
+    private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
+    private static final long QUOTA_BYTES_RECOMMENDED = 8L << 30;
+    private static final long REQUEST_BYTES_MAX = 1L << 30;
+
+    private final FlagValues values;
+    private final boolean isFile;
+    private final DiscoveryService service;
+    private final List<String> warnings;
+    private boolean hasDiscovered;
+
+    private SettingsReader(FlagValues values, boolean isFile, DiscoveryService service, List<String> warnings) {
+        this.isFile = isFile;
+        this.service = service;
+        this.values = values;
+        this.warnings = warnings;
+    }
+
+    /** @throws StartupException saying in one line why not */
+    public static ServerSettings read(
+            CommandLine commandLine, Map<String, String> environment, DiscoveryService service) {
+        List<String> warnings = new ArrayList<>();
+        boolean isLab = commandLine.values().bool(LabFlags.LAB); // before variables join in
+        FlagValues values = sources(commandLine, environment, warnings);
+        boolean isFile = values != commandLine.values();
+        try {
+            if (values.isSet("discovery-endpoints")) { // who is refused must not take a founder's place first
+                new SettingsReader(values, isFile, (flags, id, alone) -> alone, new ArrayList<>()).read(null);
+            }
+            return new SettingsReader(values, isFile, service, warnings)
+                    .read(LabFlags.read(isLab, values, environment, warnings));
+        } catch (IllegalArgumentException e) {
+            throw StartupException.settings(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static FlagValues sources(CommandLine commandLine, Map<String, String> environment, List<String> warnings) {
+        String file = commandLine
+                .values()
+                .given(Flags.CONFIG_FILE)
+                .orElseGet(() -> environment.getOrDefault(Flag.variable(Flags.CONFIG_FILE), ""));
+        if (file.isEmpty()) {
+            Environment.apply(environment, commandLine, warnings);
+            return commandLine.values();
+        }
+        warnings.add("loading server configuration from " + file
+                + "; other command line flags and environment variables are ignored");
+        return ConfigFile.read(TypedPaths.of(file), warnings);
+    }
+
+    private ServerSettings read(@Nullable LabFlags lab) {
+        warnOfIgnored();
+        mendAsEtcdDoes();
+        String name = Typed.name(values.text("name"));
+        Timing timing = timing();
+        List<EtcdUrl> listenPeer = bindable("listen-peer-urls");
+        List<EtcdUrl> listenClient = bindable("listen-client-urls");
+        List<EtcdUrl> advertisePeer = withHosts("initial-advertise-peer-urls");
+        List<EtcdUrl> advertiseClient = withHosts("advertise-client-urls");
+        if (!isFile && values.isSet("listen-client-urls") && !values.isSet("advertise-client-urls")) {
+            throw StartupException.settings(
+                    "--advertise-client-urls is required when --listen-client-urls is set explicitly");
+        }
+        PeerSettings peer = peer(name, listenPeer, advertisePeer);
+        Map<FeatureGate, Boolean> gates = FeatureGate.parse(values.gateAssignments());
+        gates.forEach(this::warnOfGate);
+        TransportSecurity security = new SecurityReader(values, dataDir(name), warnings).read();
+        return new ServerSettings(
+                name,
+                dataDir(name),
+                values.path("wal-dir"),
+                unsafeNoFsync(),
+                values.bool("keep-log"),
+                peer,
+                client(listenClient, DefaultHost.replace(advertiseClient, listenClient, "advertise-client-urls")),
+                limits(),
+                timing,
+                AutoCompaction.parse(values.text("auto-compaction-mode"), values.text("auto-compaction-retention")),
+                upkeep(gates),
+                AuthFlags.read(values, warnings),
+                gates,
+                log(),
+                security,
+                lab,
+                values.shown(),
+                List.copyOf(warnings));
+    }
+
+    private void warnOfIgnored() {
+        for (String name : values.names()) {
+            if (Flags.named(name).support() == Flag.Support.IGNORED) {
+                warnings.add("--" + name + " " + DEPRECATED.getOrDefault(name, "is accepted and has no effect"));
+            }
+        }
+    }
+
+    private void mendAsEtcdDoes() {
+        Flag count = Flags.named("snapshot-count");
+        if (values.number(count.name()) == 0) {
+            values.set(count, count.fallback());
+        }
+        Flag progress = Flags.named("watch-progress-notify-interval");
+        if (values.duration(progress.name()).toNanos() <= 0) {
+            values.set(progress, progress.fallback());
+        } else if (values.duration(progress.name()).compareTo(WATCH_PROGRESS_MIN) < 0) {
+            values.set(progress, GoDuration.format(WATCH_PROGRESS_MIN));
+            warnings.add("adjusting watch progress notify interval to minimum period");
+        }
+    }
+
+    private void warnOfGate(FeatureGate gate, boolean isOn) {
+        boolean isOnByItself = gate.stage() == FeatureGate.Stage.BETA;
+        if (isOn != isOnByItself && !gate.hasEffect()) {
+            warnings.add("feature gate " + gate.text() + " is accepted and has no effect");
+        }
+    }
+
+    private boolean unsafeNoFsync() {
+        boolean isUnsafe = values.bool("unsafe-no-fsync");
+        if (isUnsafe) {
+            warnings.add(
+                    "--unsafe-no-fsync: what was acknowledged is lost when the machine loses its power, and the member"
+                            + " may not start again then");
+        }
+        return isUnsafe;
+    }
+
+    private Path dataDir(String name) {
+        String given = values.text("data-dir");
+        return TypedPaths.directory(given.isEmpty() ? name + ".etcd" : given);
+    }
+
+    private Timing timing() {
+        long heartbeat = values.number("heartbeat-interval");
+        long election = values.number("election-timeout");
+        if (heartbeat == 0) {
+            throw StartupException.settings("--heartbeat-interval must be >0 (set to 0ms)");
+        }
+        if (election == 0) {
+            throw StartupException.settings("--election-timeout must be >0 (set to 0ms)");
+        }
+        if (5 * heartbeat > election) {
+            throw StartupException.settings("--election-timeout[" + election
+                    + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");
+        }
+        if (election > ELECTION_MILLIS_MAX) {
+            throw StartupException.settings("--election-timeout[" + election
+                    + "ms] is too long, and should be set less than " + ELECTION_MILLIS_MAX + "ms");
+        }
+        return new Timing(
+                (int) heartbeat,
+                (int) election,
+                values.bool("pre-vote"),
+                values.duration("watch-progress-notify-interval"),
+                values.duration("warning-apply-duration"),
+                values.duration("warning-unary-request-duration"));
+    }
+
+    private Duration positive(String name) {
+        Duration value = values.duration(name);
+        if (value.isZero() || value.isNegative()) {
+            throw StartupException.settings("--" + name + " must be >0 (set to " + GoDuration.format(value) + ")");
+        }
+        return value;
+    }
+
+    /** Checks that a listener can use the addresses as they are. */
+    private List<EtcdUrl> bindable(String name) {
+        List<EtcdUrl> urls = values.urls(name);
+        for (EtcdUrl url : urls) {
+            if (!url.isUnix() && !url.isBindable()) {
+                throw StartupException.settings("expected IP in URL for binding (" + url + ")");
+            }
+        }
+        return urls;
+    }
+
+    private List<EtcdUrl> withHosts(String name) {
+        List<EtcdUrl> urls = values.urls(name);
+        for (EtcdUrl url : urls) {
+            if (url.host().isEmpty()) {
+                throw StartupException.settings("--" + name + " \"" + String.join(",", EtcdUrl.texts(urls))
+                        + "\" must be \"host:port\" (unexpected empty host (" + url + "))");
+            }
+        }
+        return urls;
+    }
+
+    /** As in etcd the flags that found a cluster, or join one, are not looked at once there is data. */
+    private PeerSettings peer(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
+        EtcdUrl listenUrl = onlyPeer("--listen-peer-urls", listen);
+        try {
+            return founding(name, listenUrl, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));
+        } catch (StartupException | IllegalArgumentException e) {
+            if (!hasData(name) || hasDiscovered) {
+                throw e;
+            }
+            warnings.add("without effect, for there is data: " + e.getMessage());
+            EtcdUrl unsaid =
+                    EtcdUrl.parse(Flags.named("initial-advertise-peer-urls").fallback());
+            return peer(listenUrl, unsaid, InitialCluster.parse(""));
+        }
+    }
+
+    private PeerSettings founding(String name, EtcdUrl listenUrl, List<EtcdUrl> reachable) {
+        EtcdUrl advertiseUrl = onlyPeer("--initial-advertise-peer-urls", reachable);
+        InitialCluster cluster = initialCluster(name, advertiseUrl);
+        cluster.peerUrlsByName().forEach((member, urls) -> {
+            if (isExisting() && member.equals(InitialCluster.UNNAMED)) {
+                urls.forEach(url -> onlyPeer("--initial-cluster", List.of(url)));
+            } else {
+                onlyPeer("--initial-cluster " + member, urls);
+            }
+        });
+        requireOneScheme(listenUrl, advertiseUrl, cluster);
+        // Other members know this one by the address in the initial cluster: a different spelling of it must give way.
+        List<EtcdUrl> own = cluster.peerUrlsByName().getOrDefault(name, List.of());
+        boolean same = own.size() == 1 && DefaultHost.isSame(own.get(0), advertiseUrl);
+        return peer(listenUrl, same ? own.get(0) : advertiseUrl, cluster);
+    }
+
+    private PeerSettings peer(EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster cluster) {
+        return new PeerSettings(
+                listenUrl,
+                advertiseUrl,
+                cluster,
+                isExisting(),
+                values.text(values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"),
+                values.bool("strict-reconfig-check"),
+                values.bool("force-new-cluster"));
+    }
+
+    private boolean hasData(String name) {
+        return DataDir.isFounded(dataDir(name)) || EtcdDirectory.isThere(dataDir(name));
+    }
+
+    private boolean isExisting() {
+        return values.text("initial-cluster-state").equals("existing");
+    }
+
+    /** Remoting speaks TLS to all peers or to none. */
+    private static void requireOneScheme(EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster cluster) {
+        for (EtcdUrl url : Stream.concat(Stream.of(advertiseUrl), cluster.peerUrls().stream())
+                .toList()) {
+            if (url.isTls() != listenUrl.isTls()) {
+                throw StartupException.settings("peer URLs " + listenUrl + " and " + url
+                        + ": http and https between members of one cluster are not supported");
+            }
+        }
+    }
+
+    private InitialCluster initialCluster(String name, EtcdUrl advertiseUrl) {
+        ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertiseUrl);
+        if (discovery.isAskedFor()) {
+            hasDiscovered = !(hasData(name) && DataDir.hasLog(dataDir(name)));
+            return InitialCluster.parse(hasDiscovered ? discovery.members() : "");
+        }
+        boolean onlyNamed = !values.isSet("initial-cluster") && !name.equals(DEFAULT_NAME);
+        return InitialCluster.parse(onlyNamed ? name + "=" + advertiseUrl : values.text("initial-cluster"));
+    }
+
+    /** A member is one node at one address, so that peers can tell it by that. It must be one that can be used. */
+    private static EtcdUrl onlyPeer(String where, List<EtcdUrl> urls) {
+        String text = where + "=" + String.join(",", EtcdUrl.texts(urls));
+        if (urls.size() != 1) {
+            throw StartupException.settings(text + ": exactly one peer URL is supported per member");
+        }
+        EtcdUrl url = urls.get(0);
+        if (url.isUnix()) {
+            throw StartupException.settings(text + ": unix sockets are not supported between members");
+        }
+        PeerAddress.ofUrl(url.text());
+        return url;
+    }
+
+    private ClientSettings client(List<EtcdUrl> listenUrls, List<EtcdUrl> advertiseUrls) {
+        for (EtcdUrl url : values.urls("listen-client-http-urls")) {
+            if (url.port() != 0
+                    && listenUrls.stream().anyMatch(other -> other.address().equals(url.address()))) {
+                throw StartupException.settings(
+                        "cannot bind both --listen-client-urls and --listen-client-http-urls on the same url " + url);
+            }
+        }
+        String metrics = values.text("metrics");
+        if (!metrics.equals("basic") && !metrics.equals("extensive")) {
+            throw StartupException.settings("--metrics=" + metrics + " (expected: basic or extensive)");
+        }
+        return new ClientSettings(
+                listenUrls,
+                bindable("listen-client-http-urls"),
+                advertiseUrls,
+                bindable("listen-metrics-urls"),
+                values.number("max-concurrent-streams"),
+                new ClientSettings.Keepalive(
+                        values.duration("grpc-keepalive-min-time"),
+                        values.duration("grpc-keepalive-interval"),
+                        values.duration("grpc-keepalive-timeout")),
+                values.bool("enable-grpc-gateway"),
+                values.list("cors"),
+                values.list("host-whitelist"),
+                metrics.equals("extensive"),
+                values.bool("socket-reuse-port"));
+    }
+
+    private Limits limits() {
+        long quota = values.number("quota-backend-bytes");
+        long requestBytes = values.number("max-request-bytes");
+        if (requestBytes > REQUEST_BYTES_RECOMMENDED) {
+            warnings.add("exceeded recommended request limit: --max-request-bytes=" + requestBytes);
+        }
+        if (quota > QUOTA_BYTES_RECOMMENDED) {
+            warnings.add("quota exceeds the recommended maximum of " + QUOTA_BYTES_RECOMMENDED
+                    + " bytes: --quota-backend-bytes=" + quota);
+        }
+        return new Limits(
+                quota == 0 ? Limits.QUOTA_BYTES_DEFAULT : Math.max(0, quota),
+                (int) inRange("max-request-bytes", 1, REQUEST_BYTES_MAX),
+                (int) inRange("max-txn-ops", 1, Integer.MAX_VALUE),
+                inRange("snapshot-count", 1, Long.MAX_VALUE),
+                inRange("snapshot-catchup-entries", 0, Long.MAX_VALUE),
+                (int) inRange("max-learners", 0, Integer.MAX_VALUE));
+    }
+
+    private MemberSettings.Upkeep upkeep(Map<FeatureGate, Boolean> gates) {
+        Duration compareEvery = values.duration("corrupt-check-time");
+        Duration compactions = positive("compact-hash-check-time");
+        long batch = values.number("compaction-batch-limit");
+        Duration pause = values.duration("compaction-sleep-interval");
+        return new MemberSettings.Upkeep(
+                gates.getOrDefault(FeatureGate.INITIAL_CORRUPT_CHECK, false),
+                compareEvery.isNegative() ? Duration.ZERO : compareEvery,
+                gates.getOrDefault(FeatureGate.COMPACT_HASH_CHECK, false) ? compactions : Duration.ZERO,
+                batch > 0 ? (int) Math.min(batch, Integer.MAX_VALUE) : MemberSettings.Upkeep.COMPACTION_BATCH,
+                pause.isZero() || pause.isNegative() ? MemberSettings.Upkeep.COMPACTION_PAUSE : pause,
+                values.number("bootstrap-defrag-threshold-megabytes") << 20,
+                gates.getOrDefault(FeatureGate.LEASE_CHECKPOINT, false)
+                        ? MemberSettings.Upkeep.LEASE_CHECKPOINT_INTERVAL
+                        : Duration.ZERO);
+    }
+
+    private long inRange(String name, long min, long max) {
+        long value = values.number(name);
+        if (value < min || value > max) {
+            throw StartupException.settings("--" + name + "=" + value + " (expected: " + min + ".." + max + ")");
+        }
+        return value;
+    }
+
+    private LogSettings log() {
+        String level = values.text("log-level").toLowerCase(Locale.ROOT).replace("warning", "warn");
+        if (!LogSettings.LEVELS.contains(level)) {
+            throw StartupException.settings("unrecognized level: \"" + level + "\"");
+        }
+        String format = values.text("log-format");
+        if (!format.equals("json") && !format.equals("console")) {
+            throw StartupException.settings("unknown log format: \"" + format + "\"");
+        }
+        List<String> outputs = values.list("log-outputs");
+        if (outputs.size() > 1 && outputs.contains("default")) {
+            throw StartupException.settings("multi logoutput for \"default\" is not supported yet");
+        }
+        if (outputs.size() > 1 && outputs.contains(LogSettings.JOURNAL)) {
+            throw StartupException.settings(
+                    "running with systemd/journal but other '--log-outputs' values (" + outputs + ") are configured");
+        }
+        List<String> targets = outputs.isEmpty()
+                ? List.of("stderr")
+                : outputs.stream()
+                        .map(output -> output.equals("default") ? "stderr" : output)
+                        .toList();
+        LogRotation rotation = null;
+        if (values.bool("enable-log-rotation")) {
+            LogRotation.requireOneFile(targets);
+            rotation = LogRotation.parse(values.text("log-rotation-config-json"));
+        }
+        return new LogSettings(level, targets, format.equals("console"), rotation);
+    }
+}

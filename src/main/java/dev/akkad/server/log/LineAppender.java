@@ -1,0 +1,90 @@
+package dev.akkad.server.log;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Writes each event as one line, and counts those that repeat too often.
+ *
+ * <p>A line that cannot be written is lost, and the next is tried again: Logback's own appender would stop for good
+ * when the disk is full once.
+ */
+final class LineAppender extends AppenderBase<ILoggingEvent> {
+    private static final byte[] END_OF_LINE = {'\n'};
+
+    private final LogEncoder encoder;
+    private final OutputStream out;
+    private final RepeatedLines<ILoggingEvent> repeated = new RepeatedLines<>();
+    /** Whether a part of the last line may be missing. */
+    private boolean isCut;
+
+    LineAppender(LogEncoder encoder, OutputStream out) {
+        this.encoder = encoder;
+        this.out = out;
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        long now = event.getTimeStamp();
+        repeated.due(now).forEach(lines -> write(summary(lines, event)));
+        boolean isUnlimited = !event.getLevel().isGreaterOrEqual(Level.INFO) || LogMarkers.isFatal(event);
+        if (isUnlimited || repeated.isWritten(kind(event), event, now)) {
+            write(event);
+        }
+    }
+
+    /** Without what differs from one to the next. */
+    private static String kind(ILoggingEvent event) {
+        IThrowableProxy failure = event.getThrowableProxy();
+        return event.getLoggerName()
+                + '\n'
+                + event.getMessage()
+                + '\n'
+                + (failure == null ? "" : failure.getClassName());
+    }
+
+    private static ILoggingEvent summary(RepeatedLines.Repeated<ILoggingEvent> lines, ILoggingEvent now) {
+        LoggingEvent event = new LoggingEvent();
+        event.setLoggerName(lines.last().getLoggerName());
+        event.setLevel(lines.last().getLevel());
+        event.setInstant(now.getInstant());
+        event.setMDCPropertyMap(Map.of());
+        event.setMessage(String.format(
+                Locale.ROOT,
+                "repeated %,d times: %s",
+                lines.times(),
+                lines.last().getFormattedMessage()));
+        return event;
+    }
+
+    private void write(ILoggingEvent event) {
+        byte[] line = encoder.encode(event);
+        try {
+            if (isCut) {
+                out.write(END_OF_LINE);
+            }
+            isCut = true;
+            out.write(line);
+            isCut = false;
+        } catch (IOException e) {
+            // There is no other place to say it.
+        }
+    }
+
+    @Override
+    public void stop() {
+        super.stop();
+        try {
+            out.close();
+        } catch (IOException e) {
+            // What was written is written.
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package dev.akkad.server.log;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import java.util.List;
+import org.slf4j.Marker;
+import org.slf4j.MarkerFactory;
+
+/** Apart from {@link Logging}: making a marker sets SLF4J up, which in turn calls that class. */
+public final class LogMarkers {
+    /** Marks the last line of a process that cannot go on. */
+    public static final Marker FATAL = MarkerFactory.getMarker("FATAL");
+
+    private LogMarkers() {}
+
+    static boolean isFatal(ILoggingEvent event) {
+        List<Marker> markers = event.getMarkerList();
+        return markers != null && markers.contains(FATAL);
+    }
+}

@@ -1,0 +1,286 @@
+package dev.akkad.store.level;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.fusesource.leveldbjni.JniDBFactory;
+import org.iq80.leveldb.CompressionType;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.DBFactory;
+import org.iq80.leveldb.Options;
+import org.iq80.leveldb.ReadOptions;
+import org.iq80.leveldb.WriteBatch;
+import org.iq80.leveldb.WriteOptions;
+import org.iq80.leveldb.impl.DbImpl;
+import org.iq80.leveldb.impl.Iq80DBFactory;
+import org.iq80.leveldb.impl.Logs;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One open LevelDB directory, driven by the native or the Java implementation.
+ *
+ * <p>Whatever a driver throws becomes an {@link IOException} that names the directory. Not closed by its users: see
+ * {@link StoreHandle}.
+ */
+public final class LevelDb implements Closeable {
+
+    /** Fills a batch. */
+    @FunctionalInterface
+    public interface Fill {
+        void into(WriteBatch batch);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(LevelDb.class);
+    private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
+    private static final WriteOptions SYNCED = new WriteOptions().sync(true);
+    private static final WriteOptions UNSYNCED = new WriteOptions().sync(false);
+
+    private final Path directory;
+    private final DB db;
+    private final LevelSettings settings;
+    private final Manifest manifest;
+    private final NativeLog nativeLog;
+    private final ReadOptions point = new ReadOptions().verifyChecksums(true).fillCache(true);
+    private final ReadOptions bulk = new ReadOptions().verifyChecksums(true).fillCache(false);
+
+    private volatile boolean isClosed;
+
+    private LevelDb(Path directory, DB db, LevelSettings settings) throws IOException {
+        this.directory = directory;
+        this.db = db;
+        this.settings = settings;
+        this.manifest = Manifest.current(directory);
+        this.nativeLog = new NativeLog(directory);
+    }
+
+    /** Opens a directory where space is never low. */
+    public static LevelDb open(Path directory, LevelSettings settings) throws IOException {
+        return open(directory, settings, () -> false);
+    }
+
+    /**
+     * Opens a directory, creating the database if the directory is empty or missing.
+     *
+     * @param low whether space is low, so that the driver must not begin work on its own
+     */
+    static LevelDb open(Path directory, LevelSettings settings, BooleanSupplier low) throws IOException {
+        return open(LevelFiles.verify(directory), settings, low);
+    }
+
+    /** Opens a directory that has not been touched since it was verified. */
+    static LevelDb open(LevelFiles files, LevelSettings settings, BooleanSupplier low) throws IOException {
+        Path directory = files.directory();
+        DBFactory factory = factory(directory, settings.driver());
+        Path claim = claim(directory);
+        try {
+            files.prepare();
+            LevelDb opened = NativeWork.PROCESS.letting(() -> openDriver(factory, directory, settings));
+            if (!(opened.db instanceof DbImpl)) {
+                NativeWork.PROCESS.opened(opened.db, low);
+            }
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            OPEN.remove(claim);
+            throw e;
+        }
+    }
+
+    /** The driver would refuse a second opening too, but only after its files were changed under the first. */
+    private static Path claim(Path directory) throws IOException {
+        Path claim = directory.toAbsolutePath();
+        if (!OPEN.add(claim)) {
+            throw new IOException("cannot open LevelDB in " + directory + ": it is still open");
+        }
+        return claim;
+    }
+
+    private static LevelDb openDriver(DBFactory factory, Path directory, LevelSettings settings) throws IOException {
+        Options options = new Options()
+                .createIfMissing(true)
+                .paranoidChecks(true)
+                .verifyChecksums(true)
+                .compressionType(CompressionType.NONE)
+                .writeBufferSize(settings.writeBufferBytes())
+                .cacheSize(settings.cacheBytes())
+                .maxOpenFiles(settings.openFilesMax());
+        DB db = null;
+        try {
+            db = factory.open(directory.toFile(), options);
+            return new LevelDb(directory, db, settings);
+        } catch (IOException | RuntimeException e) {
+            if (db != null) {
+                db.close();
+            }
+            throw failed("open", directory, e);
+        }
+    }
+
+    private static DBFactory factory(Path directory, LevelDriver driver) throws IOException {
+        try {
+            Logs.requireReplaced();
+        } catch (NoSuchMethodError e) {
+            throw new IOException("akkad's jar must come before org.iq80.leveldb on the class path", e);
+        }
+        if (!driver.usesNative(directory)) {
+            return Iq80DBFactory.factory;
+        }
+        if (!NativeLibrary.isLoaded()) {
+            throw new IOException("the native LevelDB library does not load on this machine");
+        }
+        return JniDBFactory.factory;
+    }
+
+    static String reason(Throwable e) {
+        return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public byte @Nullable [] get(byte[] key) throws IOException {
+        if (db instanceof DbImpl) {
+            return getJava(key);
+        }
+        try {
+            return db.get(key, point);
+        } catch (RuntimeException e) {
+            throw failed("read", e);
+        }
+    }
+
+    /** This driver's own get looks for its table after it has let go of the lock: a compaction may have removed it. */
+    private byte @Nullable [] getJava(byte[] key) throws IOException {
+        try (LevelCursor cursor = cursor(key)) {
+            return cursor.next() && Arrays.equals(cursor.key(), key) ? cursor.value() : null;
+        }
+    }
+
+    /** A consistent picture of the database from {@code from} on, as of this moment. */
+    public LevelCursor cursor(byte[] from) throws IOException {
+        try {
+            return new LevelCursor(this, db.iterator(bulk), from);
+        } catch (RuntimeException e) {
+            throw failed("read", e);
+        }
+    }
+
+    /** Writes one batch; when synced, it is on disk when this returns, unless the settings forbid to wait for that. */
+    public void write(boolean synced, Fill fill) throws IOException {
+        try (WriteBatch batch = db.createWriteBatch()) {
+            fill.into(batch);
+            WriteOptions options = synced && settings.sync() ? SYNCED : UNSYNCED;
+            if (db instanceof DbImpl) {
+                db.write(batch, options);
+            } else {
+                NativeWork.PROCESS.letting(() -> db.write(batch, options));
+            }
+        } catch (RuntimeException e) {
+            throw failed("write", e);
+        }
+    }
+
+    /** Rewrites the tables of a key range without what was deleted. Slow: never on a thread that writes. */
+    public void compact(byte[] from, byte[] to, Rewrite.Room room) throws IOException {
+        Rewrite rewrite = new Rewrite(manifest, from, to, room);
+        try {
+            if (db instanceof DbImpl java) {
+                rewrite.byTables(java);
+            } else {
+                rewrite.inSlices(db);
+            }
+        } catch (RuntimeException e) {
+            throw failed("compact", e);
+        }
+        requireHealthy();
+    }
+
+    /** What the driver may write by itself before it deletes anything: two memory tables, and a compaction. */
+    long workBytes() {
+        try {
+            manifest.follow();
+        } catch (IOException e) {
+            LOG.debug("the manifest in {} is read next time", directory, e);
+        }
+        return 2L * settings.writeBufferBytes() + manifest.compactionBytes();
+    }
+
+    /** Throws when a write of the driver's own thread has failed; neither driver tells that to a write that waits. */
+    public void requireHealthy() throws IOException {
+        String failure = null;
+        try {
+            if (db instanceof DbImpl java) {
+                java.checkBackgroundException();
+            } else {
+                failure = nativeLog.failure();
+            }
+            manifest.follow();
+        } catch (DbImpl.BackgroundProcessingException e) {
+            failure = reason(e);
+            db.close(); // it would try again without a pause, and leave another table behind each time
+
+        } catch (IOException e) {
+            LOG.debug("the files in {} are read next time", directory, e);
+        }
+        if (failure != null && !isClosed) {
+            throw new IOException("LevelDB in " + directory + " failed in the background: " + failure);
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Bytes of replaced tables that a cursor still reads, or read when the driver last deleted any. */
+    public long pinnedBytes() throws IOException {
+        return tableBytes() - manifest.follow().bytes();
+    }
+
+    /** Bytes of the tables, without logs. */
+    public long tableBytes() throws IOException {
+        return Directories.bytes(directory, name -> name.endsWith(".sst") || name.endsWith(".ldb"));
+    }
+
+    /** Bytes of all files of the directory. */
+    public long fileBytes() throws IOException {
+        return Directories.bytes(directory);
+    }
+
+    IOException failed(String what, RuntimeException e) {
+        return failed(what, directory, e);
+    }
+
+    /** Damage is only what a checksum says. Too many open files, for one, are no reason to replace a member. */
+    private static IOException failed(String what, Path directory, Exception e) {
+        String text = "cannot " + what + " LevelDB in " + directory + ": " + reason(e);
+        return reason(e).contains("Corruption: ") ? new LevelDamagedException(text, e) : new IOException(text, e);
+    }
+
+    @Override
+    public void close() throws IOException {
+        isClosed = true;
+        try {
+            NativeWork.PROCESS.letting(() -> {
+                NativeWork.PROCESS.closing(db);
+                db.close();
+                return this;
+            });
+        } catch (RuntimeException e) {
+            throw failed("close", e);
+        } finally {
+            OPEN.remove(directory.toAbsolutePath());
+        }
+    }
+
+    /** Sorts after every key that akkad stores. */
+    public static byte[] endKey() {
+        return new byte[] {(byte) 0xff};
+    }
+}

@@ -1,0 +1,185 @@
+package dev.akkad.store.level;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.iq80.leveldb.impl.Filename;
+import org.iq80.leveldb.impl.Filename.FileInfo;
+import org.iq80.leveldb.impl.Filename.FileType;
+
+/**
+ * The files of a closed LevelDB directory, verified. A driver changes a directory before it finds damage, or does not
+ * find it at all, and refuses some of what a power cut leaves. So it is only given what {@link #prepare} has made.
+ */
+public final class LevelFiles {
+    /** A table or a log in use: its proper name, and how much of it counts. */
+    private record Part(Path path, String name, long bytes) {}
+
+    private final Path directory;
+    private final SortedMap<Long, Path> tableFiles = new TreeMap<>();
+    private final SortedMap<Long, Path> logFiles = new TreeMap<>();
+    private final List<Part> tables = new ArrayList<>();
+    private final List<Part> logs = new ArrayList<>();
+    private Manifest manifest;
+    private long lastNumber;
+
+    private LevelFiles(Path directory) {
+        this.directory = directory;
+        this.manifest = Manifest.empty(directory);
+    }
+
+    /** Reads every byte that counts, and writes nothing. A directory without any record is no database yet. */
+    public static LevelFiles verify(Path directory) throws IOException {
+        LevelFiles files = new LevelFiles(directory);
+        if (!Files.isDirectory(directory)) {
+            return files;
+        }
+        long recordBytes = files.list();
+        if (Files.exists(directory.resolve(Filename.currentFileName()))) {
+            files.manifest = Manifest.read(directory);
+            files.verifyLogs();
+            files.verifyTables();
+        } else if (recordBytes > 0) {
+            throw LevelDamagedException.in(directory, "CURRENT is missing");
+        }
+        return files;
+    }
+
+    /** @return bytes of all tables and logs */
+    private long list() throws IOException {
+        long bytes = 0;
+        for (Path path : Directories.list(directory)) {
+            FileInfo file = Filename.parseFileName(path.toFile());
+            if (file == null) {
+                continue;
+            }
+            lastNumber = Math.max(lastNumber, file.getFileNumber());
+            if (file.getFileType() == FileType.TABLE || file.getFileType() == FileType.LOG) {
+                (file.getFileType() == FileType.TABLE ? tableFiles : logFiles).put(file.getFileNumber(), path);
+                bytes += Files.size(path);
+            }
+        }
+        return bytes;
+    }
+
+    /**
+     * Nothing may follow a log that is torn or missing. This also tells a torn last edit of the manifest from one that
+     * rotted: once an edit is on disk, the driver deletes the log or the tables that it replaced.
+     */
+    private void verifyLogs() throws IOException {
+        boolean hasEnded = manifest.firstLog() > 0 && !logFiles.containsKey(manifest.firstLog());
+        if (hasEnded && manifest.isTorn()) {
+            throw LevelDamagedException.in(directory, "the last edit of its manifest is unreadable");
+        }
+        for (Map.Entry<Long, Path> log : logFiles.tailMap(manifest.firstLog()).entrySet()) {
+            try (LogScan scan = new LogScan(log.getValue(), 0)) {
+                while (scan.next(OutputStream.nullOutputStream())) {
+                    // Only the end matters.
+                }
+                LogScan.Rest rest = scan.rest();
+                if (rest == LogScan.Rest.DAMAGED || hasEnded && scan.wholeBytes() > 0) {
+                    throw new LevelDamagedException("damaged LevelDB log in " + directory);
+                }
+                hasEnded |= rest == LogScan.Rest.TORN;
+                logs.add(new Part(log.getValue(), Filename.logFileName(log.getKey()), scan.wholeBytes()));
+            }
+        }
+    }
+
+    private void verifyTables() throws IOException {
+        for (Manifest.Table table : manifest.tables()) {
+            Path path = tableFiles.get(table.number());
+            String name = Filename.tableFileName(table.number());
+            // The native driver trims a table only after syncing it. The Java driver notes four bytes too many.
+            long bytes = path == null ? 0 : Math.min(table.bytes(), Files.size(path));
+            if (path == null || !TableCheck.isIntact(path, bytes)) {
+                throw new LevelDamagedException("damaged LevelDB table " + name + " in " + directory);
+            }
+            manifest.resize(table, bytes);
+            tables.add(new Part(path, name, bytes));
+        }
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** What opening may write before it deletes anything: the logs as tables, and a compaction. */
+    public long openingBytes() {
+        return logs.stream().mapToLong(Part::bytes).sum() + manifest.compactionBytes();
+    }
+
+    /** Deletes tables and logs that are not in use, such as the output of a compaction that a crash cut short. */
+    public void deleteLeftovers() throws IOException {
+        Set<Path> leftovers = new TreeSet<>(tableFiles.values());
+        leftovers.addAll(logFiles.values());
+        parts().forEach(part -> leftovers.remove(part.path()));
+        if (!leftovers.isEmpty()) {
+            manifest.sync(); // the edit that made them leftovers may be in the page cache alone
+        }
+        for (Path path : leftovers) {
+            Files.deleteIfExists(path);
+        }
+    }
+
+    /**
+     * Cuts each file to what counts, and writes a fresh manifest: without a torn edit, without the history for which a
+     * driver needs memory, and with numbers that no file has. A crash at any point leaves the same database.
+     */
+    void prepare() throws IOException {
+        Files.createDirectories(directory);
+        for (Part part : parts()) {
+            truncate(part.path(), part.bytes());
+            if (!part.path().endsWith(part.name())) { // the Java driver once wrote the digits of the locale
+                Directories.rename(part.path(), directory.resolve(part.name()));
+            }
+        }
+        manifest.writeTo(directory, lastNumber);
+    }
+
+    /** Makes the same database in an empty directory, with links in place of the tables. Nothing here is changed. */
+    public void linkInto(Path other) throws IOException {
+        for (Part table : tables) {
+            if (Files.size(table.path()) == table.bytes()) {
+                Files.createSymbolicLink(
+                        other.resolve(table.name()), table.path().toAbsolutePath());
+            } else {
+                copy(table, other);
+            }
+        }
+        for (Part log : logs) {
+            copy(log, other);
+        }
+        manifest.writeTo(other, lastNumber);
+    }
+
+    private static void copy(Part part, Path into) throws IOException {
+        try (InputStream in = Files.newInputStream(part.path())) {
+            Files.copy(in, into.resolve(part.name()));
+        }
+    }
+
+    private List<Part> parts() {
+        return Stream.concat(tables.stream(), logs.stream()).toList();
+    }
+
+    private static void truncate(Path file, long bytes) throws IOException {
+        if (Files.size(file) > bytes) {
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                channel.truncate(bytes).force(true);
+            }
+        }
+    }
+}

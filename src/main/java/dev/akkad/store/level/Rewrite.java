@@ -1,0 +1,91 @@
+package dev.akkad.store.level;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.impl.DbImpl;
+import org.iq80.leveldb.util.Slices;
+
+/** Rewrites the tables of a range of keys in small steps, each of which gives its space back before the next begins. */
+final class Rewrite {
+    /** Asked before each step. */
+    @FunctionalInterface
+    public interface Room {
+        void require() throws IOException;
+    }
+
+    private static final long SLICE_BYTES = 16L << 20;
+    /** A memory table is written to level 2 at most, with all its garbage; only a compaction drops that. */
+    private static final int FIRST_COMPACTED_LEVEL = 3;
+    /** The Java driver forgets a request that comes while a compaction of its own runs. */
+    private static final int ATTEMPTS_MAX = 8;
+
+    private final Manifest manifest;
+    private final byte[] from;
+    private final byte[] to;
+    private final Room room;
+
+    Rewrite(Manifest manifest, byte[] from, byte[] to, Room room) {
+        this.manifest = manifest;
+        this.from = from;
+        this.to = to;
+        this.room = room;
+    }
+
+    /** The native driver takes a slice of keys through all levels, a table at a time. */
+    void inSlices(DB db) throws IOException {
+        byte[] begin = from;
+        long bytes = 0;
+        for (Manifest.Table table : tables()) {
+            bytes += table.bytes();
+            if (bytes >= SLICE_BYTES && Arrays.compareUnsigned(table.largest(), to) < 0) {
+                slice(db, begin, table.largest());
+                begin = table.largest();
+                bytes = 0;
+            }
+        }
+        slice(db, begin, to);
+    }
+
+    private void slice(DB db, byte[] begin, byte[] end) throws IOException {
+        room.require();
+        NativeWork.PROCESS.letting(() -> {
+            db.compactRange(begin, end);
+            return db;
+        });
+    }
+
+    /** The Java driver rewrites all that it is asked for at once, and moves it by one level. */
+    void byTables(DbImpl db) throws IOException {
+        room.require();
+        db.flushMemTable();
+        int deepest = tables().stream().mapToInt(Manifest.Table::level).reduce(FIRST_COMPACTED_LEVEL, Math::max);
+        for (int level = 0; level < deepest; level++) {
+            for (Manifest.Table table : tables()) {
+                if (table.level() == level) {
+                    moveDown(db, table);
+                }
+            }
+        }
+    }
+
+    private void moveDown(DbImpl db, Manifest.Table table) throws IOException {
+        // Tables of level 0 overlap each other: none may pass an older one.
+        byte[] begin = table.level() == 0 ? new byte[0] : table.smallest();
+        byte[] end = table.level() == 0 ? LevelDb.endKey() : table.largest();
+        for (int attempt = 0; attempt < ATTEMPTS_MAX && manifest.follow().holds(table); attempt++) {
+            room.require();
+            db.checkBackgroundException();
+            db.compactRange(table.level(), Slices.wrappedBuffer(begin), Slices.wrappedBuffer(end));
+        }
+    }
+
+    private List<Manifest.Table> tables() throws IOException {
+        return manifest.follow().tables().stream()
+                .filter(table -> table.overlaps(from, to))
+                .sorted(Comparator.comparing(Manifest.Table::largest, Arrays::compareUnsigned))
+                .toList();
+    }
+}

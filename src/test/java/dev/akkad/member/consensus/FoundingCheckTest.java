@@ -1,0 +1,109 @@
+package dev.akkad.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.member.Ending;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+final class FoundingCheckTest {
+    private static final long SELF = 1;
+    /** Far more than fit into an election time-out. */
+    private static final int MANY = 1000;
+
+    private final TestInbox<GuardianCommand> guardian = TestInbox.create();
+    private final List<PeerMessage> sent = new ArrayList<>();
+    private MemberContext member;
+    private boolean founded;
+
+    private BehaviorTestKit<RaftCommand> check(int founders) {
+        List<MemberInfo> infos = LongStream.rangeClosed(1, founders)
+                .mapToObj(id -> new MemberInfo(id, "m" + id, List.of("http://m" + id), List.of(), false))
+                .toList();
+        member = MemberContexts.founding(SELF, infos, sent);
+        return BehaviorTestKit.create(
+                FoundingCheck.create(member.env(), member.raftState(), member.peerState(), guardian.getRef(), () -> {
+                    founded = true;
+                    return Behaviors.empty();
+                }));
+    }
+
+    private static void askAgain(BehaviorTestKit<RaftCommand> check, int times) {
+        for (int i = 0; i < times; i++) {
+            check.run(RaftMember.AskAgain.INSTANCE);
+        }
+    }
+
+    @Test
+    void waitsForAMajorityHoweverLongTheOthersTakeToStart() {
+        var check = check(3);
+        askAgain(check, MANY);
+        assertThat(founded).isFalse();
+        assertThat(sent).contains(new PeerMessage.AmIKnown());
+
+        check.run(new RaftCommand.PeerKnows(2, false));
+        assertThat(founded).isTrue();
+        assertThat(guardian.hasMessages()).isFalse();
+    }
+
+    @Test
+    void whoIsKnownIsTurnedAwayHoweverLateItHears() {
+        var check = check(3);
+        askAgain(check, MANY);
+
+        check.run(new RaftCommand.PeerKnows(3, true));
+
+        assertThat(founded).isFalse();
+        assertThat(guardian.receiveMessage())
+                .isEqualTo(new GuardianCommand.Fatal(Ending.FORGOTTEN, "member 1 has already been bootstrapped", null));
+    }
+
+    /** The one that knows it may be slower than the others. */
+    @Test
+    void everybodyHasAnElectionTimeoutToAnswer() {
+        var check = check(5);
+        for (long id = 2; id <= 4; id++) {
+            check.run(new RaftCommand.PeerKnows(id, false));
+        }
+        assertThat(founded).isFalse();
+
+        askAgain(check, MANY);
+        assertThat(founded).isTrue();
+    }
+
+    @Test
+    void whoFoundsAloneWaitsForNobody() {
+        check(1);
+        assertThat(founded).isTrue();
+    }
+
+    /** A process that is stopped meanwhile ends at once. */
+    @Test
+    void handsNothingOver() {
+        List<String> done = new ArrayList<>();
+        check(3).run(new RaftCommand.HandOver(() -> done.add("done")));
+        assertThat(done).isNotEmpty();
+    }
+
+    @Test
+    void aRemovedMemberFoundsNothingWhateverTheOthersSay() {
+        var check = check(3);
+        member.raftState().isRemoved = true;
+
+        check.run(new RaftCommand.PeerKnows(2, false));
+        askAgain(check, MANY);
+
+        assertThat(founded).isFalse();
+    }
+}

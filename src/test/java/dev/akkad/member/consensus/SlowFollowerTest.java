@@ -1,0 +1,246 @@
+package dev.akkad.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import dev.akkad.base.Bytes;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.raft.Input;
+import dev.akkad.raft.Membership;
+import dev.akkad.raft.Message;
+import dev.akkad.raft.Raft;
+import dev.akkad.raft.RaftEvent;
+import dev.akkad.raft.RaftLog;
+import dev.akkad.raft.Step;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.Identity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A learner that receives its snapshot so slowly that the leader's log no longer holds what follows it: two real cores
+ * and a real disk. The leader votes alone.
+ */
+final class SlowFollowerTest {
+    private static final long LEADER = 1;
+    private static final long SLOW = 2;
+    private static final long REPEAT_MILLIS = 100;
+    private static final Membership MEMBERS =
+            new Membership(new TreeSet<>(List.of(LEADER)), new TreeSet<>(List.of(SLOW)));
+
+    @TempDir
+    Path directory;
+
+    private final MemberContext member = MemberContexts.of(LEADER, new ArrayList<>());
+    private final TestInbox<RaftCommand> shell = TestInbox.create();
+    private final Raft leader = core(LEADER, true);
+    private final Raft slow = core(SLOW, false);
+    private final Deque<Message> wire = new ArrayDeque<>();
+    private DataDir data;
+    private BehaviorTestKit<OverflowCommand> keeper;
+    private LogOverflows overflows;
+    private int snapshotsNeeded;
+
+    private static Raft core(long id, boolean isFounded) {
+        RaftLog log = new RaftLog();
+        if (isFounded) {
+            log.apply(new RaftEvent.Bootstrapped(MEMBERS));
+        }
+        MemberSettings settings = MemberContexts.settings(id, MemberSettings.AutoCompaction.OFF);
+        return Raft.recover(RaftTuning.of(settings), new SplittableRandom(id), log, 0);
+    }
+
+    @BeforeEach
+    void lead() throws IOException {
+        data = DataDir.open(directory);
+        data.found(new Identity(1, LEADER, "m"));
+        member.machineState().store(data.openStore());
+        keeper = BehaviorTestKit.create(OverflowKeeper.create(member.machineState(), shell.getRef()));
+        overflows = new LogOverflows(keeper::getRef, REPEAT_MILLIS, 1 << 20);
+        carryOut(leader, leader.step(Input.Campaign.INSTANCE));
+        deliverAll();
+        assertThat(snapshotsNeeded).isOne();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        member.machineState().closeStore();
+        data.close();
+    }
+
+    /** Disks are quick, and messages wait on the wire. */
+    private void carryOut(Raft core, Step first) {
+        for (Step step = first; ; step = core.step(new Input.Persisted(step.sequence()))) {
+            wire.addAll(step.messages());
+            wire.addAll(step.messagesAfterWrite());
+            snapshotsNeeded += (int) step.signals().stream()
+                    .filter(Step.SnapshotNeeded.class::isInstance)
+                    .count();
+            if (step.events().isEmpty()) {
+                return;
+            }
+        }
+    }
+
+    private void deliverAll() {
+        while (!wire.isEmpty()) {
+            Message message = wire.remove();
+            Raft to = message.to() == LEADER ? leader : slow;
+            carryOut(to, to.step(new Input.Receive(message)));
+        }
+    }
+
+    private void write(int entries) {
+        carryOut(leader, leader.step(new Input.Propose(Collections.nCopies(entries, Bytes.utf8("v")))));
+    }
+
+    /** As when memory runs short. */
+    private void dropLog(long neededAfter) {
+        long upTo = leader.committed();
+        overflows.dropping(leader, neededAfter, upTo);
+        carryOut(leader, leader.step(new Input.Compact(upTo)));
+    }
+
+    private void keeperWorks() {
+        while (keeper.selfInbox().hasMessages()) {
+            keeper.runOne();
+        }
+        for (RaftCommand command : shell.getAllReceived()) {
+            Message append = overflows.heard(((RaftMember.FromOverflow) command).reply(), leader);
+            if (append != null) {
+                wire.add(append);
+            }
+        }
+    }
+
+    private void install(long index) {
+        wire.add(new Message.InstallSnapshot(leader.term(), LEADER, SLOW, index, leader.term(), MEMBERS));
+        carryOut(leader, leader.step(new Input.SnapshotSent(SLOW, true)));
+        deliverAll();
+        assertThat(leader.matchIndex(SLOW)).isEqualTo(index);
+    }
+
+    @Test
+    void comesToTheLogHoweverMuchWasDroppedMeanwhile() {
+        write(5);
+        long snapshot = leader.committed();
+        write(10);
+        dropLog(snapshot);
+        keeperWorks();
+        write(10);
+        dropLog(snapshot);
+        keeperWorks();
+        write(3);
+
+        assertThat(overflows.isWholeAfter(snapshot, leader)).isTrue();
+        install(snapshot);
+        for (int turn = 0; turn < 3; turn++) {
+            overflows.advance(leader, SLOW, leader.matchIndex(SLOW), 0);
+            keeperWorks();
+            deliverAll();
+        }
+
+        assertThat(slow.lastIndex()).isEqualTo(leader.lastIndex());
+        assertThat(slow.committed()).isEqualTo(leader.committed());
+        assertThat(snapshotsNeeded).as("one was enough").isOne();
+    }
+
+    @Test
+    void whatIsLostOnTheWayIsReadAgain() {
+        long snapshot = leader.committed();
+        write(10);
+        dropLog(snapshot);
+        install(snapshot);
+        overflows.advance(leader, SLOW, snapshot, 0);
+        keeperWorks();
+        wire.clear();
+
+        overflows.advance(leader, SLOW, snapshot, REPEAT_MILLIS - 1);
+        keeperWorks();
+        assertThat(wire).isEmpty();
+        overflows.advance(leader, SLOW, snapshot, REPEAT_MILLIS);
+        keeperWorks();
+        deliverAll();
+
+        assertThat(slow.lastIndex()).isEqualTo(leader.lastIndex());
+    }
+
+    /** What the log has dropped last is written before anything is read. */
+    @Test
+    void aDiskThatTakesLongerThanAnElectionCostsNoOtherSnapshot() {
+        long snapshot = leader.committed();
+        write(10);
+        dropLog(snapshot);
+        install(snapshot);
+
+        for (int tick = 0; tick < 200; tick++) {
+            if (overflows.advance(leader, SLOW, leader.matchIndex(SLOW), 20L * tick)) {
+                carryOut(leader, leader.step(new Input.SnapshotSent(SLOW, true)));
+            }
+            carryOut(leader, leader.step(Input.Tick.INSTANCE));
+            deliverAll();
+        }
+        assertThat(snapshotsNeeded).isOne();
+        keeperWorks();
+        deliverAll();
+
+        assertThat(slow.lastIndex()).isEqualTo(leader.lastIndex());
+    }
+
+    /** Else memory would hold what the log was cut for. */
+    @Test
+    void aDiskThatDoesNotKeepUpIsGivenNoMore() {
+        long snapshot = leader.committed();
+        write(10);
+        dropLog(snapshot);
+        write(10);
+        dropLog(snapshot);
+
+        assertThat(overflows.isWholeAfter(snapshot, leader)).isFalse();
+        keeperWorks();
+        assertThat(keeper.isAlive()).isFalse();
+    }
+
+    /** A leader may be deposed, fall behind and be given a snapshot while it still sends one itself. */
+    @Test
+    void aLogThatASnapshotHasReplacedIsNotKeptWithAGap() {
+        long snapshot = leader.committed();
+        write(10);
+        dropLog(snapshot);
+        keeperWorks();
+        write(10);
+        install(leader.committed());
+        write(3);
+        deliverAll();
+        assertThat(slow.committed()).isGreaterThan(slow.firstIndex());
+
+        overflows.dropping(slow, snapshot, slow.committed());
+
+        assertThat(overflows.isWholeAfter(snapshot, slow)).isFalse();
+        keeperWorks();
+        assertThat(keeper.isAlive()).isFalse();
+    }
+
+    @Test
+    void nothingIsKeptForNobody() {
+        write(10);
+        dropLog(Long.MAX_VALUE);
+
+        assertThat(keeper.selfInbox().hasMessages()).isFalse();
+    }
+}

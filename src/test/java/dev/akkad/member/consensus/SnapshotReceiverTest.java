@@ -1,0 +1,106 @@
+package dev.akkad.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.Effect;
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import dev.akkad.base.Bytes;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.protocol.SnapshotReceiverCommand;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.level.NoSpaceException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+final class SnapshotReceiverTest {
+    private static final long LEADER = 2;
+
+    private final List<PeerMessage> sent = new ArrayList<>();
+    private final TestInbox<RaftCommand> raft = TestInbox.create();
+
+    /** Told at once, the leader would send the next one at once, and so for ever. */
+    @Test
+    void aSnapshotWithoutRoomIsRejectedLaterAndLater() {
+        MemberPorts.Incoming full = new MemberPorts.Incoming() {
+            @Override
+            public CheckpointStore.Incoming open(long index) throws IOException {
+                throw new NoSpaceException("no space left for this test");
+            }
+
+            @Override
+            public void discard(Set<Long> wanted) {}
+        };
+        BehaviorTestKit<SnapshotReceiverCommand> receiver = BehaviorTestKit.create(
+                MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), full, raft.getRef()));
+        List<Long> waited = new ArrayList<>();
+        for (int attempt = 1; attempt <= 5; attempt++) {
+            int index = attempt;
+            LongStream.range(0, 8).forEach(offset -> receiver.run(piece(index, offset)));
+            assertThat(sent).as("what tells the leader").isEmpty();
+
+            Effect.TimerScheduled<?> timer = receiver.expectEffectClass(Effect.TimerScheduled.class);
+            waited.add(timer.delay().toSeconds());
+            receiver.run((SnapshotReceiverCommand) timer.msg());
+            assertThat(sent).containsExactly(new PeerMessage.SnapshotAck(index, 0, true));
+            sent.clear();
+        }
+        assertThat(waited).containsExactly(1L, 2L, 4L, 8L, 8L);
+        assertThat(receiver.isAlive()).isTrue();
+    }
+
+    /** RaftMember may have installed any of them since it asked: its journal would name a snapshot that is gone. */
+    @Test
+    void aDiscardSparesWhatCameAfterItWasSentAlsoAcrossARestart() {
+        Directories disk = new Directories();
+        var behavior = MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), disk, raft.getRef());
+        BehaviorTestKit<SnapshotReceiverCommand> first = BehaviorTestKit.create(behavior);
+        for (long index : List.of(10, 20, 30)) {
+            first.run(new SnapshotReceiverCommand.Chunk(
+                    LEADER, new PeerMessage.SnapshotChunk(index, 1, 0, true, 0, Bytes.EMPTY, List.of())));
+        }
+        BehaviorTestKit<SnapshotReceiverCommand> restarted = BehaviorTestKit.create(behavior);
+
+        restarted.run(new SnapshotReceiverCommand.Discard(0));
+        assertThat(disk.whole).containsExactly(10L, 20L, 30L);
+        restarted.run(new SnapshotReceiverCommand.Discard(20));
+        assertThat(disk.whole).containsExactly(20L, 30L);
+    }
+
+    private static final class Directories implements MemberPorts.Incoming, CheckpointStore.Incoming {
+        private final List<Long> whole = new ArrayList<>();
+
+        @Override
+        public CheckpointStore.Incoming open(long index) {
+            return this;
+        }
+
+        @Override
+        public void discard(Set<Long> wanted) {
+            whole.retainAll(wanted);
+        }
+
+        @Override
+        public void append(Bytes piece) {}
+
+        @Override
+        public void complete(long index, long term) {
+            whole.add(index);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static SnapshotReceiverCommand.Chunk piece(long index, long offset) {
+        return new SnapshotReceiverCommand.Chunk(
+                LEADER, new PeerMessage.SnapshotChunk(index, 1, offset, false, 0, Bytes.EMPTY, List.of()));
+    }
+}

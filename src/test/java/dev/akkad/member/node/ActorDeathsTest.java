@@ -1,0 +1,286 @@
+package dev.akkad.member.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.TypedActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.Quiet;
+import dev.akkad.base.Bytes;
+import dev.akkad.it.Ports;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Export;
+import dev.akkad.member.ExportListener;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.Reply;
+import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchStream;
+import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.supervision.Victim;
+import dev.akkad.mvcc.KeyRange;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.Identity;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each kind of actor dies of a message while clients wait for everything that a member does. */
+@ExtendWith(Quiet.class)
+final class ActorDeathsTest {
+    private static final long CLUSTER = 7;
+    private static final long MEMBER = 1;
+    private static final long LEASE = 77;
+    private static final int ROUNDS = 2;
+
+    /** Those that hear something while a member works. */
+    private static final List<String> ACTORS = List.of(
+            "raft",
+            "keyspace",
+            "store-writer",
+            "leases",
+            "reader-0",
+            "reader-1",
+            "reader-hashes",
+            "reader-points",
+            "reclaimer",
+            "watches",
+            "watch-session",
+            "publisher",
+            "peer-probe",
+            "timeouts",
+            "membership",
+            "export");
+
+    @TempDir
+    private Path directory;
+
+    private final AtomicReference<String> doomed = new AtomicReference<>("");
+    private final BlockingQueue<String> struck = new LinkedBlockingQueue<>();
+    private final String url = "http://127.0.0.1:" + Ports.free(1).get(0);
+    private volatile boolean isError;
+
+    /** The next message of the actor that is doomed is its last. */
+    private final class Doom implements Interception {
+        @Override
+        public <T> Behavior<T> around(Victim kind, Behavior<T> behavior) {
+            return behavior;
+        }
+
+        @Override
+        public <T> Behavior<T> within(String name, Behavior<T> behavior) {
+            Behavior<Object> mortal = Behaviors.intercept(
+                    () -> new BehaviorInterceptor<Object, T>(Object.class) {
+                        @Override
+                        @SuppressWarnings("unchecked") // only the actor's messages come in
+                        public Behavior<T> aroundReceive(
+                                TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
+                            String next = doomed.get();
+                            if (next.equals(name) && doomed.compareAndSet(next, "")) {
+                                struck.add(name);
+                                if (isError) {
+                                    throw new AssertionError("doomed");
+                                }
+                                throw new IllegalStateException("doomed");
+                            }
+                            return target.apply(context, (T) message);
+                        }
+                    },
+                    behavior);
+            return mortal.narrow();
+        }
+    }
+
+    private MemberSystem start(Consumer<String> ended) throws Exception {
+        MemberSettings settings = new MemberSettings(
+                "m1",
+                directory,
+                CLUSTER,
+                MEMBER,
+                List.of(new MemberInfo(MEMBER, "m1", List.of(url), List.of(), false)),
+                List.of("http://127.0.0.1:1"),
+                new MemberSettings.Timing(Duration.ofMillis(20), 5, 50, Duration.ofMinutes(10), Duration.ofMillis(100)),
+                new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 16 << 20),
+                MemberSettings.AutoCompaction.OFF,
+                MemberSettings.Upkeep.DEFAULT,
+                AuthSettings.DEFAULT,
+                MemberSettings.Reconfiguration.DEFAULT);
+        DataDir data = DataDir.open(directory);
+        data.found(new Identity(CLUSTER, MEMBER, "m1"));
+        Surroundings surroundings = new Surroundings() {
+            @Override
+            public MemberPorts ports(MemberPorts real) {
+                return new MemberPorts(
+                        real.incoming(), real.stores(), real.reclaim(), real.cluster(), real.fatal(), new Doom());
+            }
+        };
+        MemberSystem system = MemberSystem.start(
+                settings,
+                RemoteSettings.ofUrls(url, url),
+                true,
+                data,
+                surroundings,
+                (ending, reason) -> ended.accept(ending + ": " + reason));
+        within(system.whenReady());
+        return system;
+    }
+
+    private static <T> T within(CompletableFuture<T> future) throws Exception {
+        return future.get(60, TimeUnit.SECONDS);
+    }
+
+    private static CompletableFuture<Outcome> ask(Consumer<Reply<Outcome>> question) {
+        CompletableFuture<Outcome> answer = new CompletableFuture<>();
+        question.accept(answer::complete);
+        return answer;
+    }
+
+    private static CompletableFuture<Outcome> put(MemberNode node, String key, long lease) {
+        return ask(reply ->
+                node.submit(new Request.Put(Bytes.utf8(key), Bytes.utf8("x"), lease, false, false, false), reply));
+    }
+
+    private static CompletableFuture<Outcome> list(MemberNode node) {
+        KeyRange all = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
+        return ask(reply -> node.submit(new Request.Range(all, 0, false, Request.RangeOptions.DEFAULT), reply));
+    }
+
+    /** Everything that a client may wait for. */
+    private List<CompletableFuture<Outcome>> askForEverything(MemberNode node, String key) {
+        List<CompletableFuture<Outcome>> answers = new ArrayList<>();
+        long revision = node.revision(); // before the put, or two rounds may compact at the same one
+        answers.add(put(node, key, 0));
+        answers.add(ask(node::linearize));
+        answers.add(list(node));
+        answers.add(list(node));
+        answers.add(ask(reply -> node.submit(new Request.Compact(revision, true), reply)));
+        answers.add(ask(reply -> node.hashKv(0, reply)));
+        answers.add(ask(node::defragment));
+        answers.add(ask(reply -> node.changeMembers(MemberChange.Kind.UPDATE, MEMBER, List.of(url), reply)));
+        return answers;
+    }
+
+    /** Ends when the copy does, whole or not. */
+    private static CompletableFuture<Void> copy(MemberNode node) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        AtomicReference<Export> export = new AtomicReference<>();
+        CompletableFuture<Void> connected = new CompletableFuture<>();
+        export.set(node.export(new ExportListener() {
+            @Override
+            public void onOpened(long bytes, String storageVersion) {
+                var unused = connected.thenRun(() -> export.get().next());
+            }
+
+            @Override
+            public void onPiece(Bytes piece) {
+                export.get().close();
+                over.complete(null);
+            }
+
+            @Override
+            public void onFailed(EtcdError error) {
+                over.complete(null);
+            }
+        }));
+        connected.complete(null);
+        return over;
+    }
+
+    private static void watch(MemberNode node) {
+        WatchStream stream = node.openWatch(new WatchListener() {
+            @Override
+            public void onResponse(WatchResponse response) {}
+
+            @Override
+            public void onError(EtcdError error) {}
+        });
+        stream.close();
+    }
+
+    @Test
+    void nobodyWaitsInVainWhenAnyActorFails() throws Exception {
+        List<String> ends = new ArrayList<>();
+        MemberSystem system = start(ends::add);
+        try {
+            MemberNode node = system.node();
+            within(ask(reply -> node.submit(new Request.LeaseGrant(LEASE, 600), reply)));
+            within(put(node, "leased", LEASE));
+            List<String> keys = new ArrayList<>(List.of("leased"));
+            for (int round = 0; round < ROUNDS; round++) {
+                for (String actor : ACTORS) {
+                    String key = actor + round;
+                    keys.add(key);
+                    doomed.set(actor);
+                    List<CompletableFuture<Outcome>> answers = askForEverything(node, key);
+                    CompletableFuture<Void> copied = copy(node);
+                    watch(node);
+                    CompletableFuture<Outcome> renewed = ask(reply -> node.keepAlive(LEASE, reply));
+
+                    assertThat(struck.poll(60, TimeUnit.SECONDS)).isEqualTo(actor);
+                    for (CompletableFuture<Outcome> answer : answers) {
+                        assertThat(within(answer)).as(actor).isInstanceOf(Outcome.Done.class);
+                    }
+                    within(copied);
+                    if (!actor.equals("leases")) { // it dies of the renewal, and the client sends the next one
+                        assertThat(within(renewed)).as(actor).isInstanceOf(Outcome.Done.class);
+                    }
+                }
+            }
+
+            Response.Range range = (Response.Range) ((Outcome.Done) within(list(node))).response();
+            assertThat(range.count())
+                    .as("what was acknowledged, and what is leased")
+                    .isEqualTo(keys.size());
+            assertThat(ends).isEmpty();
+        } finally {
+            within(system.stop().toCompletableFuture());
+        }
+    }
+
+    @Test
+    void anErrorInAnyActorEndsTheMemberAndTheNextStartHasItAll() throws Exception {
+        isError = true;
+        int keys = 0;
+        for (String actor : ACTORS) {
+            CompletableFuture<String> end = new CompletableFuture<>();
+            MemberSystem system = start(end::complete);
+            try {
+                MemberNode node = system.node();
+                assertThat(within(put(node, actor, 0))).isInstanceOf(Outcome.Done.class);
+                keys++;
+                assertThat(((Response.Range) ((Outcome.Done) within(list(node))).response()).count())
+                        .isEqualTo(keys);
+
+                doomed.set(actor);
+                var unusedAnswers = askForEverything(node, actor);
+                var unusedCopy = copy(node);
+                watch(node);
+                var unusedRenewal = ask(reply -> node.keepAlive(LEASE, reply));
+
+                assertThat(struck.poll(60, TimeUnit.SECONDS)).isEqualTo(actor);
+                assertThat(within(end)).startsWith("INVARIANT: actor " + actor + " met a broken invariant");
+                assertThat(within(ask(node::linearize))).isEqualTo(new Outcome.Refused(EtcdError.STOPPED));
+            } finally {
+                within(system.stop().toCompletableFuture());
+            }
+        }
+    }
+}

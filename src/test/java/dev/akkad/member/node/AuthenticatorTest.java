@@ -1,0 +1,37 @@
+package dev.akkad.member.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.auth.Caller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+final class AuthenticatorTest {
+    @Test
+    void soManyPasswordsWaitAndTheNextIsRefusedAtOnce() {
+        MemberContext member = MemberContexts.of(1, new ArrayList<>());
+        List<Runnable> waiting = new ArrayList<>();
+        List<Outcome> answers = new ArrayList<>();
+        Authenticator passwords = new Authenticator(
+                new MemberNode(member),
+                member.machineState(),
+                member.identities(),
+                new SplittableRandom(1),
+                waiting::add);
+
+        for (int i = 0; i < 65; i++) {
+            passwords.changePassword(Caller.NOBODY, "u", "p", answers::add);
+        }
+        assertThat(waiting).hasSize(64);
+        assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
+
+        waiting.remove(0).run();
+        passwords.changePassword(Caller.NOBODY, "u", "p", answers::add);
+        assertThat(waiting).hasSize(64);
+    }
+}

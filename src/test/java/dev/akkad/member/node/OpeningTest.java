@@ -1,0 +1,176 @@
+package dev.akkad.member.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.Asker;
+import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MachineSettings;
+import dev.akkad.machine.MemoryStore;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Privilege;
+import dev.akkad.machine.Request;
+import dev.akkad.member.Member;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.Reply;
+import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.WatchStream;
+import dev.akkad.member.auth.Caller;
+import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.watch.HubStarted;
+import dev.akkad.member.watch.WatchHub;
+import dev.akkad.member.watch.WatchSessions;
+import dev.akkad.member.watch.WatchSettings;
+import dev.akkad.mvcc.KeyRange;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** What a member answers whose store is still being opened. */
+final class OpeningTest {
+    private static final KeyRange KEY = KeyRange.single(Bytes.utf8("k"));
+    private static final Request GET = new Request.Range(KEY, 0, false, Request.RangeOptions.DEFAULT);
+
+    private final MemberContext member = MemberContexts.of(7, new ArrayList<>());
+    private final MemberNode node = new MemberNode(member);
+    private final List<Outcome> answers = new ArrayList<>();
+
+    private void open(boolean authentication) {
+        Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
+        if (authentication) {
+            List<AuthRequest.Change> changes = List.of(
+                    new AuthRequest.UserAdd("root", Bytes.utf8("hash"), false),
+                    new AuthRequest.RoleAdd("root"),
+                    new AuthRequest.UserGrantRole("root", "root"),
+                    new AuthRequest.Enable());
+            changes.forEach(change -> machine.apply(machine.appliedIndex() + 1, 1, Asker.NOBODY, change));
+        }
+        member.machineState().machine = machine;
+        member.opening().opened();
+    }
+
+    @Test
+    void nobodyIsLetInWhileItIsNotKnownWhoMay() {
+        assertThat(node.isAuthEnabled()).isTrue();
+        Member nobody = node.as(Caller.NOBODY);
+        nobody.hash(answers::add);
+        nobody.timeToLive(1, true, answers::add);
+        nobody.defragment(answers::add);
+        nobody.authorize(Privilege.SOMEBODY, answers::add);
+        assertThat(answers).isEmpty();
+
+        open(true);
+
+        assertThat(answers).hasSize(4).containsOnly(new Outcome.Refused(EtcdError.USER_EMPTY));
+    }
+
+    @Test
+    void whatWasAskedBeforeIsCarriedOut() {
+        node.submit(GET, answers::add);
+        node.as(Caller.of(null, "somebody")).submit(GET, answers::add);
+        assertThat(member.inFlight().reads.isEmpty()).isTrue();
+
+        open(false);
+
+        assertThat(member.inFlight().reads.take(9, read -> 1, read -> true)).hasSize(2);
+        assertThat(answers).isEmpty();
+    }
+
+    @Test
+    void whoWaitsTooLongAndWhoWaitsWhenTheMemberStopsIsTold() {
+        node.submit(GET, answers::add);
+        member.inFlight().pending.expire(0, waiting -> EtcdError.TIMEOUT);
+        node.submit(GET, answers::add);
+        member.inFlight().stopping = true;
+        member.inFlight().pending.failAll(EtcdError.STOPPED);
+        node.submit(GET, answers::add);
+        open(false);
+
+        assertThat(answers)
+                .containsExactly(
+                        new Outcome.Refused(EtcdError.TIMEOUT),
+                        new Outcome.Refused(EtcdError.STOPPED),
+                        new Outcome.Refused(EtcdError.STOPPED));
+        assertThat(member.inFlight().reads.isEmpty()).isTrue();
+    }
+
+    @Test
+    void whatItsClientHasGivenUpIsNotBegun() {
+        node.submit(GET, new Reply<>() {
+            @Override
+            public void complete(Outcome outcome) {
+                answers.add(outcome);
+            }
+
+            @Override
+            public boolean isWanted() {
+                return false;
+            }
+        });
+
+        open(false);
+
+        assertThat(member.inFlight().reads.isEmpty()).isTrue();
+        assertThat(answers).isEmpty();
+    }
+
+    /** Its probes and timers ask again. */
+    @Test
+    void theMemberItselfIsToldAtOnce() {
+        node.as(Caller.SELF).submit(GET, answers::add);
+
+        assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.STOPPED));
+    }
+
+    /** A client takes a watch that is cancelled for one that has ended. */
+    @Test
+    void aWatchThatResumesWaits() {
+        List<WatchResponse> responses = new CopyOnWriteArrayList<>();
+        ActorTestKit kit = ActorTestKit.create();
+        try {
+            kit.spawn(Behaviors.setup(context -> {
+                WatchSessions.spawn(
+                        context,
+                        member.watches(),
+                        (request, reply) -> {},
+                        WatchSettings.of(Duration.ofMinutes(10), 1 << 20),
+                        () -> 0,
+                        member.env().meters().watches(),
+                        new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {}));
+                return Behaviors.empty();
+            }));
+            WatchHub hub = new WatchHub(1, -1, event -> null);
+            member.watches().tell(new HubStarted(hub::handle, hub.token()));
+            WatchStream stream = node.as(Caller.NOBODY).openWatch(new WatchListener() {
+                @Override
+                public void onResponse(WatchResponse response) {
+                    responses.add(response);
+                }
+
+                @Override
+                public void onError(EtcdError error) {
+                    answers.add(new Outcome.Refused(error)); // when the test is over
+                }
+            });
+            stream.request(100);
+            stream.create(new WatchStream.Create(1, KEY, 5, false, false, false, false, false));
+            stream.create(new WatchStream.Create(1, KEY, 5, false, false, false, false, false));
+
+            open(false);
+
+            kit.createTestProbe().awaitAssert(() -> assertThat(responses).hasSize(2));
+            assertThat(responses).extracting(WatchResponse::created).containsExactly(true, true);
+            assertThat(responses).extracting(WatchResponse::canceled).containsExactly(false, true);
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+}

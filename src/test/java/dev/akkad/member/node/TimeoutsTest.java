@@ -1,0 +1,79 @@
+package dev.akkad.member.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.Proposal;
+import dev.akkad.member.state.RaftView;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+/** What a client is told whose request was not answered in time. */
+final class TimeoutsTest {
+    private static final long SELF = 7;
+    /** As the settings of the test have it. */
+    private static final long ELECTION_MILLIS = 1000;
+
+    private static final long ELECTED_AT_MILLIS = 50_000;
+    private static final long LONG_AFTER = ELECTED_AT_MILLIS + 10 * ELECTION_MILLIS;
+
+    private final MemberContext member = MemberContexts.of(SELF, new ArrayList<>());
+
+    private void lead() {
+        member.raftState().view = new RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
+    }
+
+    private EtcdError reason(Pending.Kind kind, long startedMillis) {
+        return Timeouts.reason(
+                member.env(), member.raftState(), new Pending.Waiting(1, kind, startedMillis, outcome -> {}));
+    }
+
+    @Test
+    void whatHasTimedOutLeavesItsQueueWithoutALeader() {
+        member.inFlight()
+                .pending
+                .register(new Pending.Waiting(1, Pending.Kind.PROPOSAL, -LONG_AFTER, 100, outcome -> {}));
+        member.inFlight().pending.register(new Pending.Waiting(2, Pending.Kind.READ, -LONG_AFTER, outcome -> {}));
+        member.inFlight().pending.register(new Pending.Waiting(3, Pending.Kind.PROPOSAL, 0, 10, outcome -> {}));
+        member.inFlight().proposals.putBack(new Proposal(1, Bytes.EMPTY));
+        member.inFlight().reads.putBack(new PendingRead(2, null));
+        member.inFlight().proposals.putBack(new Proposal(3, Bytes.EMPTY));
+
+        Timeouts.refuseOverdue(member.env(), member.raftState(), member.inFlight());
+
+        assertThat(member.inFlight().proposals.size()).isOne();
+        assertThat(member.inFlight().reads.size()).isZero();
+        assertThat(member.inFlight().pending.bytes()).isEqualTo(10);
+        assertThat(member.env().meters().raft().proposalsFailed).hasValue(1);
+    }
+
+    @Test
+    void withoutALeaderNobodyKnowsWhatBecameOfIt() {
+        assertThat(reason(Pending.Kind.PROPOSAL, 0)).isEqualTo(EtcdError.DEADLINE_EXCEEDED);
+        assertThat(reason(Pending.Kind.LEASE, 0)).isEqualTo(EtcdError.NO_LEADER);
+        assertThat(reason(Pending.Kind.READ, 0)).isEqualTo(EtcdError.TIMEOUT);
+    }
+
+    @Test
+    void whatBeganShortlyBeforeAnElectionMayBeLostWithTheLeader() {
+        lead();
+
+        long before = ELECTED_AT_MILLIS - ELECTION_MILLIS;
+        assertThat(reason(Pending.Kind.PROPOSAL, before)).isEqualTo(EtcdError.TIMEOUT_LEADER_FAIL);
+        assertThat(reason(Pending.Kind.READ, before)).isEqualTo(EtcdError.LEADER_CHANGED);
+        long longBefore = ELECTED_AT_MILLIS - 3 * ELECTION_MILLIS;
+        assertThat(reason(Pending.Kind.PROPOSAL, longBefore)).isEqualTo(EtcdError.TIMEOUT);
+        assertThat(reason(Pending.Kind.PROPOSAL, LONG_AFTER)).isEqualTo(EtcdError.TIMEOUT);
+    }
+
+    @Test
+    void aTransferThatTakesTooLongHasATextOfItsOwn() {
+        lead();
+
+        assertThat(reason(Pending.Kind.TRANSFER, LONG_AFTER)).isEqualTo(EtcdError.TIMEOUT_LEADER_TRANSFER);
+    }
+}

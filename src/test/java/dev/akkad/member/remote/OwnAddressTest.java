@@ -1,0 +1,75 @@
+package dev.akkad.member.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.member.MemberInfo;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OwnAddressTest {
+    private final OwnAddress own = new OwnAddress(1, "");
+
+    private static List<MemberInfo> members(String... peerUrls) {
+        return List.of(
+                new MemberInfo(2, "m2", List.of("http://m2:1"), List.of(), false),
+                new MemberInfo(1, "m1", List.of(peerUrls), List.of(), false));
+    }
+
+    @Test
+    void isFollowedWhenItChangesWhileTheMemberRuns() {
+        assertThat(own.news(members("http://m1:1"), 5)).isEmpty();
+        assertThat(own.news(members("http://m1:1"), 6)).isEmpty();
+        assertThat(own.news(members("http://m_1:2"), 7)).contains(new PeerAddress("m_1", 2));
+        assertThat(own.news(members("http://m_1:2"), 8)).isEmpty();
+    }
+
+    @Test
+    void isNotFollowedIntoThePast() {
+        own.news(members("http://m1:2"), 7);
+
+        assertThat(own.news(members("http://m1:1"), 6)).isEmpty();
+        assertThat(own.news(members("http://m1:2"), 7)).isEmpty();
+    }
+
+    @Test
+    void staysWhereNobodyCouldFollow() {
+        assertThat(own.news(members("http://[::::]:1"), 5)).isEmpty();
+        assertThat(own.news(members("http://m1:1"), 6)).contains(new PeerAddress("m1", 1));
+        assertThat(own.news(members("http://[::::]:1"), 7)).isEmpty();
+        assertThat(own.news(members(), 8)).isEmpty();
+    }
+
+    private static RemoteSettings flags(String advertised, String listening) {
+        return RemoteSettings.ofUrls("http://" + advertised, "http://" + listening);
+    }
+
+    @Test
+    void isWhatTheStoreSaysWhateverTheFlagsSay() {
+        OwnAddress stored = new OwnAddress(1, "http://m1:1");
+        PeerAddress m1 = new PeerAddress("m1", 1);
+
+        assertThat(stored.atStart(flags("localhost:2380", "0.0.0.0:1"), false)).isEqualTo(flags("m1:1", "0.0.0.0:1"));
+        assertThat(stored.atStart(flags("old:1", "0.0.0.0:1"), true))
+                .isEqualTo(flags("old:1", "0.0.0.0:1").withAdvertised(m1, new PeerAddress("old", 1)));
+        assertThat(own.atStart(flags("m1:1", "0.0.0.0:1"), true)).isEqualTo(flags("m1:1", "0.0.0.0:1"));
+    }
+
+    /** The first change that is heard of may be the first word about the members at all. */
+    @Test
+    void isFollowedFromWhatTheStoreSaid() {
+        assertThat(new OwnAddress(1, "http://m1:1").news(members("http://m1:2"), 5))
+                .contains(new PeerAddress("m1", 2));
+    }
+
+    @Test
+    void isLeftSoonerWhereNothingListens() {
+        PeerAddress flag = new PeerAddress("m1", 2);
+
+        Duration moved = OwnAddress.patience(flags("m1:1", "0.0.0.0:2").withAdvertised(new PeerAddress("m1", 1), flag));
+        Duration renamed =
+                OwnAddress.patience(flags("m1:2", "0.0.0.0:2").withAdvertised(new PeerAddress("m2", 2), flag));
+
+        assertThat(moved).isLessThan(renamed);
+    }
+}
