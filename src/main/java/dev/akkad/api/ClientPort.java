@@ -2,7 +2,7 @@ package dev.akkad.api;
 
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.MethodTable;
-import dev.akkad.api.http2.Doorkeeper;
+import dev.akkad.api.http2.ConnectionLimiter;
 import dev.akkad.api.http2.GuardedTransport;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.RuntimeMetrics;
@@ -47,10 +47,10 @@ public final class ClientPort {
 
     /** A Vert.x as the port wants it: native transport where there is one, strangers kept short, no files written. */
     public static Vertx vertx(int eventLoops) {
-        return vertx(eventLoops, Doorkeeper.Limits.DEFAULT);
+        return vertx(eventLoops, ConnectionLimiter.Limits.DEFAULT);
     }
 
-    static Vertx vertx(int eventLoops, Doorkeeper.Limits limits) {
+    static Vertx vertx(int eventLoops, ConnectionLimiter.Limits limits) {
         VertxOptions options = new VertxOptions()
                 .setEventLoopPoolSize(eventLoops)
                 // Handshakes are made here. More would only take turns with each other and with the event loops.
@@ -59,7 +59,7 @@ public final class ClientPort {
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
         return Vertx.builder()
                 .with(options)
-                .withTransport(new GuardedTransport(new Doorkeeper(limits)))
+                .withTransport(new GuardedTransport(new ConnectionLimiter(limits)))
                 .build();
     }
 

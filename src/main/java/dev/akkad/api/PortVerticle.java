@@ -8,7 +8,7 @@ import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.http.HttpPages;
 import dev.akkad.api.http.WebSocketChannel;
-import dev.akkad.api.http2.Doorkeeper;
+import dev.akkad.api.http2.ConnectionLimiter;
 import dev.akkad.api.http2.GrpcConnection;
 import dev.akkad.api.http2.GrpcRouter;
 import dev.akkad.api.http2.ListenTls;
@@ -213,7 +213,7 @@ final class PortVerticle extends VerticleBase {
             if (context.handler() instanceof Http2ConnectionHandler handler) {
                 GrpcConnection.install(loop, router, handler, context, listen);
             } else {
-                Doorkeeper.expectRequests(context.pipeline());
+                ConnectionLimiter.expectRequests(context.pipeline());
             }
         }
     }
@@ -223,9 +223,9 @@ final class PortVerticle extends VerticleBase {
         if (connection instanceof ConnectionBase base) {
             ChannelPipeline pipeline = base.channelHandlerContext().pipeline();
             if (base.channelHandlerContext().handler() instanceof Http2ConnectionHandler) {
-                Doorkeeper.admit(pipeline);
+                ConnectionLimiter.admit(pipeline);
             } else {
-                Doorkeeper.expectRequests(pipeline);
+                ConnectionLimiter.expectRequests(pipeline);
             }
         }
     }

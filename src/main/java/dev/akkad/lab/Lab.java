@@ -3,10 +3,10 @@ package dev.akkad.lab;
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.MemberNode;
-import dev.akkad.member.node.Surroundings;
+import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.store.journal.JournalLog;
 import java.io.Closeable;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Everything that can be done to one member, and what is put around it so that it can. */
-public final class Lab implements Surroundings, Closeable {
+public final class Lab implements PortDecorator, Closeable {
     /** As a Go program that panics, which is what gofail makes of etcd. */
     static final int CRASHED = 2;
 
@@ -157,7 +157,7 @@ public final class Lab implements Surroundings, Closeable {
     }
 
     /** @return whether there is a member */
-    boolean kill(Victim victim) {
+    boolean kill(ActorKind victim) {
         MemberNode member = node;
         if (member != null) {
             member.kill(victim);
@@ -166,15 +166,15 @@ public final class Lab implements Surroundings, Closeable {
     }
 
     /** The journal's actor stands still by its next write, for it does nothing else. */
-    void pause(Victim kind, long nanos) {
-        if (kind == Victim.RAFT_JOURNAL) {
+    void pause(ActorKind kind, long nanos) {
+        if (kind == ActorKind.RAFT_JOURNAL) {
             disk(DiskFile.JOURNAL).hold(nanos);
         } else {
             pauses.hold(kind, nanos);
         }
     }
 
-    long pausedNanos(Victim kind) {
+    long pausedNanos(ActorKind kind) {
         return pauses.leftNanos(kind);
     }
 

@@ -1,7 +1,7 @@
 package dev.akkad.lab;
 
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ final class LabApi {
     private static final Logger LOG = LoggerFactory.getLogger(LabApi.class);
     private static final String EVERYBODY = "all";
     private static final List<String> ACTORS =
-            Arrays.stream(Victim.values()).map(LabApi::text).toList();
+            Arrays.stream(ActorKind.values()).map(LabApi::text).toList();
     private static final List<String> FILES =
             Arrays.stream(DiskFile.values()).map(DiskFile::text).toList();
 
@@ -46,7 +46,7 @@ final class LabApi {
     }
 
     /** {@code raft-member}. */
-    static String text(Victim kind) {
+    static String text(ActorKind kind) {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -79,7 +79,7 @@ final class LabApi {
     }
 
     private LabServer.Answer kill(Fields fields) {
-        Victim victim = actor(fields);
+        ActorKind victim = actor(fields);
         fields.end();
         if (!lab.kill(victim)) {
             throw new IllegalArgumentException("the member does not run yet");
@@ -88,15 +88,15 @@ final class LabApi {
     }
 
     private LabServer.Answer pause(Fields fields) {
-        Victim victim = actor(fields);
+        ActorKind victim = actor(fields);
         long millis = fields.required("millis", 1, PAUSE_MILLIS_MAX);
         fields.end();
         lab.pause(victim, TimeUnit.MILLISECONDS.toNanos(millis));
         return done(text(victim) + " stands still for " + millis + " ms");
     }
 
-    private static Victim actor(Fields fields) {
-        return Victim.values()[ACTORS.indexOf(fields.word("actor", ACTORS))];
+    private static ActorKind actor(Fields fields) {
+        return ActorKind.values()[ACTORS.indexOf(fields.word("actor", ACTORS))];
     }
 
     private LabServer.Answer disk(Fields fields) {

@@ -4,8 +4,8 @@ import akka.actor.typed.Behavior;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.Interception;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.store.CheckpointStore;
 import java.io.IOException;
 import java.util.List;
@@ -37,7 +37,12 @@ final class LabPorts {
             MemberPorts real, Points points, DiskFault store, Pauses pauses, LeadershipListener leadership) {
         LabPorts ports = new LabPorts(real, points, store, pauses, leadership);
         return new MemberPorts(
-                ports.incoming(), ports.stores(), ports.reclaim(), ports.cluster(), real.fatal(), ports.interception());
+                ports.incoming(),
+                ports.stores(),
+                ports.reclaim(),
+                ports.cluster(),
+                real.fatal(),
+                ports.behaviorDecorator());
     }
 
     private MemberPorts.Incoming incoming() {
@@ -137,17 +142,17 @@ final class LabPorts {
         };
     }
 
-    private Interception interception() {
-        return new Interception() {
+    private BehaviorDecorator behaviorDecorator() {
+        return new BehaviorDecorator() {
             @Override
-            public <T> Behavior<T> around(Victim kind, Behavior<T> behavior) {
+            public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
                 return PauseInterceptor.around(
-                        real.interception().around(kind, behavior), () -> pauses.leftNanos(kind));
+                        real.behaviorDecorator().around(kind, behavior), () -> pauses.leftNanos(kind));
             }
 
             @Override
             public <T> Behavior<T> within(String name, Behavior<T> behavior) {
-                return real.interception().within(name, behavior);
+                return real.behaviorDecorator().within(name, behavior);
             }
         };
     }

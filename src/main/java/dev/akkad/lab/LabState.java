@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -78,7 +78,7 @@ final class LabState {
 
     private static ObjectNode paused(Lab lab) {
         ObjectNode paused = JSON.objectNode();
-        for (Victim kind : Victim.values()) {
+        for (ActorKind kind : ActorKind.values()) {
             if (lab.pausedNanos(kind) > 0) {
                 paused.put(LabApi.text(kind), TimeUnit.NANOSECONDS.toMillis(lab.pausedNanos(kind)));
             }

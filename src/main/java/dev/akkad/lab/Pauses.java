@@ -1,20 +1,20 @@
 package dev.akkad.lab;
 
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /** Which kinds of actor are held, and until when. Safe from any thread. */
 final class Pauses {
-    private final Map<Victim, Long> until = new ConcurrentHashMap<>();
+    private final Map<ActorKind, Long> until = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
 
     Pauses(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    void hold(Victim kind, long nanos) {
+    void hold(ActorKind kind, long nanos) {
         until.put(kind, nanoTime.getAsLong() + nanos);
     }
 
@@ -23,7 +23,7 @@ final class Pauses {
     }
 
     /** 0 = it is not held. */
-    long leftNanos(Victim kind) {
+    long leftNanos(ActorKind kind) {
         Long end = until.get(kind);
         return end == null ? 0 : Math.max(0, end - nanoTime.getAsLong());
     }

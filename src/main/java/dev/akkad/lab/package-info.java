@@ -10,7 +10,7 @@
  *    └─ LabTransport, LabJournal, LabStore, LabPorts, PauseInterceptor   around the member's ports, asking them
  * </pre>
  *
- * <p>All of it is put around a member from outside ({@link dev.akkad.member.node.Surroundings}); no member asks whether a
+ * <p>All of it is put around a member from outside ({@link dev.akkad.member.node.PortDecorator}); no member asks whether a
  * lab is there. See docs/SIMULATION.md.
  */
 @NullMarked

@@ -5,7 +5,7 @@ final class AuthLayer implements Applier {
     private final AuthApplier auth;
     private final AuthRules rules;
     private final Applier below;
-    private Asker asker = Asker.NOBODY;
+    private Principal principal = Principal.NOBODY;
 
     AuthLayer(AuthApplier auth, AuthRules rules, Applier below) {
         this.auth = auth;
@@ -14,13 +14,13 @@ final class AuthLayer implements Applier {
     }
 
     /** Who asks for what is applied next. */
-    void asking(Asker next) {
-        asker = next;
+    void asking(Principal next) {
+        principal = next;
     }
 
     @Override
     public Outcome apply(Request request) {
-        EtcdError error = rules.request(auth.accounts(), asker, request);
+        EtcdError error = rules.request(auth.accounts(), principal, request);
         return error == null ? below.apply(request) : new Outcome.Refused(error);
     }
 }

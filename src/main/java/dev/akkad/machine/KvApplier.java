@@ -18,7 +18,7 @@ final class KvApplier {
     private final RangeReader ranges;
     private final Compares compares;
 
-    private ReadRoom room = ReadRoom.ENDLESS;
+    private ReadBudget room = ReadBudget.ENDLESS;
     private boolean isCut;
 
     KvApplier(Keyspace keyspace, Leases leases) {
@@ -29,7 +29,7 @@ final class KvApplier {
     }
 
     /** Whose memory the answer to what is applied next may take. */
-    void answering(ReadRoom next) {
+    void answering(ReadBudget next) {
         room = next;
         isCut = false;
     }
@@ -40,7 +40,7 @@ final class KvApplier {
 
     /** Whether the answer may take more. Once it may not, it is given up whole, and nothing more is read for it. */
     private boolean tells(KeyValue kv) {
-        if (!room.take(ReadRoom.bytes(kv))) {
+        if (!room.take(ReadBudget.bytes(kv))) {
             cut();
         }
         return !isCut;
@@ -48,7 +48,7 @@ final class KvApplier {
 
     private void cut() {
         isCut = true;
-        room = ReadRoom.NOBODY;
+        room = ReadBudget.NOBODY;
     }
 
     private Response.Range untold() {
@@ -65,7 +65,7 @@ final class KvApplier {
     }
 
     Outcome range(Request.Range range) {
-        return room == ReadRoom.NOBODY ? done(untold()) : ranges.read(range, keyspace.writeRevision(), room);
+        return room == ReadBudget.NOBODY ? done(untold()) : ranges.read(range, keyspace.writeRevision(), room);
     }
 
     Outcome txn(Request.Txn txn) {
@@ -159,17 +159,17 @@ final class KvApplier {
     }
 
     private Response execute(Request.Range range) {
-        if (room != ReadRoom.NOBODY && range(range) instanceof Outcome.Done done) {
+        if (room != ReadBudget.NOBODY && range(range) instanceof Outcome.Done done) {
             return done.response();
         }
-        if (room != ReadRoom.NOBODY) {
+        if (room != ReadBudget.NOBODY) {
             cut(); // its revision was checked: there was no room for it
         }
         return untold();
     }
 
     private Response.Put execute(Request.Put put) {
-        boolean tellsBefore = put.prevKv() && room != ReadRoom.NOBODY;
+        boolean tellsBefore = put.prevKv() && room != ReadBudget.NOBODY;
         boolean needsBefore = tellsBefore || put.ignoreValue();
         KeyValue before = needsBefore ? keyspace.get(put.key(), keyspace.writeRevision()) : null;
         Bytes value = put.ignoreValue() && before != null ? before.value() : put.value();
@@ -187,7 +187,7 @@ final class KvApplier {
         List<KeyValue> before = new ArrayList<>();
         keyspace.visit(range, at, version -> {
             keys.add(version.key());
-            if (delete.prevKv() && room != ReadRoom.NOBODY) {
+            if (delete.prevKv() && room != ReadBudget.NOBODY) {
                 KeyValue kv = loaded(version);
                 if (tells(kv)) {
                     before.add(kv);

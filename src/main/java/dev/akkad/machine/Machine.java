@@ -101,18 +101,18 @@ public final class Machine {
     // The thread that applies.
 
     /** Applies one committed request. Its changes are staged in the store; {@link #applied} ends the batch. */
-    public Applied apply(long index, long term, Asker asker, Request request) {
-        return apply(index, term, asker, request, ReadRoom.ENDLESS);
+    public Applied apply(long index, long term, Principal principal, Request request) {
+        return apply(index, term, principal, request, ReadBudget.ENDLESS);
     }
 
     /**
      * The same, with a limit for what is read to answer it. That changes the answer alone: without room for it the
      * request takes effect like anywhere else, and the outcome is {@link EtcdError#DONE_WITHOUT_ANSWER}.
      *
-     * @param room {@link ReadRoom#NOBODY} when nobody waits: then nothing is read, and the answer tells nothing
+     * @param room {@link ReadBudget#NOBODY} when nobody waits: then nothing is read, and the answer tells nothing
      */
-    public Applied apply(long index, long term, Asker asker, Request request, ReadRoom room) {
-        guard.asking(asker);
+    public Applied apply(long index, long term, Principal principal, Request request, ReadBudget room) {
+        guard.asking(principal);
         kv.answering(room);
         auth.at(index);
         return applyOnce(index, term, () -> applier.apply(request));
@@ -120,7 +120,7 @@ public final class Machine {
 
     /** The same for nobody in particular. */
     public Applied apply(long index, long term, Request request) {
-        return apply(index, term, Asker.NOBODY, request);
+        return apply(index, term, Principal.NOBODY, request);
     }
 
     /** Records a committed change of the membership, or refuses it as every other member does. */
@@ -250,18 +250,18 @@ public final class Machine {
 
     /** Answers a Range or a read-only Txn at one fixed revision. */
     public Outcome read(Request request) {
-        return read(request, ReadRoom.ENDLESS);
+        return read(request, ReadBudget.ENDLESS);
     }
 
     /** The same, refused when its answer takes more than there is room for. */
-    public Outcome read(Request request, ReadRoom room) {
-        return read(Asker.NOBODY, request, room);
+    public Outcome read(Request request, ReadBudget room) {
+        return read(Principal.NOBODY, request, room);
     }
 
-    /** The same, if {@code asker} may; and if it may no more when the answer is there, it must ask again. */
-    public Outcome read(Asker asker, Request request, ReadRoom room) {
+    /** The same, if {@code principal} may; and if it may no more when the answer is there, it must ask again. */
+    public Outcome read(Principal principal, Request request, ReadBudget room) {
         Accounts accounts = auth.accounts();
-        EtcdError error = rules.request(accounts, asker, request);
+        EtcdError error = rules.request(accounts, principal, request);
         if (error != null) {
             return new Outcome.Refused(error);
         }
@@ -270,9 +270,9 @@ public final class Machine {
             return answer;
         }
         Outcome outcome = reads.read(request, room);
-        boolean isOld = asker.authRevision() != 0
-                && !asker.isSelf()
-                && asker.authRevision() != auth.accounts().revision();
+        boolean isOld = principal.authRevision() != 0
+                && !principal.isSelf()
+                && principal.authRevision() != auth.accounts().revision();
         return isOld ? new Outcome.Refused(EtcdError.AUTH_OLD_REVISION) : outcome;
     }
 
@@ -352,34 +352,34 @@ public final class Machine {
         return auth.accounts();
     }
 
-    /** Why {@code asker} may not do what needs a privilege, or null. */
-    public @Nullable EtcdError refusal(Asker asker, Privilege privilege) {
-        return privilege == Privilege.ROOT ? rules.root(accounts(), asker) : rules.named(accounts(), asker);
+    /** Why {@code principal} may not do what needs a privilege, or null. */
+    public @Nullable EtcdError refusal(Principal principal, Privilege privilege) {
+        return privilege == Privilege.ROOT ? rules.root(accounts(), principal) : rules.named(accounts(), principal);
     }
 
-    /** Why {@code asker} may not carry out {@code request} as things stand here, or null. */
-    public @Nullable EtcdError refusal(Asker asker, Request request) {
-        return rules.request(accounts(), asker, request);
+    /** Why {@code principal} may not carry out {@code request} as things stand here, or null. */
+    public @Nullable EtcdError refusal(Principal principal, Request request) {
+        return rules.request(accounts(), principal, request);
     }
 
-    /** Why {@code asker} may not watch these keys, or null. */
-    public @Nullable EtcdError watchRefusal(Asker asker, KeyRange range) {
-        return rules.watch(accounts(), asker, range);
+    /** Why {@code principal} may not watch these keys, or null. */
+    public @Nullable EtcdError watchRefusal(Principal principal, KeyRange range) {
+        return rules.watch(accounts(), principal, range);
     }
 
-    /** Why {@code asker} may not keep a lease alive, or null. */
-    public @Nullable EtcdError keepAliveRefusal(Asker asker, long leaseId) {
-        return rules.renew(accounts(), asker, leaseId);
+    /** Why {@code principal} may not keep a lease alive, or null. */
+    public @Nullable EtcdError keepAliveRefusal(Principal principal, long leaseId) {
+        return rules.renew(accounts(), principal, leaseId);
     }
 
-    /** In whose name a request of {@code asker} goes into the log. */
-    public Asker proposer(Asker asker, Request request) {
-        return rules.proposer(accounts(), asker, request);
+    /** In whose name a request of {@code principal} goes into the log. */
+    public Principal proposer(Principal principal, Request request) {
+        return rules.proposer(accounts(), principal, request);
     }
 
-    /** Why {@code asker} may not hear which keys hang on a lease, or null. */
-    public @Nullable EtcdError hearRefusal(Asker asker, List<Bytes> keys) {
-        return rules.hear(accounts(), asker, keys);
+    /** Why {@code principal} may not hear which keys hang on a lease, or null. */
+    public @Nullable EtcdError hearRefusal(Principal principal, List<Bytes> keys) {
+        return rules.hear(accounts(), principal, keys);
     }
 
     public long revision() {

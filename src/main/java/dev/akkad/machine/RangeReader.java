@@ -38,7 +38,7 @@ final class RangeReader {
      * @param current what "latest" means, and what goes into the header
      * @param room asked for what the answer takes
      */
-    Outcome read(Request.Range request, long current, ReadRoom room) {
+    Outcome read(Request.Range request, long current, ReadBudget room) {
         if (request.revision() > current) {
             return new Outcome.Refused(EtcdError.FUTURE_REVISION);
         }
@@ -63,7 +63,7 @@ final class RangeReader {
                 && options.filter().equals(RevisionFilter.NONE);
     }
 
-    private Outcome single(KeyRange range, long at, long current, RangeOptions options, ReadRoom room) {
+    private Outcome single(KeyRange range, long at, long current, RangeOptions options, ReadBudget room) {
         KeyVersion version = keyspace.find(range.key(), at);
         List<KeyValue> kvs = version == null ? List.of() : cut(List.of(version), options, room);
         return kvs == null
@@ -71,7 +71,7 @@ final class RangeReader {
                 : new Outcome.Done(new Response.Range(current, kvs, false, version == null ? 0 : 1));
     }
 
-    private Outcome walk(KeyRange range, long at, long current, RangeOptions options, ReadRoom room) {
+    private Outcome walk(KeyRange range, long at, long current, RangeOptions options, ReadBudget room) {
         Walk walk = new Walk(options, room);
         keyspace.visit(range, at, walk);
         if (walk.isRefused) {
@@ -87,12 +87,12 @@ final class RangeReader {
         private final StoredKeyValues.Builder kvs = new StoredKeyValues.Builder();
         private final boolean keysOnly;
         private final long limit;
-        private final ReadRoom room;
+        private final ReadBudget room;
         private long met;
         private boolean more;
         private boolean isRefused;
 
-        Walk(RangeOptions options, ReadRoom room) {
+        Walk(RangeOptions options, ReadBudget room) {
             this.keysOnly = options.keysOnly();
             this.limit = options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
             this.room = room;
@@ -117,7 +117,7 @@ final class RangeReader {
         }
     }
 
-    private Outcome list(KeyRange range, long at, long current, RangeOptions options, ReadRoom room) {
+    private Outcome list(KeyRange range, long at, long current, RangeOptions options, ReadBudget room) {
         long fetchMax = fetchMax(options);
         List<KeyVersion> found = new ArrayList<>();
         long count;
@@ -185,12 +185,12 @@ final class RangeReader {
         return found;
     }
 
-    private @Nullable List<KeyValue> cut(List<KeyVersion> sorted, RangeOptions options, ReadRoom room) {
+    private @Nullable List<KeyValue> cut(List<KeyVersion> sorted, RangeOptions options, ReadBudget room) {
         List<KeyVersion> wanted = sorted.subList(0, size(sorted, options));
         return options.keysOnly() ? load(wanted, RangeReader::withoutValue, room) : load(wanted, keyspace::load, room);
     }
 
-    private @Nullable List<KeyValue> sortedByValue(List<KeyVersion> found, RangeOptions options, ReadRoom room) {
+    private @Nullable List<KeyValue> sortedByValue(List<KeyVersion> found, RangeOptions options, ReadBudget room) {
         List<KeyValue> kvs = load(found, keyspace::load, room);
         if (kvs == null) {
             return null;
@@ -210,14 +210,14 @@ final class RangeReader {
      *
      * @return null when there is no room for all
      */
-    private static @Nullable List<KeyValue> load(List<KeyVersion> versions, Loader loader, ReadRoom room) {
+    private static @Nullable List<KeyValue> load(List<KeyVersion> versions, Loader loader, ReadBudget room) {
         List<KeyValue> kvs = new ArrayList<>(versions.size());
         for (KeyVersion version : versions) {
             KeyValue kv = loader.load(version);
             if (kv == null) {
                 continue;
             }
-            if (!room.take(ReadRoom.bytes(kv))) {
+            if (!room.take(ReadBudget.bytes(kv))) {
                 return null;
             }
             kvs.add(kv);

@@ -24,7 +24,7 @@ final class Reads {
         this.compares = new Compares(keyspace);
     }
 
-    Outcome read(Request request, ReadRoom room) {
+    Outcome read(Request request, ReadBudget room) {
         while (true) {
             // In this order: the newest revision is never below a compaction seen before it.
             long compacted = keyspace.compactRevision();
@@ -37,7 +37,7 @@ final class Reads {
         }
     }
 
-    private Outcome attempt(Request request, long current, long compacted, ReadRoom room) {
+    private Outcome attempt(Request request, long current, long compacted, ReadBudget room) {
         if (request instanceof Request.Range range) {
             return ranges.read(range, current, room);
         }
@@ -47,7 +47,7 @@ final class Reads {
         throw new IllegalArgumentException("request: " + request + " (expected: one that only reads)");
     }
 
-    private Outcome readTxn(Request.Txn txn, long current, long compacted, ReadRoom room) {
+    private Outcome readTxn(Request.Txn txn, long current, long compacted, ReadBudget room) {
         TxnPath path = TxnPath.choose(txn, compares, current);
         for (Request.Op op : path.ops()) {
             EtcdError error = op instanceof Request.Range range

@@ -1,7 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.machine.Outcome;
-import dev.akkad.machine.ReadRoom;
+import dev.akkad.machine.ReadBudget;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import java.util.concurrent.atomic.AtomicLong;
@@ -63,7 +63,7 @@ public final class AnswerMemory {
 
     /** About what an answer takes while it waits for its client. */
     public static long bytes(Response.Range range) {
-        return ReadRoom.bytes(range.kvs());
+        return ReadBudget.bytes(range.kvs());
     }
 
     /** About what an answer takes while it becomes one message, as all but ranges do. */
@@ -73,13 +73,13 @@ public final class AnswerMemory {
 
     private static long keptBytes(Response response) {
         if (response instanceof Response.Put put) {
-            return put.prevKv() == null ? 0 : ReadRoom.bytes(put.prevKv());
+            return put.prevKv() == null ? 0 : ReadBudget.bytes(put.prevKv());
         }
         if (response instanceof Response.Range range) {
             return bytes(range);
         }
         if (response instanceof Response.DeleteRange delete) {
-            return ReadRoom.bytes(delete.prevKvs());
+            return ReadBudget.bytes(delete.prevKvs());
         }
         return response instanceof Response.Txn txn
                 ? txn.responses().stream().mapToLong(AnswerMemory::keptBytes).sum()
@@ -97,7 +97,7 @@ public final class AnswerMemory {
     }
 
     /** What one read has taken; of one thread. It takes in steps, and nothing at all for a small answer. */
-    public final class Loan implements ReadRoom {
+    public final class Loan implements ReadBudget {
         private long needed;
         private long taken = SMALL_BYTES;
         private final int copies;

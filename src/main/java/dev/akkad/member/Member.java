@@ -4,7 +4,7 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
 import java.util.List;
 
@@ -23,7 +23,7 @@ public interface Member {
      * The same member for somebody else: what it may do there, and what not, follows from who it is. Without this
      * nobody asks, and nobody may do next to nothing while authentication is enabled.
      */
-    Member as(Caller caller);
+    Member as(Credentials caller);
 
     /** Whether it matters who asks: one look, for the hot path. It does until the member knows. */
     boolean isAuthEnabled();
@@ -79,8 +79,8 @@ public interface Member {
     /** Opens a session for one client stream; see {@link WatchStream}. */
     WatchStream openWatch(WatchListener listener);
 
-    /** Copies everything stored into a file of etcd's, as of now or a little later; see {@link Export}. */
-    Export export(ExportListener listener);
+    /** Copies everything stored into a file of etcd's, as of now or a little later; see {@link SnapshotStream}. */
+    SnapshotStream openSnapshotStream(SnapshotStreamListener listener);
 
     /** What its answers take; whoever is given a long one takes what it keeps, at once and on the same thread. */
     AnswerMemory answers();

@@ -27,7 +27,7 @@ public record MemberSettings(
         Timing timing,
         Limits limits,
         AutoCompaction autoCompaction,
-        Upkeep upkeep,
+        Maintenance upkeep,
         AuthSettings auth,
         Reconfiguration reconfiguration) {
 
@@ -117,7 +117,7 @@ public record MemberSettings(
      * @param defragmentAbove bytes that can be given back at the start, above which they are; 0 = never
      * @param leaseCheckpointEvery how often a leader records what is left of a lease that is not renewed; 0 = never
      */
-    public record Upkeep(
+    public record Maintenance(
             boolean compareFirst,
             Duration compareEvery,
             Duration compareCompactionsEvery,
@@ -132,10 +132,10 @@ public record MemberSettings(
 
         public static final Duration LEASE_CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
 
-        public static final Upkeep DEFAULT =
-                new Upkeep(false, Duration.ZERO, Duration.ZERO, COMPACTION_BATCH, COMPACTION_PAUSE, 0, Duration.ZERO);
+        public static final Maintenance DEFAULT = new Maintenance(
+                false, Duration.ZERO, Duration.ZERO, COMPACTION_BATCH, COMPACTION_PAUSE, 0, Duration.ZERO);
 
-        public Upkeep {
+        public Maintenance {
             require(compactionBatch > 0, "compactionBatch: %d (expected: > 0)", compactionBatch);
         }
     }

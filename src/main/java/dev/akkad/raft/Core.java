@@ -12,7 +12,7 @@ final class Core {
     final RaftSettings settings;
     final RaftLog log;
     final Durability durability;
-    final Effects out = new Effects();
+    final StepBuilder out = new StepBuilder();
 
     private final RandomGenerator random;
     private long ticks;

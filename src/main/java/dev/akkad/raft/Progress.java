@@ -20,7 +20,7 @@ final class Progress {
     private long match;
     private long next;
     private boolean paused;
-    private final Window window;
+    private final Inflights window;
     private long commitSent;
     private long confirmedRound;
     private long heardTick;
@@ -31,7 +31,7 @@ final class Progress {
 
     Progress(long next, RaftSettings settings, long nowTicks) {
         this.next = next;
-        this.window = new Window(settings.inflightAppendsMax(), settings.inflightBytesMax());
+        this.window = new Inflights(settings.inflightAppendsMax(), settings.inflightBytesMax());
         // A grace period: silence counts from now on.
         this.heardTick = nowTicks;
     }

@@ -35,11 +35,11 @@ public final class Raft {
             .build();
 
     private final Core core;
-    private final Reception reception;
+    private final MessageHandler reception;
 
     private Raft(Core core) {
         this.core = core;
-        this.reception = new Reception(core);
+        this.reception = new MessageHandler(core);
     }
 
     /**

@@ -18,7 +18,7 @@ import dev.akkad.raft.Step.ReadDropped;
 import java.util.List;
 
 /**
- * What a member does as long as it is what it is. Messages reach a role only in its own term ({@link Reception}).
+ * What a member does as long as it is what it is. Messages reach a role only in its own term ({@link MessageHandler}).
  *
  * <pre>
  *                     Follower   PreCandidate  Candidate  Leader

@@ -4,7 +4,7 @@ import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.remote.ClusterNode;
@@ -90,9 +90,9 @@ public final class ActorMember implements RunningMember {
                         joins ? remote.withGreeted(Joining.others(settings)) : remote,
                         settings.peer().isAddressNamed(),
                         directory,
-                        lab.surroundings(),
+                        lab.portDecorator(),
                         (ending, reason) -> {
-                            boolean isKnown = ending == Ending.FORGOTTEN;
+                            boolean isKnown = ending == ExitReason.FORGOTTEN;
                             CompletionStage<?> last = isKnown ? advise(started, settings, identity) : started;
                             last.whenComplete((done, failure) -> end(termination, ending, reason));
                         });
@@ -200,7 +200,7 @@ public final class ActorMember implements RunningMember {
                 notices);
     }
 
-    private static int exitCode(Ending ending) {
+    private static int exitCode(ExitReason ending) {
         return switch (ending) {
             case DISK -> ExitCode.DISK;
             case INVARIANT -> ExitCode.INTERNAL;
@@ -211,8 +211,8 @@ public final class ActorMember implements RunningMember {
         };
     }
 
-    private static void end(CompletableFuture<Integer> termination, Ending ending, String reason) {
-        if (ending != Ending.REMOVED) {
+    private static void end(CompletableFuture<Integer> termination, ExitReason ending, String reason) {
+        if (ending != ExitReason.REMOVED) {
             fail(termination, exitCode(ending), reason);
         } else if (!termination.isDone()) {
             LOG.atWarn().addKeyValue("error", reason).log("server error");

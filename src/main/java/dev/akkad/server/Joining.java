@@ -1,10 +1,10 @@
 package dev.akkad.server;
 
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.ClusterInfoQuery;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.member.remote.Roster;
-import dev.akkad.member.remote.RosterInquiry;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.config.ServerSettings;
@@ -34,9 +34,9 @@ final class Joining {
      * @param before who it was when it last asked; it still is when nobody answers
      */
     static Identity join(ServerSettings settings, RemoteSettings remote, Optional<Identity> before) {
-        RosterInquiry inquiry = RosterInquiry.start(remote, others(settings));
+        ClusterInfoQuery inquiry = ClusterInfoQuery.start(remote, others(settings));
         try {
-            Roster.Answer roster = inquiry.answer()
+            ClusterInfo.Answer roster = inquiry.answer()
                     .toCompletableFuture()
                     .orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
                     .join();
@@ -65,7 +65,7 @@ final class Joining {
     }
 
     /** Every member of the cluster must be named at its address, and this one must be among them and new. */
-    static Identity identity(String name, InitialCluster cluster, Roster.Answer roster) {
+    static Identity identity(String name, InitialCluster cluster, ClusterInfo.Answer roster) {
         SortedMap<String, MemberRecord> byName = new TreeMap<>();
         String reason = roster.members().size() == cluster.size() ? null : "member count is unequal";
         for (MemberRecord member : roster.members()) {
@@ -105,7 +105,7 @@ final class Joining {
     }
 
     /** As Go prints etcd's cluster. */
-    private static String text(Roster.Answer roster) {
+    private static String text(ClusterInfo.Answer roster) {
         List<String> members = new ArrayList<>();
         for (MemberRecord member : roster.members()) {
             members.add("&{ID:" + Long.toHexString(member.id()) + " RaftAttributes:{PeerURLs:" + list(member.peerUrls())

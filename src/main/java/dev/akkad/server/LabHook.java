@@ -2,7 +2,7 @@ package dev.akkad.server;
 
 import dev.akkad.lab.Lab;
 import dev.akkad.member.node.MemberNode;
-import dev.akkad.member.node.Surroundings;
+import dev.akkad.member.node.PortDecorator;
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * @param notices for whoever asks for the member's status
  * @param started told once of the running member
  */
-record LabHook(Surroundings surroundings, List<String> notices, Consumer<MemberNode> started, Runnable close) {
-    private static final LabHook NONE = new LabHook(Surroundings.NONE, List.of(), node -> {}, () -> {});
+record LabHook(PortDecorator portDecorator, List<String> notices, Consumer<MemberNode> started, Runnable close) {
+    private static final LabHook NONE = new LabHook(PortDecorator.NONE, List.of(), node -> {}, () -> {});
 
     /** @throws StartupException when the lab cannot listen, or a failpoint cannot be set */
     static LabHook of(ServerSettings settings) {

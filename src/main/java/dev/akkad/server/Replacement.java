@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.machine.MemberRecord;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.remote.ClusterInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -15,12 +15,12 @@ final class Replacement {
     private Replacement() {}
 
     /** Writes the commands to the log; nothing when the members know of no such member. */
-    static void advise(Roster.Answer roster, long lost, String name) {
+    static void advise(ClusterInfo.Answer roster, long lost, String name) {
         lines(roster, lost, name).forEach(LOG::warn);
     }
 
     /** @param name by which it is started, for one that the others know no name of */
-    static List<String> lines(Roster.Answer roster, long lost, String name) {
+    static List<String> lines(ClusterInfo.Answer roster, long lost, String name) {
         StringJoiner endpoints = new StringJoiner(",");
         StringJoiner cluster = new StringJoiner(",");
         List<String> adding = new ArrayList<>();

@@ -6,7 +6,7 @@ import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -16,7 +16,7 @@ final class Administrator {
     private static final String ROOT = "root";
 
     /** As whom all clients call in a run with users: the name in a certificate. */
-    static final Caller CALLER = Caller.of(null, ROOT);
+    static final Credentials CALLER = Credentials.of(null, ROOT);
 
     private static final long PAUSE_MILLIS = 300;
     private static final long ROUND_MILLIS = 3000;
@@ -70,7 +70,7 @@ final class Administrator {
             expectRefusal(
                     anyone(),
                     "a deleted user",
-                    (node, reply) -> node.as(Caller.of(null, guest)).submit(read, reply));
+                    (node, reply) -> node.as(Credentials.of(null, guest)).submit(read, reply));
         });
     }
 
@@ -102,7 +102,7 @@ final class Administrator {
             expectRefusal(
                     member,
                     "a stranger",
-                    (node, reply) -> node.as(Caller.NOBODY).leases(reply));
+                    (node, reply) -> node.as(Credentials.NOBODY).leases(reply));
         }
         world.laterMillis(PAUSE_MILLIS, this::intrude);
     }

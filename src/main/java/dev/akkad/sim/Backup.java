@@ -2,18 +2,18 @@ package dev.akkad.sim;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A client that takes a copy of a store, slowly. It must get all of it, or be told that it will not. */
-final class Backup implements ExportListener {
+final class Backup implements SnapshotStreamListener {
     private static final long PAUSE_MILLIS = 200;
 
     private final World world;
     private final SimMember.Process process;
-    private @Nullable Export export;
+    private @Nullable SnapshotStream export;
     private long bytesLeft;
     private boolean isOver;
 
@@ -23,7 +23,7 @@ final class Backup implements ExportListener {
         world.loop()
                 .submit(
                         process.host(),
-                        () -> export = world.door().enter(process).export(this));
+                        () -> export = world.door().enter(process).openSnapshotStream(this));
     }
 
     boolean isWaiting() {
@@ -33,7 +33,7 @@ final class Backup implements ExportListener {
     @Override
     public void onOpened(long bytes, String storageVersion) {
         bytesLeft = bytes;
-        later(Export::next);
+        later(SnapshotStream::next);
     }
 
     @Override
@@ -41,7 +41,7 @@ final class Backup implements ExportListener {
         bytesLeft -= piece.length();
         isOver = bytesLeft == 0;
         world.tally().add("copies taken", isOver ? 1 : 0);
-        later(isOver ? Export::close : Export::next);
+        later(isOver ? SnapshotStream::close : SnapshotStream::next);
     }
 
     @Override
@@ -49,7 +49,7 @@ final class Backup implements ExportListener {
         isOver = true;
     }
 
-    private void later(Consumer<Export> step) {
+    private void later(Consumer<SnapshotStream> step) {
         world.laterMillis(
                 PAUSE_MILLIS,
                 () -> world.loop().submit(process.host(), () -> {

@@ -73,7 +73,7 @@ final class LeaseBook {
     }
 
     /** Whether no key of a lease is left, which must be so some time after the last renewal. */
-    boolean isOver(Chronicle chronicle) {
+    boolean isOver(RevisionHistory chronicle) {
         return chronicle.isWithout(LeaseHolder.PREFIX);
     }
 

@@ -1,7 +1,7 @@
 package dev.akkad.sim;
 
 import dev.akkad.machine.MemberChange;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.disk.DiskFaults.File;
 import dev.akkad.sim.loop.Host;
@@ -68,11 +68,11 @@ final class Nemesis {
         deeds.put(Fault.STORE_FAILS, () -> anyone().trouble().failNext(File.STORE, random.nextBoolean()));
         deeds.put(Fault.BIT_ROT, this::rot);
         deeds.put(Fault.CLOCK_JUMP, () -> anyone().clock().jump(random.nextInt(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)));
-        deeds.put(Fault.KILL_RAFT_MEMBER, () -> kill(Victim.RAFT_MEMBER));
-        deeds.put(Fault.KILL_RAFT_JOURNAL, () -> kill(Victim.RAFT_JOURNAL));
-        deeds.put(Fault.KILL_KEYSPACE, () -> kill(Victim.KEYSPACE));
-        deeds.put(Fault.KILL_LEASE_MANAGER, () -> kill(Victim.LEASE_MANAGER));
-        deeds.put(Fault.KILL_WATCH_SESSIONS, () -> kill(Victim.WATCH_SESSIONS));
+        deeds.put(Fault.KILL_RAFT_MEMBER, () -> kill(ActorKind.RAFT_MEMBER));
+        deeds.put(Fault.KILL_RAFT_JOURNAL, () -> kill(ActorKind.RAFT_JOURNAL));
+        deeds.put(Fault.KILL_KEYSPACE, () -> kill(ActorKind.KEYSPACE));
+        deeds.put(Fault.KILL_LEASE_MANAGER, () -> kill(ActorKind.LEASE_MANAGER));
+        deeds.put(Fault.KILL_WATCH_SESSIONS, () -> kill(ActorKind.WATCH_SESSIONS));
         deeds.put(Fault.STRIKE, () -> strikeAnyActor(false));
         deeds.put(Fault.STRIKE_ERROR, () -> strikeAnyActor(true));
         deeds.put(Fault.KILL_STORE_WRITER, () -> strikeNext(leaderOrAnyone(), "store-writer"));
@@ -275,7 +275,7 @@ final class Nemesis {
         }
     }
 
-    private void kill(Victim victim) {
+    private void kill(ActorKind victim) {
         SimMember member = leaderOrAnyone();
         SimMember.Process process = member.process();
         if (process != null) {

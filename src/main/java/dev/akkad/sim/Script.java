@@ -4,7 +4,7 @@ import dev.akkad.machine.MachineStore;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.Member;
 import dev.akkad.member.WatchStream;
 import java.time.Duration;
@@ -84,7 +84,7 @@ enum Script {
 
     private static void failAtEveryMessage(Stage stage) {
         SimMember member = stage.followers().get(0);
-        member.mayEnd(Ending.FAILING);
+        member.mayEnd(ExitReason.FAILING);
         Objects.requireNonNull(member.process()).strikes().always("keyspace");
         stage.await("the member ends", () -> !member.isUp());
         member.start();
@@ -149,7 +149,7 @@ enum Script {
         stage.pass(SECOND);
         member.crash();
         member.disk().lose(MachineStore.Bucket.LEASE);
-        member.mayEnd(Ending.REFUSED);
+        member.mayEnd(ExitReason.REFUSED);
         member.start();
         stage.pass(SECOND.multipliedBy(5));
         stage.expect("a member that has lost a lease refuses to serve", !member.isUp());

@@ -2,7 +2,7 @@ package dev.akkad.sim;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.AuthSettings;
@@ -74,7 +74,7 @@ final class SimMember {
 
     private long lastTermLed;
     private boolean gone;
-    private @Nullable Ending expectedEnding;
+    private @Nullable ExitReason expectedEnding;
 
     /** @param founder whether it is one of those that the cluster begins with; others are told who they are */
     SimMember(World world, long id, String name, boolean founder) {
@@ -332,12 +332,12 @@ final class SimMember {
                 world.bounds().limits(),
                 new MemberSettings.AutoCompaction(
                         MemberSettings.AutoCompaction.Mode.PERIODIC, options.of(Setting.KEPT_MILLIS)),
-                new MemberSettings.Upkeep(
+                new MemberSettings.Maintenance(
                         compareEvery.toMillis() > 0,
                         compareEvery,
                         compareEvery,
                         options.count(Setting.COMPACTION_BATCH),
-                        MemberSettings.Upkeep.COMPACTION_PAUSE,
+                        MemberSettings.Maintenance.COMPACTION_PAUSE,
                         0,
                         Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
                 AuthSettings.DEFAULT,
@@ -417,7 +417,7 @@ final class SimMember {
     }
 
     /** The member says that it cannot go on: its process ends at once. */
-    private void ended(Process ending, Ending why, String reason) {
+    private void ended(Process ending, ExitReason why, String reason) {
         if (!isPresent(ending)) {
             return;
         }
@@ -427,7 +427,7 @@ final class SimMember {
             world.findings().add(Findings.Kind.SAFETY, name + " ended itself, " + why + ": " + reason);
         }
         crash();
-        if (disk.isRotten() || disk.isWiped() || why == Ending.REMOVED) {
+        if (disk.isRotten() || disk.isWiped() || why == ExitReason.REMOVED) {
             gone = true;
             world.disturbances().membershipChanged();
         } else {
@@ -436,11 +436,11 @@ final class SimMember {
     }
 
     /** A script has given it a reason to end so. */
-    void mayEnd(Ending why) {
+    void mayEnd(ExitReason why) {
         expectedEnding = why;
     }
 
-    private boolean isRight(Ending why) {
+    private boolean isRight(ExitReason why) {
         return switch (why) {
             case DISK -> trouble.isToBlame();
             case INVARIANT -> broken == starts;

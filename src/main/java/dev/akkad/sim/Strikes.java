@@ -4,8 +4,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.supervision.Interception;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Ends an actor of one process with an exception or an Error, as a bug in it would: the one that handles the message
  * that the strike was set to, before it has done anything about it, or when it has done it all.
  */
-final class Strikes implements Interception {
+final class Strikes implements BehaviorDecorator {
     /** Is told what was done. */
     interface Listener {
         /** @param isBroken whether what the actor holds may be wrong, so that its member must end */
@@ -73,7 +73,7 @@ final class Strikes implements Interception {
     }
 
     @Override
-    public <T> Behavior<T> around(Victim kind, Behavior<T> behavior) {
+    public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
         return behavior;
     }
 

@@ -25,7 +25,7 @@ final class World implements AutoCloseable {
     private final Loop loop;
     private final Host wire;
     private final Network network;
-    private final Chronicle chronicle;
+    private final RevisionHistory chronicle;
     private final ConsensusWatch consensus;
     private final History history;
     private final List<SimMember> members = new ArrayList<>();
@@ -33,7 +33,7 @@ final class World implements AutoCloseable {
     private final Nemesis nemesis;
     private final Recruiter recruiter;
     private final Bounds bounds;
-    private final Door door;
+    private final ClientNetwork door;
     private final Operator operator;
     private final Compactor compactor;
     private final LeaseBook leases;
@@ -56,7 +56,7 @@ final class World implements AutoCloseable {
                 text -> findings.add(Findings.Kind.INTERNAL, text));
         this.wire = loop.host("world");
         this.network = new Network(loop, wire, options, tally);
-        this.chronicle = new Chronicle(findings, loop::nowNanos);
+        this.chronicle = new RevisionHistory(findings, loop::nowNanos);
         this.bounds = new Bounds(options, findings);
         this.consensus = new ConsensusWatch(findings, tally, bounds);
         this.history = new History(() -> ++moments);
@@ -70,7 +70,7 @@ final class World implements AutoCloseable {
             disturbances.membershipChanged();
             recruiter.committed(change);
         });
-        this.door = new Door(this);
+        this.door = new ClientNetwork(this);
         this.operator = new Operator(this);
         this.nemesis = new Nemesis(this);
         this.compactor = new Compactor(this);
@@ -121,7 +121,7 @@ final class World implements AutoCloseable {
         new Administrator(this).start();
         nemesis.start();
         disturbances.start();
-        new Mercy(this).start();
+        new FaultPause(this).start();
     }
 
     /** Clients ask for nothing new. */
@@ -171,7 +171,7 @@ final class World implements AutoCloseable {
         return operator;
     }
 
-    Door door() {
+    ClientNetwork door() {
         return door;
     }
 
@@ -229,7 +229,7 @@ final class World implements AutoCloseable {
         return network;
     }
 
-    Chronicle chronicle() {
+    RevisionHistory chronicle() {
         return chronicle;
     }
 

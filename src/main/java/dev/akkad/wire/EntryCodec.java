@@ -7,10 +7,10 @@ import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Defect;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Downgrade;
 import dev.akkad.machine.NewerProtocolException;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
 import dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
@@ -34,12 +34,12 @@ public final class EntryCodec {
 
     /**
      * @param requestId joins the entry to whoever waits for its outcome; unique per cluster lifetime, 0 = nobody
-     * @param asker who may do it or not
+     * @param principal who may do it or not
      */
-    public record Decoded(long requestId, Asker asker, Request request) {
+    public record Decoded(long requestId, Principal principal, Request request) {
         /** Of nobody in particular. */
         public Decoded(long requestId, Request request) {
-            this(requestId, Asker.NOBODY, request);
+            this(requestId, Principal.NOBODY, request);
         }
     }
 
@@ -47,18 +47,18 @@ public final class EntryCodec {
 
     /** For nobody in particular, whose request is refused once authentication is enabled. */
     public static Bytes encode(long requestId, Request request) {
-        return encode(requestId, Asker.NOBODY, request);
+        return encode(requestId, Principal.NOBODY, request);
     }
 
-    public static Bytes encode(long requestId, Asker asker, Request request) {
-        if (asker.equals(Asker.NOBODY) && request instanceof Request.Put put) {
+    public static Bytes encode(long requestId, Principal principal, Request request) {
+        if (principal.equals(Principal.NOBODY) && request instanceof Request.Put put) {
             return encodePut(requestId, put);
         }
         InternalRaftRequest.Builder entry = InternalRaftRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder()
                         .setID(requestId)
-                        .setUsername(asker.user())
-                        .setAuthRevision(asker.authRevision()));
+                        .setUsername(principal.user())
+                        .setAuthRevision(principal.authRevision()));
         return Bytes.wrap(Proposals.into(entry, request).build().toByteArray());
     }
 
@@ -183,13 +183,13 @@ public final class EntryCodec {
             throw new InvalidProtocolBufferException(e);
         }
         KnownParts.require(entry);
-        return new Decoded(entry.getHeader().getID(), asker(entry.getHeader()), request(entry));
+        return new Decoded(entry.getHeader().getID(), principal(entry.getHeader()), request(entry));
     }
 
-    private static Asker asker(RequestHeader header) {
+    private static Principal principal(RequestHeader header) {
         return header.getUsername().isEmpty() && header.getAuthRevision() == 0
-                ? Asker.NOBODY
-                : new Asker(header.getUsername(), header.getAuthRevision());
+                ? Principal.NOBODY
+                : new Principal(header.getUsername(), header.getAuthRevision());
     }
 
     private static Request request(InternalRaftRequest entry) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Pki;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
-import dev.akkad.api.http2.Doorkeeper;
+import dev.akkad.api.http2.ConnectionLimiter;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
@@ -31,11 +31,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whoever is slow is sent away, and keeps nobody else waiting. */
 @Timeout(60)
 final class DoorkeeperTest {
-    private static final Doorkeeper.Limits SHORT = new Doorkeeper.Limits(300, 0, 20, 30);
+    private static final ConnectionLimiter.Limits SHORT = new ConnectionLimiter.Limits(300, 0, 20, 30);
     /** For what must come in time, also from a machine that is busy. */
-    private static final Doorkeeper.Limits FAIR = new Doorkeeper.Limits(2_000, 0, 20, 30);
+    private static final ConnectionLimiter.Limits FAIR = new ConnectionLimiter.Limits(2_000, 0, 20, 30);
 
-    private static final Doorkeeper.Limits PATIENT = new Doorkeeper.Limits(600_000, 0, 20, 30);
+    private static final ConnectionLimiter.Limits PATIENT = new ConnectionLimiter.Limits(600_000, 0, 20, 30);
     private static final String REQUEST = "GET /version HTTP/1.1\r\nHost: a\r\n\r\n";
 
     @TempDir
@@ -46,7 +46,7 @@ final class DoorkeeperTest {
     private Vertx vertx = ClientPort.vertx(1, SHORT);
     private int port;
 
-    private void listen(Doorkeeper.Limits limits, @Nullable TlsContext tls) {
+    private void listen(ConnectionLimiter.Limits limits, @Nullable TlsContext tls) {
         PortFixture.await(vertx.close());
         vertx = ClientPort.vertx(1, limits);
         ApiSettings settings =

@@ -2,15 +2,15 @@ package dev.akkad.api;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A copy whose pieces come from the test. */
-public final class FakeExport implements Export {
-    final ExportListener listener;
+public final class FakeExport implements SnapshotStream {
+    final SnapshotStreamListener listener;
     public final AtomicInteger asked = new AtomicInteger();
     public final CountDownLatch closed = new CountDownLatch(1);
     private final ExecutorService thread;
@@ -18,7 +18,7 @@ public final class FakeExport implements Export {
     private volatile int pieceBytes;
     private int sent;
 
-    FakeExport(ExportListener listener, ExecutorService thread) {
+    FakeExport(SnapshotStreamListener listener, ExecutorService thread) {
         this.listener = listener;
         this.thread = thread;
     }

@@ -9,15 +9,15 @@ import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
 import java.util.List;
 import java.util.Queue;
@@ -61,7 +61,7 @@ public final class FakeMember implements Member, AutoCloseable {
     public volatile BiPredicate<Request, Reply<Outcome>> first = (request, reply) -> false;
 
     final AtomicInteger keepAlives = new AtomicInteger();
-    public final Queue<Caller> callers = new ConcurrentLinkedQueue<>();
+    public final Queue<Credentials> callers = new ConcurrentLinkedQueue<>();
     public volatile boolean authEnabled;
 
     /** What callers are given while it is set, instead of this. */
@@ -173,7 +173,7 @@ public final class FakeMember implements Member, AutoCloseable {
     }
 
     @Override
-    public Member as(Caller caller) {
+    public Member as(Credentials caller) {
         callers.add(caller);
         Member other = forCallers;
         return other == null ? this : other;
@@ -205,7 +205,7 @@ public final class FakeMember implements Member, AutoCloseable {
     }
 
     @Override
-    public Export export(ExportListener listener) {
+    public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
         FakeExport export = new FakeExport(listener, thread);
         exports.add(export);
         return export;

@@ -9,19 +9,19 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
-import dev.akkad.machine.ReadRoom;
+import dev.akkad.machine.ReadBudget;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.mvcc.Event;
 import dev.akkad.wire.EntryCodec;
@@ -91,7 +91,7 @@ public final class MachineMember implements Member, AutoCloseable {
         Machine replica = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         for (Bytes payload : log) {
             EntryCodec.Decoded entry = EntryCodec.decode(payload);
-            replica.apply(entry.requestId(), 1, entry.asker(), entry.request(), ReadRoom.NOBODY);
+            replica.apply(entry.requestId(), 1, entry.principal(), entry.request(), ReadBudget.NOBODY);
         }
         replica.applied();
         return replica;
@@ -113,7 +113,7 @@ public final class MachineMember implements Member, AutoCloseable {
     }
 
     @Override
-    public Member as(Caller caller) {
+    public Member as(Credentials caller) {
         return this;
     }
 
@@ -298,7 +298,7 @@ public final class MachineMember implements Member, AutoCloseable {
     }
 
     @Override
-    public Export export(ExportListener listener) {
+    public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
         throw new UnsupportedOperationException();
     }
 

@@ -10,7 +10,7 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.mvcc.KeyRange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -232,7 +232,7 @@ final class ActorKillIT {
             leases.grant(2, 5);
             leases.grant(3, 5);
             for (int kill = 0; kill < LEASE_MANAGER_KILLS; kill++) {
-                cluster.kill(kill % cluster.size(), Victim.LEASE_MANAGER);
+                cluster.kill(kill % cluster.size(), ActorKind.LEASE_MANAGER);
                 leases.renew(2);
                 Eventually.pass(Duration.ofMillis(300));
             }

@@ -9,10 +9,10 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.Requests;
 import java.io.IOException;
@@ -173,9 +173,9 @@ final class Chores implements AutoCloseable {
     }
 
     /** Takes a copy of the store to its last byte. */
-    private static final class Download implements ExportListener {
+    private static final class Download implements SnapshotStreamListener {
         private final Reply<Outcome> reply;
-        private final CompletableFuture<Export> export = new CompletableFuture<>();
+        private final CompletableFuture<SnapshotStream> export = new CompletableFuture<>();
         private long bytesLeft;
 
         private Download(Reply<Outcome> reply) {
@@ -183,13 +183,13 @@ final class Chores implements AutoCloseable {
         }
 
         private void from(Member member) {
-            export.complete(member.export(this));
+            export.complete(member.openSnapshotStream(this));
         }
 
         @Override
         public void onOpened(long bytes, String storageVersion) {
             bytesLeft = bytes;
-            var unused = export.thenAccept(Export::next);
+            var unused = export.thenAccept(SnapshotStream::next);
         }
 
         @Override
@@ -205,7 +205,7 @@ final class Chores implements AutoCloseable {
 
         @Override
         public void onFailed(EtcdError error) {
-            var unused = export.thenAccept(Export::close);
+            var unused = export.thenAccept(SnapshotStream::close);
             reply.complete(new Outcome.Refused(error));
         }
     }

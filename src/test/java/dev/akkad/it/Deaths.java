@@ -5,8 +5,8 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.supervision.Interception;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -91,10 +91,10 @@ public final class Deaths {
         }
     }
 
-    public Interception of(int member) {
-        return new Interception() {
+    public BehaviorDecorator of(int member) {
+        return new BehaviorDecorator() {
             @Override
-            public <T> Behavior<T> around(Victim kind, Behavior<T> behavior) {
+            public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
                 return behavior;
             }
 

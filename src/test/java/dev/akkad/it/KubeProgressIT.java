@@ -37,7 +37,7 @@ final class KubeProgressIT {
     void noEventComesAfterProgressThatCoversIt() {
         List<KubeWatch> streams = new ArrayList<>();
         List<KubeStorage> storages = new ArrayList<>();
-        ScheduledExecutorService asker = Executors.newSingleThreadScheduledExecutor();
+        ScheduledExecutorService principal = Executors.newSingleThreadScheduledExecutor();
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 KubeControllers controllers = KubeControllers.start(cluster, PODS, LEASES)) {
             controllers.awaitMore(300);
@@ -50,7 +50,7 @@ final class KubeProgressIT {
                     List.of(PODS, LEASES, QUIET)
                             .forEach(prefix ->
                                     KubeReflector.list(storage, prefix, 100).watch(stream, true));
-                    var unused = asker.scheduleWithFixedDelay(stream::requestProgress, 0, 2, TimeUnit.MILLISECONDS);
+                    var unused = principal.scheduleWithFixedDelay(stream::requestProgress, 0, 2, TimeUnit.MILLISECONDS);
                 }
             }
             for (int round = 0; round < 5; round++) {
@@ -68,10 +68,10 @@ final class KubeProgressIT {
                                         && response.getWatchId() == KubeWatch.EVERY_WATCH))
                         .hasSizeGreaterThan(PROGRESS_MIN);
             }
-            asker.shutdownNow();
+            principal.shutdownNow();
             cluster.passed();
         } finally {
-            asker.shutdownNow();
+            principal.shutdownNow();
             streams.forEach(KubeWatch::close);
             storages.forEach(KubeStorage::close);
         }
@@ -114,7 +114,7 @@ final class KubeProgressIT {
     private static Waits waits(Program program) {
         Random random = new Random(7);
         long[] nanos = new long[3 * SAMPLES];
-        ScheduledExecutorService asker = Executors.newSingleThreadScheduledExecutor();
+        ScheduledExecutorService principal = Executors.newSingleThreadScheduledExecutor();
         try (ProcessCluster cluster = ProcessCluster.of(program, 3);
                 KubeControllers controllers = KubeControllers.start(cluster, PODS)) {
             controllers.awaitMore(100);
@@ -125,7 +125,7 @@ final class KubeProgressIT {
                                 new KubeStorage(cluster.member((member + 1) % 3).endpoint());
                         KubeWatch stream = storage.watch()) {
                     stream.create(QUIET, 0, false);
-                    var asking = asker.scheduleAtFixedRate(
+                    var asking = principal.scheduleAtFixedRate(
                             stream::requestProgress, 0, ASKED_EVERY.toMillis(), TimeUnit.MILLISECONDS);
                     for (int i = 0; i < SAMPLES; i++) {
                         Eventually.pass(Duration.ofMillis(random.nextInt((int) ASKED_EVERY.toMillis())));
@@ -143,7 +143,7 @@ final class KubeProgressIT {
             cluster.passed();
             return Waits.of(nanos);
         } finally {
-            asker.shutdownNow();
+            principal.shutdownNow();
         }
     }
 }

@@ -6,7 +6,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Member;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,12 +52,12 @@ final class LeasesIT {
     void noLeaseSeemsToBeGoneWhileItsKeeperIsRebuilt() {
         leasesAfter(new Request.LeaseGrant(7, TTL_SECONDS));
         for (int i = 0; i < DEATHS; i++) {
-            cluster.kill(0, Victim.LEASE_MANAGER);
+            cluster.kill(0, ActorKind.LEASE_MANAGER);
             CompletableFuture<Outcome> listed = new CompletableFuture<>();
             member.leases(listed::complete);
             assertThat(ids(await(listed))).as("after death %d", i).containsExactly(7L);
         }
-        cluster.kill(0, Victim.LEASE_MANAGER);
+        cluster.kill(0, ActorKind.LEASE_MANAGER);
         CompletableFuture<Outcome> kept = new CompletableFuture<>();
         member.keepAlive(7, kept::complete);
         assertThat(await(kept))

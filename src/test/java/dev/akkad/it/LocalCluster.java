@@ -3,7 +3,7 @@ package dev.akkad.it;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.remote.ClusterNode;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ final class LocalCluster implements Members, AutoCloseable {
     }
 
     /** Kills one kind of actor of one member, as a bug would, and returns at once. */
-    void kill(int index, Victim victim) {
+    void kill(int index, ActorKind victim) {
         members.get(index).system().node().kill(victim);
     }
 

@@ -12,7 +12,7 @@ import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.node.MemberSystem;
-import dev.akkad.member.node.Surroundings;
+import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.RemoteSettings;
@@ -110,7 +110,7 @@ final class MortalCluster implements Members, AutoCloseable {
                 new MemberSettings.Timing(Duration.ofMillis(20), 3, 25, Duration.ofMinutes(10), LIMIT),
                 new MemberSettings.Limits(0, 1 << 20, 128, 100_000, 5_000, logBytesMax),
                 new MemberSettings.AutoCompaction(MemberSettings.AutoCompaction.Mode.REVISION, Integer.MAX_VALUE),
-                new MemberSettings.Upkeep(
+                new MemberSettings.Maintenance(
                         false, Duration.ofMillis(500), Duration.ZERO, 10, Duration.ofMillis(10), 0, Duration.ZERO),
                 AuthSettings.DEFAULT,
                 new MemberSettings.Reconfiguration(false, 1, false));
@@ -198,7 +198,7 @@ final class MortalCluster implements Members, AutoCloseable {
     private record Call(String kind, CompletableFuture<Outcome> answer) {}
 
     /** One member from its start to its end. */
-    private final class Incarnation implements Surroundings, Endpoint {
+    private final class Incarnation implements PortDecorator, Endpoint {
         private final int index;
         private final String name;
         private final CompletableFuture<String> end = new CompletableFuture<>();

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AnswerRoomTest {
     private static final int STEPS = 300;
 
-    private static ReadRoom room(long bytes) {
+    private static ReadBudget room(long bytes) {
         long[] left = {bytes};
-        return new ReadRoom() {
+        return new ReadBudget() {
             @Override
             public boolean take(long wanted) {
                 left[0] -= wanted;
@@ -39,7 +39,7 @@ final class AnswerRoomTest {
         for (int step = 0; step < STEPS; step++) {
             Request request = requests.next(answering.machine.revision());
             Applied told = answering.apply(request);
-            Applied untold = following.apply(request, ReadRoom.NOBODY);
+            Applied untold = following.apply(request, ReadBudget.NOBODY);
             Applied cut = narrow.apply(request, room(random.nextInt(600)));
             for (Applied other : List.of(untold, cut)) {
                 assertThat(other.events()).isEqualTo(told.events());
@@ -70,8 +70,8 @@ final class AnswerRoomTest {
         Request txn = MachineKit.txn(List.of(), ops, List.of());
 
         int before = kit.store.reads();
-        kit.apply(txn, ReadRoom.NOBODY);
-        kit.apply(new Request.DeleteRange(MachineKit.key("small"), true), ReadRoom.NOBODY);
+        kit.apply(txn, ReadBudget.NOBODY);
+        kit.apply(new Request.DeleteRange(MachineKit.key("small"), true), ReadBudget.NOBODY);
         assertThat(kit.store.reads()).isEqualTo(before);
 
         Applied cut = kit.apply(txn, room(25_000));

@@ -57,20 +57,20 @@ final class AuthKit {
         return new Permission(type, Bytes.utf8(key), Bytes.utf8(end));
     }
 
-    Asker user(String name) {
-        return new Asker(name, machine.accounts().revision());
+    Principal user(String name) {
+        return new Principal(name, machine.accounts().revision());
     }
 
-    Applied apply(Asker asker, Request request) {
-        Applied applied = machine.apply(++index, 1, asker, request);
+    Applied apply(Principal principal, Request request) {
+        Applied applied = machine.apply(++index, 1, principal, request);
         machine.applied();
         return applied;
     }
 
     /** As root while authentication is on, as anybody before; fails when it is refused. */
     Response root(Request request) {
-        Asker asker = machine.accounts().isEnabled() ? user("root") : Asker.NOBODY;
-        if (apply(asker, request).outcome() instanceof Outcome.Done done) {
+        Principal principal = machine.accounts().isEnabled() ? user("root") : Principal.NOBODY;
+        if (apply(principal, request).outcome() instanceof Outcome.Done done) {
             return done.response();
         }
         throw new AssertionError(request + " was refused");
@@ -78,10 +78,10 @@ final class AuthKit {
 
     /** Why a request is refused; null = it is carried out. */
     @Nullable
-    EtcdError refusal(Asker asker, Request request) {
+    EtcdError refusal(Principal principal, Request request) {
         Outcome outcome = Machine.isReadOnly(request)
-                ? machine.read(asker, request, ReadRoom.ENDLESS)
-                : apply(asker, request).outcome();
+                ? machine.read(principal, request, ReadBudget.ENDLESS)
+                : apply(principal, request).outcome();
         return outcome instanceof Outcome.Refused refused ? refused.error() : null;
     }
 

@@ -109,7 +109,8 @@ final class AuthRulesTest {
         assertThat(alice(new AuthRequest.RoleList())).isEqualTo(DENIED);
         assertThat(kit.refusal("root", new Request.Compact(2, false))).isNull();
         assertThat(kit.machine.refusal(kit.user("alice"), Privilege.ROOT)).isEqualTo(DENIED);
-        assertThat(kit.machine.refusal(kit.user("alice"), Privilege.SOMEBODY)).isNull();
+        assertThat(kit.machine.refusal(kit.user("alice"), Privilege.AUTHENTICATED))
+                .isNull();
     }
 
     @Test
@@ -140,16 +141,17 @@ final class AuthRulesTest {
                 new AuthRequest.UserGet(""),
                 new AuthRequest.RoleGet("r"),
                 new AuthRequest.UserList())) {
-            assertThat(kit.refusal(Asker.NOBODY, request)).as("%s", request).isEqualTo(EtcdError.USER_EMPTY);
+            assertThat(kit.refusal(Principal.NOBODY, request)).as("%s", request).isEqualTo(EtcdError.USER_EMPTY);
         }
-        assertThat(kit.refusal(Asker.NOBODY, new AuthRequest.Status())).isNull();
-        assertThat(kit.machine.refusal(Asker.NOBODY, Privilege.SOMEBODY)).isEqualTo(EtcdError.USER_EMPTY);
-        assertThat(kit.machine.watchRefusal(Asker.NOBODY, key("a"))).isEqualTo(EtcdError.USER_EMPTY);
+        assertThat(kit.refusal(Principal.NOBODY, new AuthRequest.Status())).isNull();
+        assertThat(kit.machine.refusal(Principal.NOBODY, Privilege.AUTHENTICATED))
+                .isEqualTo(EtcdError.USER_EMPTY);
+        assertThat(kit.machine.watchRefusal(Principal.NOBODY, key("a"))).isEqualTo(EtcdError.USER_EMPTY);
     }
 
     @Test
     void whoIsNoUserHasNoRights() {
-        Asker stranger = kit.user("stranger");
+        Principal stranger = kit.user("stranger");
 
         assertThat(kit.refusal(stranger, put("a", "1"))).isEqualTo(DENIED);
         assertThat(kit.refusal(stranger, new Request.LeaseGrant(7, 60))).isEqualTo(DENIED);
@@ -158,13 +160,13 @@ final class AuthRulesTest {
 
     @Test
     void whoWasLetInBeforeAChangeMustAskAgain() {
-        Asker before = kit.user("alice");
+        Principal before = kit.user("alice");
         kit.root(new AuthRequest.UserAdd("bob", AuthKit.HASH, false));
 
         assertThat(kit.refusal(before, put("a", "1"))).isEqualTo(EtcdError.AUTH_OLD_REVISION);
         assertThat(kit.refusal(before, MachineKit.get(key("a")))).isEqualTo(EtcdError.AUTH_OLD_REVISION);
         assertThat(kit.refusal("alice", put("a", "1"))).isNull();
-        assertThat(kit.refusal(new Asker("alice", before.authRevision() + 9), MachineKit.get(key("a"))))
+        assertThat(kit.refusal(new Principal("alice", before.authRevision() + 9), MachineKit.get(key("a"))))
                 .as("a token from the future cannot be judged here yet")
                 .isEqualTo(EtcdError.AUTH_OLD_REVISION);
     }
@@ -174,10 +176,10 @@ final class AuthRulesTest {
         kit.root(new Request.LeaseGrant(7, 60));
         kit.root(put("z", "1", 7));
 
-        assertThat(kit.refusal(Asker.SELF, MachineKit.get(key("z")))).isNull();
-        assertThat(kit.refusal(Asker.SELF, new Request.LeaseRevoke(7))).isNull();
-        assertThat(kit.refusal(Asker.SELF, new Request.Compact(2, false))).isNull();
-        assertThat(kit.refusal(Asker.NOBODY, new Request.PublishMember(1, "m", List.of())))
+        assertThat(kit.refusal(Principal.SELF, MachineKit.get(key("z")))).isNull();
+        assertThat(kit.refusal(Principal.SELF, new Request.LeaseRevoke(7))).isNull();
+        assertThat(kit.refusal(Principal.SELF, new Request.Compact(2, false))).isNull();
+        assertThat(kit.refusal(Principal.NOBODY, new Request.PublishMember(1, "m", List.of())))
                 .isNull();
     }
 

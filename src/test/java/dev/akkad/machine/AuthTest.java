@@ -18,7 +18,7 @@ final class AuthTest {
     private final AuthKit kit = new AuthKit();
 
     private @Nullable EtcdError refusal(Request request) {
-        return kit.refusal(kit.machine.accounts().isEnabled() ? kit.user("root") : Asker.NOBODY, request);
+        return kit.refusal(kit.machine.accounts().isEnabled() ? kit.user("root") : Principal.NOBODY, request);
     }
 
     private long revision() {
@@ -26,8 +26,8 @@ final class AuthTest {
     }
 
     private List<String> names(AuthRequest.Query query) {
-        Asker asker = kit.machine.accounts().isEnabled() ? kit.user("root") : Asker.NOBODY;
-        Outcome outcome = kit.machine.read(asker, query, ReadRoom.ENDLESS);
+        Principal principal = kit.machine.accounts().isEnabled() ? kit.user("root") : Principal.NOBODY;
+        Outcome outcome = kit.machine.read(principal, query, ReadBudget.ENDLESS);
         return ((Response.Names) ((Outcome.Done) outcome).response()).names();
     }
 
@@ -147,7 +147,7 @@ final class AuthTest {
     @Test
     void aTokenEndsWithTheIndexOfItsEntry() {
         kit.enabled();
-        Applied applied = kit.apply(Asker.NOBODY, new AuthRequest.Authenticate("alice", "abc"));
+        Applied applied = kit.apply(Principal.NOBODY, new AuthRequest.Authenticate("alice", "abc"));
         String token = ((Response.Authenticated) ((Outcome.Done) applied.outcome()).response()).token();
 
         assertThat(token).isEqualTo("abc." + kit.machine.appliedIndex());
@@ -167,7 +167,7 @@ final class AuthTest {
     @Test
     void whatEndsTokensSaysSo() {
         kit.enabled();
-        Asker root = kit.user("root");
+        Principal root = kit.user("root");
 
         assertThat(kit.apply(root, new AuthRequest.UserChangePassword("alice", HASH))
                         .authChanges())
@@ -229,7 +229,7 @@ final class AuthTest {
     void aRangeStillGoesThroughWhileAuthenticationIsOff() {
         kit.user("alice", "r");
 
-        assertThat(kit.refusal(Asker.NOBODY, MachineKit.put("z", "1"))).isNull();
-        assertThat(kit.refusal(Asker.NOBODY, MachineKit.get(key("z")))).isNull();
+        assertThat(kit.refusal(Principal.NOBODY, MachineKit.put("z", "1"))).isNull();
+        assertThat(kit.refusal(Principal.NOBODY, MachineKit.get(key("z")))).isNull();
     }
 }

@@ -34,8 +34,8 @@ final class MachineKit {
         return applied;
     }
 
-    Applied apply(Request request, ReadRoom room) {
-        Applied applied = machine.apply(++index, 1, Asker.NOBODY, request, room);
+    Applied apply(Request request, ReadBudget room) {
+        Applied applied = machine.apply(++index, 1, Principal.NOBODY, request, room);
         machine.applied();
         return applied;
     }

@@ -48,11 +48,11 @@ final class PublishedAuthBugsTest {
                         PutInTxnHalfSeen::new),
                 new Bug(
                         "CVE-2026-33413: leases granted to whoever comes",
-                        kit -> kit.refusal(Asker.NOBODY, new Request.LeaseGrant(9, 60)) == null,
+                        kit -> kit.refusal(Principal.NOBODY, new Request.LeaseGrant(9, 60)) == null,
                         OpenToAll::new),
                 new Bug(
                         "CVE-2026-33413: history compacted by whoever comes",
-                        kit -> kit.refusal(Asker.NOBODY, new Request.Compact(2, false)) == null,
+                        kit -> kit.refusal(Principal.NOBODY, new Request.Compact(2, false)) == null,
                         OpenToAll::new),
                 new Bug(
                         "CVE-2026-33413: history compacted by any user",
@@ -60,15 +60,15 @@ final class PublishedAuthBugsTest {
                         OpenToAll::new),
                 new Bug(
                         "CVE-2026-33413: alarms raised by whoever comes",
-                        kit -> kit.refusal(Asker.NOBODY, alarm(Request.Alarm.Action.ACTIVATE)) == null,
+                        kit -> kit.refusal(Principal.NOBODY, alarm(Request.Alarm.Action.ACTIVATE)) == null,
                         OpenToAll::new),
                 new Bug(
                         "CVE-2026-33413: alarms told to whoever comes",
-                        kit -> kit.refusal(Asker.NOBODY, alarm(Request.Alarm.Action.GET)) == null,
+                        kit -> kit.refusal(Principal.NOBODY, alarm(Request.Alarm.Action.GET)) == null,
                         OpenToAll::new),
                 new Bug(
                         "CVE-2026-33413: members told to whoever comes",
-                        kit -> kit.machine.refusal(Asker.NOBODY, Privilege.SOMEBODY) == null,
+                        kit -> kit.machine.refusal(Principal.NOBODY, Privilege.AUTHENTICATED) == null,
                         OpenToAll::new),
                 new Bug(
                         "GHSA-xg4h-6gfc-h4m8: a watch from one's only key onwards",
@@ -89,7 +89,7 @@ final class PublishedAuthBugsTest {
                 new Bug(
                         "what was proposed before rights were taken away is carried out after",
                         kit -> {
-                            Asker before = kit.user("alice");
+                            Principal before = kit.user("alice");
                             kit.root(new AuthRequest.UserAdd("eve", AuthKit.HASH, false));
                             return kit.refusal(before, put("a", "1")) == null;
                         },
@@ -135,8 +135,8 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError inTxn(Accounts accounts, Asker asker, Request.Op op) {
-            return op instanceof Request.Txn ? null : super.inTxn(accounts, asker, op);
+        EtcdError inTxn(Accounts accounts, Principal principal, Request.Op op) {
+            return op instanceof Request.Txn ? null : super.inTxn(accounts, principal, op);
         }
     }
 
@@ -147,10 +147,10 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError inTxn(Accounts accounts, Asker asker, Request.Op op) {
+        EtcdError inTxn(Accounts accounts, Principal principal, Request.Op op) {
             return super.inTxn(
                     accounts,
-                    asker,
+                    principal,
                     op instanceof Request.Put put ? put(put.key().utf8(), "") : op);
         }
 
@@ -166,25 +166,25 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError named(Accounts accounts, Asker asker) {
+        EtcdError named(Accounts accounts, Principal principal) {
             return null;
         }
 
         @Override
         @Nullable
-        EtcdError leaseGrant(Accounts accounts, Asker asker) {
+        EtcdError leaseGrant(Accounts accounts, Principal principal) {
             return null;
         }
 
         @Override
         @Nullable
-        EtcdError compact(Accounts accounts, Asker asker) {
+        EtcdError compact(Accounts accounts, Principal principal) {
             return null;
         }
 
         @Override
         @Nullable
-        EtcdError alarm(Accounts accounts, Asker asker, Request.Alarm alarm) {
+        EtcdError alarm(Accounts accounts, Principal principal, Request.Alarm alarm) {
             return null;
         }
     }
@@ -196,8 +196,9 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError watch(Accounts accounts, Asker asker, KeyRange range) {
-            return read(accounts, asker, range.isOpenEnded() ? key(range.key().utf8()) : range);
+        EtcdError watch(Accounts accounts, Principal principal, KeyRange range) {
+            return read(
+                    accounts, principal, range.isOpenEnded() ? key(range.key().utf8()) : range);
         }
     }
 
@@ -208,8 +209,8 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError hear(Accounts accounts, Asker asker, List<Bytes> keys) {
-            return somebody(accounts, asker);
+        EtcdError hear(Accounts accounts, Principal principal, List<Bytes> keys) {
+            return somebody(accounts, principal);
         }
     }
 
@@ -220,8 +221,8 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError leaseWrite(Accounts accounts, Asker asker, long leaseId) {
-            return somebody(accounts, asker);
+        EtcdError leaseWrite(Accounts accounts, Principal principal, long leaseId) {
+            return somebody(accounts, principal);
         }
     }
 
@@ -231,7 +232,7 @@ final class PublishedAuthBugsTest {
         }
 
         @Override
-        boolean isOld(Accounts accounts, Asker asker) {
+        boolean isOld(Accounts accounts, Principal principal) {
             return false;
         }
     }

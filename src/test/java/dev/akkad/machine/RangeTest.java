@@ -38,7 +38,8 @@ class RangeTest {
         assertThat(kit.machine.read(new Request.Range(ALL, 0, false, RangeOptions.DEFAULT), roomOf(two)))
                 .isEqualTo(new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE));
         assertThat(kit.machine.read(
-                        new Request.Range(key("a"), 0, false, RangeOptions.DEFAULT), roomOf(ReadRoom.OBJECT_BYTES + 2)))
+                        new Request.Range(key("a"), 0, false, RangeOptions.DEFAULT),
+                        roomOf(ReadBudget.OBJECT_BYTES + 2)))
                 .isInstanceOf(Outcome.Done.class);
         assertThat(kit.machine.read(
                         new Request.Txn(
@@ -47,8 +48,8 @@ class RangeTest {
                 .isEqualTo(new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE));
     }
 
-    private static ReadRoom roomOf(long bytes) {
-        return new ReadRoom() {
+    private static ReadBudget roomOf(long bytes) {
+        return new ReadBudget() {
             private long left = bytes;
 
             @Override

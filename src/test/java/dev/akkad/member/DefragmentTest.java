@@ -8,7 +8,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.node.MemberSystem;
-import dev.akkad.member.node.Surroundings;
+import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.DataDir;
@@ -34,7 +34,7 @@ final class DefragmentTest {
     private Path directory;
 
     /** The rewriting of the store begins, and ends when it is let. */
-    private static final class Slow implements Surroundings, MemberPorts.Reclaim {
+    private static final class Slow implements PortDecorator, MemberPorts.Reclaim {
         private final CountDownLatch begun = new CountDownLatch(1);
         private final CountDownLatch allowed = new CountDownLatch(1);
         private final CountDownLatch ended = new CountDownLatch(1);
@@ -42,7 +42,7 @@ final class DefragmentTest {
         @Override
         public MemberPorts ports(MemberPorts real) {
             return new MemberPorts(
-                    real.incoming(), real.stores(), this, real.cluster(), real.fatal(), real.interception());
+                    real.incoming(), real.stores(), this, real.cluster(), real.fatal(), real.behaviorDecorator());
         }
 
         @Override
@@ -60,7 +60,7 @@ final class DefragmentTest {
         }
     }
 
-    private MemberSystem start(Surroundings surroundings) throws IOException {
+    private MemberSystem start(PortDecorator portDecorator) throws IOException {
         String url = "http://127.0.0.1:" + Ports.free(1).get(0);
         MemberSettings settings = new MemberSettings(
                 "m1",
@@ -72,13 +72,13 @@ final class DefragmentTest {
                 new MemberSettings.Timing(Duration.ofMillis(20), 5, 50, Duration.ofMinutes(10), Duration.ofMillis(100)),
                 new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 16 << 20),
                 MemberSettings.AutoCompaction.OFF,
-                MemberSettings.Upkeep.DEFAULT,
+                MemberSettings.Maintenance.DEFAULT,
                 AuthSettings.DEFAULT,
                 MemberSettings.Reconfiguration.DEFAULT);
         DataDir data = DataDir.open(directory);
         data.found(new Identity(CLUSTER, MEMBER, "m1"));
         return MemberSystem.start(
-                settings, RemoteSettings.ofUrls(url, url), true, data, surroundings, (ending, reason) -> {});
+                settings, RemoteSettings.ofUrls(url, url), true, data, portDecorator, (ending, reason) -> {});
     }
 
     private static <T> T within(CompletableFuture<T> future) throws Exception {

@@ -54,7 +54,7 @@ public final class MemberContexts {
 
     private static MemberSettings settings(
             long memberId, AutoCompaction autoCompaction, MemberSettings.Reconfiguration reconfiguration) {
-        return settings(memberId, List.of(), autoCompaction, reconfiguration, MemberSettings.Upkeep.DEFAULT);
+        return settings(memberId, List.of(), autoCompaction, reconfiguration, MemberSettings.Maintenance.DEFAULT);
     }
 
     private static MemberSettings settings(
@@ -62,7 +62,7 @@ public final class MemberContexts {
             List<MemberInfo> founders,
             AutoCompaction autoCompaction,
             MemberSettings.Reconfiguration reconfiguration,
-            MemberSettings.Upkeep upkeep) {
+            MemberSettings.Maintenance upkeep) {
         return new MemberSettings(
                 "m",
                 Path.of("unused"),
@@ -95,7 +95,8 @@ public final class MemberContexts {
         return of(settings(memberId, AutoCompaction.OFF), sent, clock);
     }
 
-    public static MemberContext of(long memberId, List<PeerMessage> sent, Clock clock, MemberSettings.Upkeep upkeep) {
+    public static MemberContext of(
+            long memberId, List<PeerMessage> sent, Clock clock, MemberSettings.Maintenance upkeep) {
         return of(
                 settings(memberId, List.of(), AutoCompaction.OFF, MemberSettings.Reconfiguration.DEFAULT, upkeep),
                 sent,
@@ -109,7 +110,7 @@ public final class MemberContexts {
                 founders,
                 AutoCompaction.OFF,
                 MemberSettings.Reconfiguration.DEFAULT,
-                MemberSettings.Upkeep.DEFAULT);
+                MemberSettings.Maintenance.DEFAULT);
         return of(settings, sent, STANDING);
     }
 

@@ -3,7 +3,7 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.MemberRecord;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.remote.ClusterInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ final class ReplacementTest {
 
     @Test
     void theCommandsNameTheOthersTheMemberAndItsAddress() {
-        Roster.Answer roster = new Roster.Answer(
+        ClusterInfo.Answer roster = new ClusterInfo.Answer(
                 1, List.of(member(0xa1, "m1", false), member(0xa2, "m2", false), member(0xa3, "", false)));
 
         assertThat(Replacement.lines(roster, 0xa2, "m2"))
@@ -29,14 +29,14 @@ final class ReplacementTest {
 
     @Test
     void aLearnerComesBackAsOne() {
-        Roster.Answer roster = new Roster.Answer(1, List.of(member(1, "m1", false), member(2, "m2", true)));
+        ClusterInfo.Answer roster = new ClusterInfo.Answer(1, List.of(member(1, "m1", false), member(2, "m2", true)));
 
         assertThat(Replacement.lines(roster, 2, "m2").get(2)).endsWith(" --learner");
     }
 
     @Test
     void whoeverIsNoMemberIsToldNothing() {
-        assertThat(Replacement.lines(new Roster.Answer(1, List.of(member(1, "m1", false))), 2, "m2"))
+        assertThat(Replacement.lines(new ClusterInfo.Answer(1, List.of(member(1, "m1", false))), 2, "m2"))
                 .isEmpty();
     }
 }

@@ -8,10 +8,10 @@ import dev.akkad.Damage;
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Checkpoint;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Downgrade;
 import dev.akkad.machine.NewerProtocolException;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Request.Compare;
@@ -128,15 +128,15 @@ final class EntryCodecTest {
                 .build();
 
         assertThat(EntryCodec.decode(Bytes.wrap(entry.toByteArray())))
-                .isEqualTo(new EntryCodec.Decoded(REQUEST_ID, new Asker("root", 0), PUT));
+                .isEqualTo(new EntryCodec.Decoded(REQUEST_ID, new Principal("root", 0), PUT));
     }
 
     @Test
     void whoAsksComesBack() {
-        for (Asker asker : List.of(Asker.SELF, Asker.NOBODY, new Asker("alice", 7))) {
-            Bytes payload = EntryCodec.encode(REQUEST_ID, asker, PUT);
+        for (Principal principal : List.of(Principal.SELF, Principal.NOBODY, new Principal("alice", 7))) {
+            Bytes payload = EntryCodec.encode(REQUEST_ID, principal, PUT);
 
-            assertThat(EntryCodec.decode(payload)).isEqualTo(new EntryCodec.Decoded(REQUEST_ID, asker, PUT));
+            assertThat(EntryCodec.decode(payload)).isEqualTo(new EntryCodec.Decoded(REQUEST_ID, principal, PUT));
         }
     }
 

@@ -117,8 +117,8 @@ public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeB
             }
         }
 
-        private Strangers strangers() {
-            return Strangers.ID.get(materializer().system());
+        private PendingPeers strangers() {
+            return PendingPeers.ID.get(materializer().system());
         }
 
         private void deliver() {

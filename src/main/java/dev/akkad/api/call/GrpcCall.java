@@ -9,7 +9,7 @@ import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -83,11 +83,12 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return known;
     }
 
-    private Caller caller() {
+    private Credentials caller() {
         String token = transport.header("token");
         String name = transport.peerCommonName();
-        Caller caller = Caller.of(token == null ? transport.header("authorization") : token, name == null ? "" : name);
-        return caller == Caller.NOBODY && name != null ? Caller.NAMELESS : caller;
+        Credentials caller =
+                Credentials.of(token == null ? transport.header("authorization") : token, name == null ? "" : name);
+        return caller == Credentials.NOBODY && name != null ? Credentials.NAMELESS : caller;
     }
 
     public boolean isEnded() {

@@ -9,7 +9,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.mvcc.KeyRange;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -61,7 +61,7 @@ final class HealthChecks {
         Request.Range range = new Request.Range(ANY_KEY, 0, serializable, ONE_KEY);
         // Whoever probes has no token, and learns nothing but whether it works.
         loop.member()
-                .as(Caller.SELF)
+                .as(Credentials.SELF)
                 .submit(range, outcome -> loop.inbox().execute(() -> onResult.accept(failure(outcome))));
     }
 

@@ -50,8 +50,8 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
     private static final class VersionChosen extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object read) {
-            if (ctx.pipeline().get(Doorkeeper.UPGRADE) != null) {
-                ctx.pipeline().addBefore(Doorkeeper.UPGRADE, null, new NoUpgrade());
+            if (ctx.pipeline().get(ConnectionLimiter.UPGRADE) != null) {
+                ctx.pipeline().addBefore(ConnectionLimiter.UPGRADE, null, new NoUpgrade());
             }
             leave(ctx, read);
         }

@@ -118,7 +118,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     private void admit() {
         if (!isAdmitted) {
             isAdmitted = true;
-            Doorkeeper.admit(context.pipeline());
+            ConnectionLimiter.admit(context.pipeline());
         }
     }
 

@@ -19,12 +19,12 @@ import java.net.StandardSocketOptions;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The machine's best transport, with a {@link Doorkeeper} at every listener: Vert.x itself has no place for one. */
+/** The machine's best transport, with a {@link ConnectionLimiter} at every listener: Vert.x itself has no place for one. */
 public final class GuardedTransport implements io.vertx.core.transport.Transport {
     private final io.vertx.core.transport.Transport best;
     private final Transport guarded;
 
-    public GuardedTransport(Doorkeeper doorkeeper) {
+    public GuardedTransport(ConnectionLimiter doorkeeper) {
         io.vertx.core.transport.Transport nativeOne = io.vertx.core.transport.Transport.nativeTransport();
         best = nativeOne != null && nativeOne.available() ? nativeOne : NIO;
         guarded = new Guarded(best.implementation(), doorkeeper);
@@ -51,7 +51,7 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
     }
 
     /** All but the listeners is the transport's own. */
-    private record Guarded(Transport own, Doorkeeper doorkeeper) implements Transport {
+    private record Guarded(Transport own, ConnectionLimiter doorkeeper) implements Transport {
         @Override
         public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
             ChannelFactory<? extends ServerChannel> factory = own.serverChannelFactory(domainSocket);

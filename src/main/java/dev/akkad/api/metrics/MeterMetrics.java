@@ -1,8 +1,8 @@
 package dev.akkad.api.metrics;
 
-import static dev.akkad.api.metrics.Families.AS_IT_IS;
-import static dev.akkad.api.metrics.Families.MILLISECONDS;
-import static dev.akkad.api.metrics.Families.SECONDS;
+import static dev.akkad.api.metrics.MetricFamilies.AS_IT_IS;
+import static dev.akkad.api.metrics.MetricFamilies.MILLISECONDS;
+import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
 
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.KeyMeters;
@@ -18,9 +18,9 @@ import java.util.Map;
 
 /** What a member counts, under etcd's names, and under {@code akkad_} where etcd has none. */
 final class MeterMetrics {
-    private final Families families;
+    private final MetricFamilies families;
 
-    MeterMetrics(Families families) {
+    MeterMetrics(MetricFamilies families) {
         this.families = families;
     }
 

@@ -41,7 +41,7 @@ public final class Metrics {
     private static final int NANOS_PER_MILLI = 1_000_000;
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
-    private final Families families = new Families(registry);
+    private final MetricFamilies families = new MetricFamilies(registry);
     private final Options options;
     private final Counter clientRequests;
     private final LongAdder received = new LongAdder();
@@ -89,7 +89,7 @@ public final class Metrics {
         features = families.gauge("etcd_server_feature_enabled", "Whether a feature gate is open.", "name", "stage");
         runtime = new RuntimeMetrics(registry, families);
         scrapes();
-        StillMetrics.register(families);
+        PlaceholderMetrics.register(families);
     }
 
     private static Distribution latencies() {
@@ -108,13 +108,13 @@ public final class Metrics {
             families.histograms(
                     "grpc_server_handling_seconds",
                     "Seconds until a call was answered.",
-                    Families.SECONDS,
+                    MetricFamilies.SECONDS,
                     () -> byMethod(method, handling.all()));
         }
         families.histograms(
                 "etcd_server_request_duration_seconds",
                 "Seconds until a request was answered.",
-                Families.SECONDS,
+                MetricFamilies.SECONDS,
                 () -> bySuccess(succeeded.all(), failed.all()));
         families.counter(
                 "etcd_server_learner_promote_successes", "Learners that became voters.", promotions.successes());

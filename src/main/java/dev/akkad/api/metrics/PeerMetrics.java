@@ -1,6 +1,6 @@
 package dev.akkad.api.metrics;
 
-import static dev.akkad.api.metrics.Families.SECONDS;
+import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
 
 import dev.akkad.member.meter.PeerMeters;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -10,11 +10,11 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 /** {@code etcd_network_*} between members. */
 final class PeerMetrics {
     private final PrometheusRegistry registry;
-    private final Families families;
+    private final MetricFamilies families;
     private final String self;
 
     /** @param self this member's id in hexadecimal */
-    PeerMetrics(PrometheusRegistry registry, Families families, String self) {
+    PeerMetrics(PrometheusRegistry registry, MetricFamilies families, String self) {
         this.registry = registry;
         this.families = families;
         this.self = self;

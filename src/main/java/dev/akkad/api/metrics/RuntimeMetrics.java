@@ -23,19 +23,19 @@ public final class RuntimeMetrics {
     private static final int PAUSE_BUCKETS = 14;
 
     private final PrometheusRegistry registry;
-    private final Families families;
+    private final MetricFamilies families;
     private final Distributions gcPauses =
             new Distributions(() -> Distribution.doubling(FIRST_PAUSE_NANOS, PAUSE_BUCKETS));
     private final AtomicBoolean isRegistered = new AtomicBoolean();
     private final AtomicBoolean isListening = new AtomicBoolean();
 
-    RuntimeMetrics(PrometheusRegistry registry, Families families) {
+    RuntimeMetrics(PrometheusRegistry registry, MetricFamilies families) {
         this.registry = registry;
         this.families = families;
         families.histograms(
                 "akkad_gc_pause_seconds",
                 "Seconds for which the collector of garbage stopped everything.",
-                Families.SECONDS,
+                MetricFamilies.SECONDS,
                 "gc",
                 gcPauses::all);
     }

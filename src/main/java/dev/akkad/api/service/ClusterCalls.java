@@ -102,7 +102,7 @@ public final class ClusterCalls {
         boolean linearizable = MemberListRequest.parseFrom(message).getLinearizable();
         call.member()
                 .authorize(
-                        Privilege.SOMEBODY,
+                        Privilege.AUTHENTICATED,
                         call.reply((same, allowed) -> memberList(same, linearizable), Response.class));
     }
 

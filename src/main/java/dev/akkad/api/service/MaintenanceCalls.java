@@ -23,7 +23,7 @@ public final class MaintenanceCalls {
 
     /** From the member's own picture: never waits for anybody. */
     public static void status(GrpcCall call, byte[] emptyMessage) {
-        call.member().authorize(Privilege.SOMEBODY, call.reply((same, allowed) -> status(same), Response.class));
+        call.member().authorize(Privilege.AUTHENTICATED, call.reply((same, allowed) -> status(same), Response.class));
     }
 
     private static void status(GrpcCall call) {

@@ -5,8 +5,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * {@code Maintenance/Snapshot}: the store as a database file of etcd's in blobs of 32 KiB at most, then its SHA-256
  * (semantics 15). Read as fast as the client takes it.
  */
-public final class SnapshotCall implements ExportListener {
+public final class SnapshotCall implements SnapshotStreamListener {
     static final int BLOB_BYTES_MAX = 32 * 1024;
 
     private final GrpcCall call;
     /** Used by the thread that reads, and after the last piece by the loop. */
     private final MessageDigest sha = sha256();
 
-    private @Nullable Export export;
+    private @Nullable SnapshotStream export;
     private String version = "";
     private long remaining;
     private ByteString piece = ByteString.EMPTY;
@@ -34,7 +34,7 @@ public final class SnapshotCall implements ExportListener {
 
     public static void open(GrpcCall call, byte[] emptyMessage) {
         SnapshotCall snapshot = new SnapshotCall(call);
-        Export opened = call.member().export(snapshot);
+        SnapshotStream opened = call.member().openSnapshotStream(snapshot);
         snapshot.export = opened;
         call.onEnd(opened::close);
     }
@@ -71,7 +71,7 @@ public final class SnapshotCall implements ExportListener {
     }
 
     private void next() {
-        Export open = export;
+        SnapshotStream open = export;
         if (open != null && !call.isEnded()) {
             open.next();
         }

@@ -1,18 +1,18 @@
 package dev.akkad.member.auth;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Principal;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out who calls. From any thread. */
 public final class Identities {
-    /** @param error not null: nobody we know; then {@code asker} means nothing */
-    public record Identity(Asker asker, @Nullable EtcdError error) {
-        private static final Identity NOBODY = new Identity(Asker.NOBODY, null);
-        private static final Identity SELF = new Identity(Asker.SELF, null);
-        private static final Identity UNKNOWN = new Identity(Asker.NOBODY, EtcdError.INVALID_TOKEN);
+    /** @param error not null: nobody we know; then {@code principal} means nothing */
+    public record Identity(Principal principal, @Nullable EtcdError error) {
+        private static final Identity NOBODY = new Identity(Principal.NOBODY, null);
+        private static final Identity SELF = new Identity(Principal.SELF, null);
+        private static final Identity UNKNOWN = new Identity(Principal.NOBODY, EtcdError.INVALID_TOKEN);
     }
 
     private static final long NO_INDEX = -1;
@@ -41,8 +41,8 @@ public final class Identities {
     }
 
     /** Who calls, as far as it matters: while authentication is off, nobody does. */
-    public Identity of(Caller caller, Accounts accounts) {
-        if (caller == Caller.SELF) {
+    public Identity of(Credentials caller, Accounts accounts) {
+        if (caller == Credentials.SELF) {
             return Identity.SELF;
         }
         if (!accounts.isEnabled()) {
@@ -50,29 +50,30 @@ public final class Identities {
         }
         String token = caller.token();
         if (token == null) {
-            return caller == Caller.NOBODY
+            return caller == Credentials.NOBODY
                     ? Identity.NOBODY
-                    : new Identity(new Asker(caller.commonName(), accounts.revision()), null);
+                    : new Identity(new Principal(caller.commonName(), accounts.revision()), null);
         }
-        Asker asker = settings.jwt().isPresent() ? ofJwt(settings.jwt().get(), token) : ofToken(token, accounts);
-        return asker == null ? Identity.UNKNOWN : new Identity(asker, null);
+        Principal principal =
+                settings.jwt().isPresent() ? ofJwt(settings.jwt().get(), token) : ofToken(token, accounts);
+        return principal == null ? Identity.UNKNOWN : new Identity(principal, null);
     }
 
-    private @Nullable Asker ofToken(String token, Accounts accounts) {
+    private @Nullable Principal ofToken(String token, Accounts accounts) {
         String user = tokens.use(token);
-        return user == null ? null : new Asker(user, accounts.revision());
+        return user == null ? null : new Principal(user, accounts.revision());
     }
 
-    private @Nullable Asker ofJwt(Jwt jwt, String token) {
+    private @Nullable Principal ofJwt(Jwt jwt, String token) {
         Jwt.Claims claims = jwt.verify(token, wallSeconds.getAsLong());
         // Revision 0 and below stand for nobody and for the cluster itself; no key gives these rights.
         return claims == null || claims.user().isEmpty() || claims.revision() <= 0
                 ? null
-                : new Asker(claims.user(), claims.revision());
+                : new Principal(claims.user(), claims.revision());
     }
 
     /** Whether the caller's simple token was issued by an entry that is not applied here yet. */
-    public boolean isAhead(Caller caller, long appliedIndex) {
+    public boolean isAhead(Credentials caller, long appliedIndex) {
         String token = caller.token();
         return token != null && settings.jwt().isEmpty() && index(token) > appliedIndex;
     }

@@ -9,7 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Defect;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.codec.PeerCodec;
@@ -131,7 +131,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
         if (answer.started()) {
             String id = Long.toHexString(env.settings().memberId());
             guardian.tell(new GuardianCommand.Fatal(
-                    Ending.FORGOTTEN, "member " + id + " has already been bootstrapped", null));
+                    ExitReason.FORGOTTEN, "member " + id + " has already been bootstrapped", null));
             return Behaviors.empty(); // the guardian ends the member
         }
         silent.remove(answer.from());

@@ -3,7 +3,7 @@ package dev.akkad.member.consensus;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Defect;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Raft;
@@ -46,14 +46,16 @@ final class LostProposals {
             return false;
         }
         settledTerm = term;
-        SortedMap<Long, Pending.Handed> missing = inFlight.pending.handedBefore(term);
+        SortedMap<Long, PendingRequests.Handed> missing = inFlight.pending.handedBefore(term);
         // Where the log does not reach back far enough, a snapshot may hold what was proposed.
         missing.values().removeIf(handed -> handed.after() + 1 < raft.firstIndex());
         if (missing.isEmpty()) {
             return false;
         }
-        long from =
-                missing.values().stream().mapToLong(Pending.Handed::after).min().orElse(committed);
+        long from = missing.values().stream()
+                .mapToLong(PendingRequests.Handed::after)
+                .min()
+                .orElse(committed);
         for (Entry entry : raft.slice(from + 1, committed, Long.MAX_VALUE)) {
             if (entry.kind() == Entry.Kind.COMMAND && !entry.data().isEmpty()) {
                 missing.remove(EntryCodec.requestId(entry.data()));

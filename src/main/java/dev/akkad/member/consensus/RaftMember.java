@@ -15,7 +15,7 @@ import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Identities;
@@ -47,8 +47,8 @@ import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.supervision.Supervision;
@@ -133,7 +133,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final Transfers transfers = new Transfers();
     private final LeaderProofs proofs = new LeaderProofs();
     private final LostProposals lost;
-    private final LostPromises promises;
+    private final LogLossDetector promises;
     private final SnapshotAdoption adoption;
 
     private boolean hasTicked;
@@ -207,7 +207,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.leadership = new LeadershipLog(env, raftState, machineState, guardian);
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
         this.lost = new LostProposals(inFlight);
-        this.promises = new LostPromises(guardian);
+        this.promises = new LogLossDetector(guardian);
         this.adoption = new SnapshotAdoption(guardian);
         // Fixed delay: after a long pause a burst of ticks would look like a lost leader.
         timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.timing().tick());
@@ -321,7 +321,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         List<Proposal> taken = inFlight.proposals.take(
                 env.settings().limits().queues().batchBytes(),
                 p -> p.payload().length(),
-                p -> inFlight.pending.handOver(new Pending.Handed(p, raft.term(), raft.committed())));
+                p -> inFlight.pending.handOver(new PendingRequests.Handed(p, raft.term(), raft.committed())));
         if (!taken.isEmpty()) {
             perform(raft.step(
                     new Input.Propose(taken.stream().map(Proposal::payload).toList())));
@@ -578,7 +578,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
      */
     static Behavior<RaftCommand> journalStopped(ActorRef<GuardianCommand> guardian, Terminated stopped) {
         if (stopped instanceof ChildFailed failed && RaftJournal.isWriteFailure(failed.getCause())) {
-            guardian.tell(new GuardianCommand.Fatal(Ending.DISK, "cannot write the journal", failed.getCause()));
+            guardian.tell(new GuardianCommand.Fatal(ExitReason.DISK, "cannot write the journal", failed.getCause()));
             return Behaviors.empty();
         }
         throw new IllegalStateException(

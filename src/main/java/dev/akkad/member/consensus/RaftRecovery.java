@@ -5,14 +5,14 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Defect;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
-import dev.akkad.raft.LoneCluster;
+import dev.akkad.raft.ForceNewCluster;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import java.util.List;
@@ -62,8 +62,8 @@ final class RaftRecovery {
                         return persisting(guardian, () -> running.apply(log));
                     }
                     if (message.reply() instanceof JournalReply.Damaged damaged) {
-                        guardian.tell(
-                                new GuardianCommand.Fatal(Ending.DISK, "journal damaged: " + damaged.reason(), null));
+                        guardian.tell(new GuardianCommand.Fatal(
+                                ExitReason.DISK, "journal damaged: " + damaged.reason(), null));
                         return Behaviors.empty(); // the guardian ends the member
                     }
                     return Behaviors.same(); // meant for a former life: its sequences mean nothing here
@@ -80,7 +80,7 @@ final class RaftRecovery {
         if (!raftState.isForcedAlone) {
             return List.of();
         }
-        List<RaftEvent> events = LoneCluster.events(log, env.settings().memberId());
+        List<RaftEvent> events = ForceNewCluster.events(log, env.settings().memberId());
         LOG.warn("forcing a cluster of this member alone; others before: {}", log.membership());
         return events;
     }

@@ -2,7 +2,7 @@ package dev.akkad.member.keyspace;
 
 import dev.akkad.base.Defect;
 import dev.akkad.machine.Outcome;
-import dev.akkad.machine.ReadRoom;
+import dev.akkad.machine.ReadBudget;
 import dev.akkad.machine.Request;
 import dev.akkad.member.state.InFlight;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ final class AnswerBatch implements AutoCloseable {
 
     private final InFlight inFlight;
     private final List<Answer> answers;
-    private final List<ReadRoom> rooms = new ArrayList<>();
+    private final List<ReadBudget> rooms = new ArrayList<>();
 
     AnswerBatch(InFlight inFlight, int entries) {
         this.inFlight = inFlight;
@@ -25,17 +25,17 @@ final class AnswerBatch implements AutoCloseable {
     }
 
     /** What may be read to answer a request: nothing when nobody waits here, as on followers and in a replay. */
-    ReadRoom room(long id, Request request) {
+    ReadBudget room(long id, Request request) {
         if (request instanceof Request.Put put && !put.prevKv()) {
-            return ReadRoom.NOBODY; // as nearly always: its answer tells nothing
+            return ReadBudget.NOBODY; // as nearly always: its answer tells nothing
         }
         if (Defect.ANSWER_UNBOUNDED.isOn()) {
-            return ReadRoom.ENDLESS;
+            return ReadBudget.ENDLESS;
         }
         if (!inFlight.pending.isWanted(id)) {
-            return ReadRoom.NOBODY;
+            return ReadBudget.NOBODY;
         }
-        ReadRoom room = inFlight.answers.loan(request);
+        ReadBudget room = inFlight.answers.loan(request);
         rooms.add(room);
         return room;
     }
@@ -50,6 +50,6 @@ final class AnswerBatch implements AutoCloseable {
 
     @Override
     public void close() {
-        rooms.forEach(ReadRoom::giveBack);
+        rooms.forEach(ReadBudget::giveBack);
     }
 }

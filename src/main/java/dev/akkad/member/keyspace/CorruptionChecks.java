@@ -13,7 +13,7 @@ import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.machine.StateHash;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.codec.PeerCodec;
@@ -158,7 +158,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         this.raiseCorrupt = raiseCorrupt;
         this.timers = timers;
         this.self = env.settings().memberId();
-        MemberSettings.Upkeep upkeep = env.settings().upkeep();
+        MemberSettings.Maintenance upkeep = env.settings().upkeep();
         repeat(Timer.COMPARE, upkeep.compareEvery());
         repeat(Timer.COMPARE_COMPACTIONS, upkeep.compareCompactionsEvery());
     }
@@ -367,7 +367,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         HashVerdict verdict = verdict(of, round);
         if (verdict.isSuspect(self)) {
             guardian.tell(new GuardianCommand.Fatal(
-                    Ending.REFUSED, Long.toHexString(self) + " found data inconsistency with peers", null));
+                    ExitReason.REFUSED, Long.toHexString(self) + " found data inconsistency with peers", null));
             return;
         }
         passed(of, verdict.compared());

@@ -20,7 +20,7 @@ import dev.akkad.machine.NewerProtocolException;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Identities;
@@ -46,13 +46,13 @@ import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.MemberRecords;
-import dev.akkad.member.state.Opening;
 import dev.akkad.member.state.RaftState;
+import dev.akkad.member.state.StartupGate;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.HubStarted;
 import dev.akkad.member.watch.SessionsCommand;
+import dev.akkad.member.watch.WatchCommandQueue;
 import dev.akkad.member.watch.WatchHub;
-import dev.akkad.member.watch.WatchLane;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.store.CheckpointStore;
@@ -112,7 +112,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             ActorRef<GuardianCommand> guardian,
             MemberPorts.StoreSource stores,
             Readers readers,
-            WatchLane watches,
+            WatchCommandQueue watches,
             ActorRef<LeaseCommand> leases,
             ActorRef<ReclaimCommand> reclaimer,
             ActorRef<CheckCommand> checks,
@@ -127,14 +127,14 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             MachineState machineState,
             InFlight inFlight,
             Identities identities,
-            Opening opening,
+            StartupGate opening,
             MaintenanceQueues maintenance) {}
 
     private final MemberEnvironment env;
     private final MachineState machineState;
     private final InFlight inFlight;
     private final Identities identities;
-    private final Opening opening;
+    private final StartupGate opening;
     private final MaintenanceQueues maintenance;
     private final Parts parts;
     private final ActorRef<GuardianCommand> guardian;
@@ -145,7 +145,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private final Readers readers;
     private final ApplyMeter meter;
     private final Machine machine;
-    private final Upkeeper upkeep;
+    private final StoreMaintenance upkeep;
     private @Nullable WatchHub hub;
     private ActorRef<RaftCommand> raft;
     private boolean serving;
@@ -159,7 +159,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 return new KeyspaceActor(context, timers, shared, parts, openStore(shared, parts));
             } catch (IOException | UncheckedIOException e) {
                 parts.guardian()
-                        .tell(new GuardianCommand.Fatal(Ending.DISK, "cannot open the store: " + e.getMessage(), e));
+                        .tell(new GuardianCommand.Fatal(
+                                ExitReason.DISK, "cannot open the store: " + e.getMessage(), e));
                 return Behaviors.empty();
             } catch (NewerProtocolException e) {
                 return endedBy(e, parts);
@@ -170,7 +171,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     /** It would differ from the others if it left out what it cannot read, and fail for ever if it tried again. */
     private static Behavior<KeyspaceCommand> endedBy(NewerProtocolException unknown, Parts parts) {
         parts.guardian()
-                .tell(new GuardianCommand.Fatal(Ending.REFUSED, "cannot read the log: " + unknown.getMessage(), null));
+                .tell(new GuardianCommand.Fatal(
+                        ExitReason.REFUSED, "cannot read the log: " + unknown.getMessage(), null));
         return Behaviors.empty();
     }
 
@@ -231,7 +233,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                         StoreWriter.create(batches, context.getSelf(), guardian),
                         DispatcherSelector.fromConfig("akkad.blocking-dispatcher"));
         this.raft = context.getSystem().deadLetters().unsafeUpcast();
-        this.upkeep = new Upkeeper(maintenance, parts, machine, store, batches, context.getSelf());
+        this.upkeep = new StoreMaintenance(maintenance, parts, machine, store, batches, context.getSelf());
         timers.startTimerWithFixedDelay(Seal.INSTANCE, STORE_INTERVAL);
         context.getSelf().tell(CompactSome.INSTANCE);
         maintenance.defragments.forEach(id -> context.getSelf().tell(new Defragment(id)));
@@ -335,7 +337,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         }
         meter.endBatch();
         machine.applied();
-        // Before the index is published: from then on MembershipDesk believes the refusal of a repeated request.
+        // Before the index is published: from then on MembershipChangeForwarder believes the refusal of a repeated
+        // request.
         changes.forEach(change -> inFlight.changes.complete(change.id(), change.outcome()));
         announce(leaseChanges, !changes.isEmpty());
         answers.send();
@@ -370,7 +373,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         Applied applied = machine.apply(
                 entry.index(),
                 entry.term(),
-                command.asker(),
+                command.principal(),
                 command.request(),
                 answers.room(command.requestId(), command.request()));
         meter.after(command.requestId(), command.request(), applied);

@@ -4,9 +4,9 @@ import akka.actor.typed.ActorRef;
 import dev.akkad.lease.Checkpoint;
 import dev.akkad.lease.CheckpointPlan;
 import dev.akkad.lease.LeaseClock;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.member.Reply;
@@ -16,7 +16,7 @@ import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.wire.EntryCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -159,8 +159,8 @@ final class LeaseCheckpointer {
                 manager.tell(cleared);
             }
         };
-        if (inFlight.pending.register(
-                new Pending.Waiting(id, Pending.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
+        if (inFlight.pending.register(new PendingRequests.Waiting(
+                id, PendingRequests.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
             List<Checkpoint> clearings = ids.stream().map(Checkpoint::clearing).toList();
             propose(id, new Request.LeaseCheckpoint(machineState.appliedIndex, clearings));
         }
@@ -185,6 +185,6 @@ final class LeaseCheckpointer {
     }
 
     private void propose(long id, Request request) {
-        raft.tell(new RaftCommand.ProposeInTerm(kept.term, List.of(EntryCodec.encode(id, Asker.SELF, request))));
+        raft.tell(new RaftCommand.ProposeInTerm(kept.term, List.of(EntryCodec.encode(id, Principal.SELF, request))));
     }
 }

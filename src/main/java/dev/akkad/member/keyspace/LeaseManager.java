@@ -12,15 +12,15 @@ import dev.akkad.base.Defect;
 import dev.akkad.lease.HeardTime;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.LeaseClock;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Reply;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -40,8 +40,8 @@ import dev.akkad.member.state.LeaderProof;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.wire.EntryCodec;
@@ -292,11 +292,11 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         Reply<Outcome> reply = outcome ->
                 self.tell(new Confirmed(barrier, from, command, asked, inTime, outcome instanceof Outcome.Done));
         barriers.add(barrier);
-        if (inFlight.pending.register(
-                new Pending.Waiting(barrier, Pending.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
+        if (inFlight.pending.register(new PendingRequests.Waiting(
+                barrier, PendingRequests.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
             LeaderProof proof = new LeaderProof(renewed, isKnown);
             inFlight.reads.offer(
-                    new PendingRead(barrier, null, Caller.NOBODY, proof),
+                    new PendingRead(barrier, null, Credentials.NOBODY, proof),
                     () -> raft.tell(RaftCommand.DrainReads.INSTANCE));
         }
     }
@@ -459,7 +459,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             for (long id : clock.expired(
                     now(), REVOKES_MAX, lease -> renewing.containsKey(lease) || checkpoints.isHeld(lease))) {
                 unfinished.revoking(term, id);
-                revokes.add(EntryCodec.encode(env.nextId(), Asker.SELF, new Request.LeaseRevoke(id)));
+                revokes.add(EntryCodec.encode(env.nextId(), Principal.SELF, new Request.LeaseRevoke(id)));
             }
             if (!revokes.isEmpty()) {
                 env.meters().leases().expired.add(revokes.size());
@@ -473,9 +473,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private void endAsDeposed() {
         for (long id : clock.expired(now(), REVOKES_MAX, id -> false)) {
             long request = env.nextId();
-            Bytes revoke = EntryCodec.encode(request, Asker.SELF, new Request.LeaseRevoke(id));
-            inFlight.pending.register(new Pending.Waiting(
-                    request, Pending.Kind.PROPOSAL, env.clock().monotonicMillis(), outcome -> {}));
+            Bytes revoke = EntryCodec.encode(request, Principal.SELF, new Request.LeaseRevoke(id));
+            inFlight.pending.register(new PendingRequests.Waiting(
+                    request, PendingRequests.Kind.PROPOSAL, env.clock().monotonicMillis(), outcome -> {}));
             inFlight.proposals.offer(new Proposal(request, revoke), () -> raft.tell(RaftCommand.Drain.INSTANCE));
         }
     }

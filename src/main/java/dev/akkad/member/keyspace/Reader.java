@@ -140,7 +140,7 @@ public final class Reader {
         }
         AnswerMemory.Loan loan = inFlight.answers.loan(request);
         try {
-            return machine.read(identity.asker(), request, loan);
+            return machine.read(identity.principal(), request, loan);
         } finally {
             loan.giveBack(); // who is answered takes what it keeps, and may be refused it
         }

@@ -5,8 +5,8 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import dev.akkad.machine.Request;
 import dev.akkad.member.protocol.ReadWork;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.supervision.Supervision;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +27,13 @@ public final class Readers {
     private static final DispatcherSelector POINT = DispatcherSelector.fromConfig("akkad.point-dispatcher");
     private static final DispatcherSelector READ = DispatcherSelector.fromConfig("akkad.read-dispatcher");
 
-    private final ReaderLane points;
-    private final List<ReaderLane> lists;
-    private final ReaderLane hashes;
-    private final Pending pending;
+    private final ReaderQueue points;
+    private final List<ReaderQueue> lists;
+    private final ReaderQueue hashes;
+    private final PendingRequests pending;
     private final AtomicInteger turn = new AtomicInteger();
 
-    Readers(ReaderLane points, List<ReaderLane> lists, ReaderLane hashes, Pending pending) {
+    Readers(ReaderQueue points, List<ReaderQueue> lists, ReaderQueue hashes, PendingRequests pending) {
         this.points = points;
         this.lists = List.copyOf(lists);
         this.hashes = hashes;
@@ -42,18 +42,18 @@ public final class Readers {
 
     /** Starts the readers as children of {@code context}; {@code lanes} keeps their queues by name. */
     public static Readers spawn(
-            ActorContext<?> context, Reader.Shared shared, Map<String, ReaderLane> lanes, Supervision supervision) {
-        BiFunction<String, Props, ReaderLane> start = (name, props) -> {
-            ReaderLane lane = lanes.computeIfAbsent(name, unused -> new ReaderLane());
+            ActorContext<?> context, Reader.Shared shared, Map<String, ReaderQueue> lanes, Supervision supervision) {
+        BiFunction<String, Props, ReaderQueue> start = (name, props) -> {
+            ReaderQueue lane = lanes.computeIfAbsent(name, unused -> new ReaderQueue());
             lane.servedBy(supervision.spawn(context, name, lane.reader(shared), props));
             return lane;
         };
-        List<ReaderLane> lists = new ArrayList<>();
+        List<ReaderQueue> lists = new ArrayList<>();
         for (int i = 0; i < LISTS; i++) {
             lists.add(start.apply("reader-" + i, READ));
         }
-        ReaderLane hashes = start.apply("reader-hashes", READ);
-        ReaderLane points = start.apply("reader-points", POINT);
+        ReaderQueue hashes = start.apply("reader-hashes", READ);
+        ReaderQueue points = start.apply("reader-points", POINT);
         return new Readers(points, lists, hashes, shared.inFlight().pending);
     }
 

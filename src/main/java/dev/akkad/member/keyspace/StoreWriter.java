@@ -6,7 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Defect;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.store.level.NoSpaceException;
@@ -63,7 +63,7 @@ final class StoreWriter {
             context.getLog().warn("store waits for space: {}", e.getMessage());
             timers.startSingleTimer(Write.NOW, SPACE_RETRY);
         } catch (IOException e) {
-            guardian.tell(new GuardianCommand.Fatal(Ending.DISK, "cannot write the store: " + e.getMessage(), e));
+            guardian.tell(new GuardianCommand.Fatal(ExitReason.DISK, "cannot write the store: " + e.getMessage(), e));
         }
         return Behaviors.same();
     }

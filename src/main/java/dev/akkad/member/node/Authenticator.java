@@ -3,14 +3,14 @@ package dev.akkad.member.node;
 import dev.akkad.auth.Accounts;
 import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Reply;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.member.auth.Passwords;
@@ -60,7 +60,7 @@ final class Authenticator {
         this.nobodysHash = Passwords.unmatched(identities.settings().bcryptCost());
     }
 
-    void addUser(Caller caller, String name, String password, boolean noPassword, Reply<Outcome> reply) {
+    void addUser(Credentials caller, String name, String password, boolean noPassword, Reply<Outcome> reply) {
         if (noPassword) {
             node.submit(caller, new AuthRequest.UserAdd(name, Bytes.EMPTY, true), reply);
         } else {
@@ -68,7 +68,7 @@ final class Authenticator {
         }
     }
 
-    void changePassword(Caller caller, String name, String password, Reply<Outcome> reply) {
+    void changePassword(Credentials caller, String name, String password, Reply<Outcome> reply) {
         hash(password, reply, hash -> node.submit(caller, new AuthRequest.UserChangePassword(name, hash), reply));
     }
 
@@ -144,7 +144,7 @@ final class Authenticator {
 
     private void issue(Machine machine, Accounts accounts, User user, Reply<Outcome> reply) {
         if (identities.settings().jwt().isEmpty()) {
-            node.propose(machine, Asker.NOBODY, new AuthRequest.Authenticate(user.name(), letters()), reply);
+            node.propose(machine, Principal.NOBODY, new AuthRequest.Authenticate(user.name(), letters()), reply);
             return;
         }
         Jwt jwt = identities.settings().jwt().get();

@@ -1,16 +1,16 @@
 package dev.akkad.member.node;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.member.WatchStream;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.Opening;
+import dev.akkad.member.state.StartupGate;
 import dev.akkad.member.watch.SessionCommand;
 import dev.akkad.member.watch.WatchPermit;
 import dev.akkad.member.watch.WatchStreamHandle;
@@ -30,8 +30,8 @@ final class GuardedWatch implements WatchStream {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final Identities identities;
-    private final Opening opening;
-    private final Caller caller;
+    private final StartupGate opening;
+    private final Credentials caller;
     private final WatchStreamHandle session;
     /** What a client may ask for while it cannot be known yet. */
     private static final int WAITING_MAX = 100_000;
@@ -47,8 +47,8 @@ final class GuardedWatch implements WatchStream {
             MachineState machineState,
             InFlight inFlight,
             Identities identities,
-            Opening opening,
-            Caller caller,
+            StartupGate opening,
+            Credentials caller,
             WatchStreamHandle session) {
         this.node = node;
         this.machineState = machineState;
@@ -121,12 +121,13 @@ final class GuardedWatch implements WatchStream {
         }
         Accounts accounts = machine.accounts();
         Identities.Identity identity = identities.of(caller, accounts);
-        EtcdError refusal = identity.error() != null ? identity.error() : machine.watchRefusal(identity.asker(), range);
+        EtcdError refusal =
+                identity.error() != null ? identity.error() : machine.watchRefusal(identity.principal(), range);
         if (refusal != null) {
             String reason = reason(refusal);
             return () -> reason;
         }
-        return new Permit(range, identity.asker(), accounts);
+        return new Permit(range, identity.principal(), accounts);
     }
 
     private static String reason(EtcdError error) {
@@ -137,10 +138,10 @@ final class GuardedWatch implements WatchStream {
     /** On the session's thread only. A token that ends does not end a watch; rights that end do. */
     private final class Permit implements WatchPermit {
         private final KeyRange range;
-        private final Asker first;
+        private final Principal first;
         private Accounts allowedAt;
 
-        Permit(KeyRange range, Asker first, Accounts allowedAt) {
+        Permit(KeyRange range, Principal first, Accounts allowedAt) {
             this.range = range;
             this.first = first;
             this.allowedAt = allowedAt;
@@ -168,9 +169,9 @@ final class GuardedWatch implements WatchStream {
             if (first.user().isEmpty()) {
                 // Created while authentication was off, so by nobody: now it matters who it is.
                 Identities.Identity identity = identities.of(caller, now);
-                return identity.error() != null ? identity.error() : machine.watchRefusal(identity.asker(), range);
+                return identity.error() != null ? identity.error() : machine.watchRefusal(identity.principal(), range);
             }
-            return machine.watchRefusal(new Asker(first.user(), now.revision()), range);
+            return machine.watchRefusal(new Principal(first.user(), now.revision()), range);
         }
     }
 

@@ -5,7 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.Clock;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.consensus.JournalMeter;
 import dev.akkad.member.journal.JournalLogs;
@@ -94,8 +94,8 @@ public final class HostedMember {
 
     /** For the actors of one ActorSystem. */
     Supervision supervision(MemberPorts ports) {
-        return new Supervision(ports.interception(), context.env().clock()::monotonicMillis, (ending, reason) -> {
-            if (ending == Ending.INVARIANT) {
+        return new Supervision(ports.behaviorDecorator(), context.env().clock()::monotonicMillis, (ending, reason) -> {
+            if (ending == ExitReason.INVARIANT) {
                 context.inFlight().stopping =
                         true; // clients are told nothing that may be wrong, however long the end takes
             }

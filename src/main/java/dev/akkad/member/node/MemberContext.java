@@ -10,15 +10,15 @@ import dev.akkad.member.keyspace.LeaseManager;
 import dev.akkad.member.keyspace.LeaseWork;
 import dev.akkad.member.keyspace.MaintenanceQueues;
 import dev.akkad.member.keyspace.Reader;
-import dev.akkad.member.keyspace.ReaderLane;
+import dev.akkad.member.keyspace.ReaderQueue;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.Opening;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
-import dev.akkad.member.watch.WatchLane;
+import dev.akkad.member.state.StartupGate;
+import dev.akkad.member.watch.WatchCommandQueue;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -37,11 +37,11 @@ public record MemberContext(
         InFlight inFlight,
         PeerState peerState,
         Identities identities,
-        Opening opening,
+        StartupGate opening,
         MaintenanceQueues maintenance,
         LeaseWork leaseWork,
-        Map<String, ReaderLane> readerLanes,
-        WatchLane watches) {
+        Map<String, ReaderQueue> readerQueues,
+        WatchCommandQueue watches) {
     public static MemberContext create(
             MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
         MemberEnvironment env = new MemberEnvironment(settings, clock, random, ids, new MemberMeters());
@@ -55,11 +55,11 @@ public record MemberContext(
                 inFlight,
                 new PeerState(),
                 new Identities(settings.auth(), clock::monotonicMillis, wallSeconds),
-                new Opening(env, machineState, inFlight),
+                new StartupGate(env, machineState, inFlight),
                 new MaintenanceQueues(),
                 new LeaseWork(),
                 new ConcurrentHashMap<>(),
-                new WatchLane());
+                new WatchCommandQueue());
     }
 
     RaftMember.Shared forRaft() {

@@ -9,24 +9,24 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.consensus.MembershipDesk;
+import dev.akkad.member.consensus.MembershipChangeForwarder;
 import dev.akkad.member.consensus.RaftMember;
 import dev.akkad.member.consensus.SnapshotReceiver;
 import dev.akkad.member.keyspace.AutoCompactor;
 import dev.akkad.member.keyspace.CorruptionChecks;
-import dev.akkad.member.keyspace.Exports;
 import dev.akkad.member.keyspace.KeyspaceActor;
 import dev.akkad.member.keyspace.LeaseManager;
 import dev.akkad.member.keyspace.MachineHistory;
 import dev.akkad.member.keyspace.Readers;
-import dev.akkad.member.keyspace.Reclaimer;
+import dev.akkad.member.keyspace.SnapshotStreams;
+import dev.akkad.member.keyspace.SpaceReclaimer;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.ForwarderCommand;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -40,7 +40,7 @@ import dev.akkad.member.protocol.GuardianCommand.Kill;
 import dev.akkad.member.protocol.GuardianCommand.LeadershipChanged;
 import dev.akkad.member.protocol.GuardianCommand.LeasesStarted;
 import dev.akkad.member.protocol.GuardianCommand.MembersChanged;
-import dev.akkad.member.protocol.GuardianCommand.OpenExport;
+import dev.akkad.member.protocol.GuardianCommand.OpenSnapshotStream;
 import dev.akkad.member.protocol.GuardianCommand.RaftStarted;
 import dev.akkad.member.protocol.GuardianCommand.Retire;
 import dev.akkad.member.protocol.KeyspaceCommand;
@@ -56,8 +56,8 @@ import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
-import dev.akkad.member.supervision.Victim;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchSessions;
 import dev.akkad.member.watch.WatchSettings;
@@ -114,7 +114,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<ReclaimCommand> reclaimer;
     private final ActorRef<CheckCommand> checks;
     private final ActorRef<ForwarderCommand> desk;
-    private final Exports exports;
+    private final SnapshotStreams exports;
     private ActorRef<KeyspaceCommand> keyspace;
     private Optional<Long> adopting = Optional.empty();
     private boolean isEstablished;
@@ -143,7 +143,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.ports = ports;
         this.requests = node;
         this.supervision = supervision;
-        this.readers = Readers.spawn(context, member.forReaders(), member.readerLanes(), supervision);
+        this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         WatchSettings watchSettings = WatchSettings.of(
                 env.settings().timing().watchProgress(), env.settings().limits().requestBytesMax());
         context.watch(WatchSessions.spawn(
@@ -156,14 +156,14 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 supervision));
         this.raft = supervision.spawn(
                 context,
-                Victim.RAFT_MEMBER,
+                ActorKind.RAFT_MEMBER,
                 "raft",
                 RaftMember.create(member.forRaft(), context.getSelf(), supervision),
                 CONSENSUS);
         this.reclaimer = supervision.spawn(
                 context,
                 "reclaimer",
-                Reclaimer.create(
+                SpaceReclaimer.create(
                         env, machineState, inFlight, member.maintenance(), ports.reclaim(), node::raiseNoSpace),
                 BLOCKING);
         this.checks = supervision.spawn(
@@ -174,7 +174,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 DEFAULT);
         this.leases = supervision.spawn(
                 context,
-                Victim.LEASE_MANAGER,
+                ActorKind.LEASE_MANAGER,
                 "leases",
                 LeaseManager.create(member.forLeases(), context.getSelf(), raft),
                 DEFAULT);
@@ -184,24 +184,24 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 "snapshots",
                 SnapshotReceiver.create(env, peerState, member.identities(), ports.incoming(), raft),
                 BLOCKING);
-        this.exports = new Exports(context, env, machineState, supervision, BLOCKING);
+        this.exports = new SnapshotStreams(context, env, machineState, supervision, BLOCKING);
         if (env.settings().autoCompaction().retention() > 0) {
             supervision.spawn(
                     context,
                     "compactor",
-                    AutoCompactor.create(env, raftState, machineState, requests.as(Caller.SELF)::submit),
+                    AutoCompactor.create(env, raftState, machineState, requests.as(Credentials.SELF)::submit),
                     DEFAULT);
         }
         supervision.spawn(
                 context,
                 "publisher",
-                Publisher.create(env, raftState, machineState, peerState, requests.as(Caller.SELF), node::ready),
+                Publisher.create(env, raftState, machineState, peerState, requests.as(Credentials.SELF), node::ready),
                 DEFAULT);
         supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
         this.desk = supervision.spawn(
                 context,
                 "membership",
-                MembershipDesk.create(env, raftState, machineState, inFlight, peerState, raft),
+                MembershipChangeForwarder.create(env, raftState, machineState, inFlight, peerState, raft),
                 DEFAULT);
         node.connect(raft, readers);
         node.membership().connect(desk, raft);
@@ -218,7 +218,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private ActorRef<KeyspaceCommand> spawnKeyspace() {
         return supervision.spawn(
                 getContext(),
-                Victim.KEYSPACE,
+                ActorKind.KEYSPACE,
                 "keyspace",
                 KeyspaceActor.create(
                         member.forKeyspace(),
@@ -249,7 +249,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessage(Leave.class, this::onLeave)
                 .onMessageEquals(Retire.INSTANCE, this::onRetire)
                 .onMessage(Defragment.class, this::onDefragment)
-                .onMessage(OpenExport.class, this::onOpenExport)
+                .onMessage(OpenSnapshotStream.class, this::onOpenExport)
                 .onMessage(Kill.class, this::onKill)
                 .onSignal(Terminated.class, this::onTerminated)
                 .build();
@@ -323,7 +323,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             leaveLater(leave.left() - 1);
             return this;
         }
-        return onFatal(new Fatal(Ending.REMOVED, "the member has been permanently removed from the cluster", null));
+        return onFatal(new Fatal(ExitReason.REMOVED, "the member has been permanently removed from the cluster", null));
     }
 
     private void leaveLater(int left) {
@@ -369,13 +369,13 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 Milestones.appliedSnapshot(index);
             } catch (IOException e) {
                 return onFatal(
-                        new Fatal(Ending.DISK, "cannot adopt the snapshot at " + index + ": " + e.getMessage(), e));
+                        new Fatal(ExitReason.DISK, "cannot adopt the snapshot at " + index + ": " + e.getMessage(), e));
             }
             keyspace = spawnKeyspace();
             return this;
         }
         return onFatal(
-                new Fatal(Ending.INVARIANT, "actor " + child.getRef().path().name() + " stopped", null));
+                new Fatal(ExitReason.INVARIANT, "actor " + child.getRef().path().name() + " stopped", null));
     }
 
     private Behavior<GuardianCommand> onFatal(Fatal fatal) {
@@ -422,7 +422,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         return this;
     }
 
-    private Behavior<GuardianCommand> onOpenExport(OpenExport open) {
+    private Behavior<GuardianCommand> onOpenExport(OpenSnapshotStream open) {
         exports.open(open.handle());
         return this;
     }

@@ -5,47 +5,47 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Defect;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.consensus.LogPressure;
 import dev.akkad.member.keyspace.Readers;
 import dev.akkad.member.meter.MemberMeters;
-import dev.akkad.member.protocol.ExportHandle;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.ReadWork;
+import dev.akkad.member.protocol.SnapshotStreamHandle;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.state.RaftView;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchStreamHandle;
 import dev.akkad.store.CheckpointStore;
@@ -78,7 +78,7 @@ public final class MemberNode implements Member {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final MembershipCalls membership;
     private final AlarmsUnderWay alarms = new AlarmsUnderWay();
-    private final Set<ExportHandle> exports = ConcurrentHashMap.newKeySet();
+    private final Set<SnapshotStreamHandle> exports = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ActorRef<RaftCommand> raft;
     private volatile @Nullable Readers readers;
     private volatile @Nullable ActorRef<GuardianCommand> guardian;
@@ -145,13 +145,13 @@ public final class MemberNode implements Member {
     }
 
     /** Fault injection: kills one kind of actor as a bug would. */
-    public void kill(Victim victim) {
+    public void kill(ActorKind victim) {
         tellGuardian(new GuardianCommand.Kill(victim));
     }
 
     @Override
-    public Member as(Caller caller) {
-        return new AskedMember(this, caller);
+    public Member as(Credentials caller) {
+        return new AuthorizedMember(this, caller);
     }
 
     @Nullable
@@ -178,14 +178,14 @@ public final class MemberNode implements Member {
     }
 
     /** Whether the caller's token was issued by an entry that is not applied here yet. */
-    boolean isAhead(Caller caller) {
+    boolean isAhead(Credentials caller) {
         return caller.token() != null
                 && isAuthEnabled()
                 && member.identities().isAhead(caller, machineState.appliedIndex);
     }
 
     /** Finds out who calls, and goes on with that; or refuses who is not known. */
-    void identified(Caller caller, Reply<Outcome> reply, BiConsumer<Machine, Asker> then) {
+    void identified(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
         if (machineState.machine == null) {
             whenOpen(caller, reply, () -> identified(caller, reply, then));
         } else if (isAhead(caller)) {
@@ -202,15 +202,15 @@ public final class MemberNode implements Member {
     }
 
     /** The member itself is refused at once: it asks again, and who probes its health wants to know. */
-    private void whenOpen(Caller caller, Reply<Outcome> reply, Runnable then) {
-        if (caller == Caller.SELF) {
+    private void whenOpen(Credentials caller, Reply<Outcome> reply, Runnable then) {
+        if (caller == Credentials.SELF) {
             refuse(reply, EtcdError.STOPPED);
         } else {
             member.opening().hold(reply, then);
         }
     }
 
-    private void identifiedNow(Caller caller, Reply<Outcome> reply, BiConsumer<Machine, Asker> then) {
+    private void identifiedNow(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
         Machine machine = machineState.machine;
         if (machine == null || inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
@@ -220,13 +220,13 @@ public final class MemberNode implements Member {
         if (identity.error() != null) {
             refuse(reply, identity.error());
         } else {
-            then.accept(machine, identity.asker());
+            then.accept(machine, identity.principal());
         }
     }
 
     @Override
     public void authorize(Privilege privilege, Reply<Outcome> reply) {
-        as(Caller.NOBODY).authorize(privilege, reply);
+        as(Credentials.NOBODY).authorize(privilege, reply);
     }
 
     @Override
@@ -236,20 +236,20 @@ public final class MemberNode implements Member {
 
     @Override
     public void addUser(String name, String password, boolean noPassword, Reply<Outcome> reply) {
-        as(Caller.NOBODY).addUser(name, password, noPassword, reply);
+        as(Credentials.NOBODY).addUser(name, password, noPassword, reply);
     }
 
     @Override
     public void changePassword(String name, String password, Reply<Outcome> reply) {
-        as(Caller.NOBODY).changePassword(name, password, reply);
+        as(Credentials.NOBODY).changePassword(name, password, reply);
     }
 
     @Override
     public void submit(Request request, Reply<Outcome> reply) {
-        submit(Caller.NOBODY, request, reply);
+        submit(Credentials.NOBODY, request, reply);
     }
 
-    void submit(Caller caller, Request request, Reply<Outcome> reply) {
+    void submit(Credentials caller, Request request, Reply<Outcome> reply) {
         Machine machine = machineState.machine;
         if (machine == null) {
             whenOpen(caller, reply, () -> submit(caller, request, reply));
@@ -264,10 +264,13 @@ public final class MemberNode implements Member {
             refuse(reply, invalid.get());
         } else if (Machine.isReadOnly(request)) {
             read(caller, request, request instanceof AuthRequest ? endingAsProposal(reply) : reply);
-        } else if (caller == Caller.NOBODY) {
-            propose(machine, Asker.NOBODY, request, reply);
+        } else if (caller == Credentials.NOBODY) {
+            propose(machine, Principal.NOBODY, request, reply);
         } else {
-            identified(caller, reply, (same, asker) -> propose(same, same.proposer(asker, request), request, reply));
+            identified(
+                    caller,
+                    reply,
+                    (same, principal) -> propose(same, same.proposer(principal, request), request, reply));
         }
     }
 
@@ -279,8 +282,8 @@ public final class MemberNode implements Member {
                         : outcome);
     }
 
-    private void read(Caller caller, Request request, Reply<Outcome> reply) {
-        long id = register(Pending.Kind.READ, reply);
+    private void read(Credentials caller, Request request, Reply<Outcome> reply) {
+        long id = register(PendingRequests.Kind.READ, reply);
         if (id == 0) {
             return;
         }
@@ -293,7 +296,7 @@ public final class MemberNode implements Member {
         }
     }
 
-    void propose(Machine machine, Asker asker, Request asked, Reply<Outcome> reply) {
+    void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
         Request request = withChoices(asked);
         if (raftState.view.committed() - machineState.appliedIndex
                         > env.settings().limits().queues().unappliedEntries()
@@ -312,7 +315,7 @@ public final class MemberNode implements Member {
             return;
         }
         long id = env.nextId();
-        Bytes payload = EntryCodec.encode(id, asker, request);
+        Bytes payload = EntryCodec.encode(id, principal, request);
         if (payload.length() > env.settings().limits().requestBytesMax()) {
             refuse(reply, EtcdError.REQUEST_TOO_LARGE);
             return;
@@ -339,8 +342,8 @@ public final class MemberNode implements Member {
     }
 
     private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
-        if (inFlight.pending.register(new Pending.Waiting(
-                id, Pending.Kind.PROPOSAL, env.clock().monotonicMillis(), payload.length(), reply))) {
+        if (inFlight.pending.register(new PendingRequests.Waiting(
+                id, PendingRequests.Kind.PROPOSAL, env.clock().monotonicMillis(), payload.length(), reply))) {
             inFlight.proposals.offer(new Proposal(id, payload), this::wakeProposals);
         }
     }
@@ -368,7 +371,7 @@ public final class MemberNode implements Member {
         LOG.warn("raising alarm {} of member {}", type, Long.toHexString(memberId));
         Request alarm = new Request.Alarm(Request.Alarm.Action.ACTIVATE, memberId, type);
         long id = env.nextId();
-        enqueue(id, EntryCodec.encode(id, Asker.SELF, alarm), outcome -> alarms.answered(raised));
+        enqueue(id, EntryCodec.encode(id, Principal.SELF, alarm), outcome -> alarms.answered(raised));
     }
 
     /** Choices that must be made once, before the log, so that all members apply the same. */
@@ -383,7 +386,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void linearize(Reply<Outcome> reply) {
-        long id = register(Pending.Kind.READ, reply);
+        long id = register(PendingRequests.Kind.READ, reply);
         if (id != 0) {
             inFlight.reads.offer(new PendingRead(id, null), this::wakeReads);
         }
@@ -391,7 +394,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void keepAlive(long leaseId, Reply<Outcome> reply) {
-        long id = register(Pending.Kind.LEASE, reply);
+        long id = register(PendingRequests.Kind.LEASE, reply);
         if (id != 0) {
             member.leaseWork().ask(new LeaseCommand.KeepAlive(id, leaseId, machineState.revision()));
         }
@@ -399,7 +402,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
-        long id = register(Pending.Kind.LEASE, reply);
+        long id = register(PendingRequests.Kind.LEASE, reply);
         if (id != 0) {
             member.leaseWork().ask(new LeaseCommand.TimeToLive(id, leaseId, keys));
         }
@@ -407,7 +410,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void leases(Reply<Outcome> reply) {
-        long id = register(Pending.Kind.LEASE, reply);
+        long id = register(PendingRequests.Kind.LEASE, reply);
         if (id != 0) {
             member.leaseWork().ask(new LeaseCommand.ListLeases(id));
         }
@@ -415,7 +418,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void hashKv(long revision, Reply<Outcome> reply) {
-        long id = register(Pending.Kind.READ, reply);
+        long id = register(PendingRequests.Kind.READ, reply);
         if (id != 0) {
             withReaders(id, pool -> pool.hash(new ReadWork.HashKv(id, revision)));
         }
@@ -423,7 +426,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void hash(Reply<Outcome> reply) {
-        long id = register(Pending.Kind.READ, reply);
+        long id = register(PendingRequests.Kind.READ, reply);
         if (id != 0) {
             withReaders(id, pool -> pool.hash(new ReadWork.Hash(id)));
         }
@@ -431,7 +434,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void defragment(Reply<Outcome> reply) {
-        long id = register(Pending.Kind.READ, reply);
+        long id = register(PendingRequests.Kind.READ, reply);
         if (id != 0) {
             tellGuardian(new GuardianCommand.Defragment(id));
         }
@@ -439,12 +442,12 @@ public final class MemberNode implements Member {
 
     @Override
     public void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
-        as(Caller.NOBODY).changeMembers(kind, memberId, peerUrls, reply);
+        as(Credentials.NOBODY).changeMembers(kind, memberId, peerUrls, reply);
     }
 
     @Override
     public void moveLeader(long memberId, Reply<Outcome> reply) {
-        as(Caller.NOBODY).moveLeader(memberId, reply);
+        as(Credentials.NOBODY).moveLeader(memberId, reply);
     }
 
     @Override
@@ -459,10 +462,10 @@ public final class MemberNode implements Member {
 
     @Override
     public WatchStream openWatch(WatchListener listener) {
-        return openWatch(Caller.NOBODY, listener);
+        return openWatch(Credentials.NOBODY, listener);
     }
 
-    WatchStream openWatch(Caller caller, WatchListener listener) {
+    WatchStream openWatch(Credentials caller, WatchListener listener) {
         return new GuardedWatch(
                 this,
                 machineState,
@@ -474,17 +477,17 @@ public final class MemberNode implements Member {
     }
 
     @Override
-    public Export export(ExportListener listener) {
-        ExportHandle handle = exportHandle(listener);
+    public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
+        SnapshotStreamHandle handle = exportHandle(listener);
         start(handle);
         return handle;
     }
 
-    ExportHandle exportHandle(ExportListener listener) {
-        return new ExportHandle(listener, exports::remove);
+    SnapshotStreamHandle exportHandle(SnapshotStreamListener listener) {
+        return new SnapshotStreamHandle(listener, exports::remove);
     }
 
-    void start(ExportHandle handle) {
+    void start(SnapshotStreamHandle handle) {
         exports.add(handle); // before the guardian is looked up: whoever replaces it finds the handle
         if (handle.isClosed()) { // the client did not wait for its permission
             exports.remove(handle);
@@ -494,7 +497,7 @@ public final class MemberNode implements Member {
         if (target == null || inFlight.stopping) {
             handle.fail(EtcdError.STOPPED);
         } else {
-            target.tell(new GuardianCommand.OpenExport(handle));
+            target.tell(new GuardianCommand.OpenSnapshotStream(handle));
         }
     }
 
@@ -536,14 +539,14 @@ public final class MemberNode implements Member {
         return machine == null ? List.of() : MemberRecords.infos(machine.members());
     }
 
-    private long register(Pending.Kind kind, Reply<Outcome> reply) {
+    private long register(PendingRequests.Kind kind, Reply<Outcome> reply) {
         if (inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
             return 0;
         }
         long id = env.nextId();
         return inFlight.pending.register(
-                        new Pending.Waiting(id, kind, env.clock().monotonicMillis(), reply))
+                        new PendingRequests.Waiting(id, kind, env.clock().monotonicMillis(), reply))
                 ? id
                 : 0;
     }

@@ -6,11 +6,14 @@ import akka.actor.typed.DispatcherSelector;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.Clock;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.remote.ArteryPeerTransport;
+import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.ClusterInfoQuery;
+import dev.akkad.member.remote.ClusterInfoResponder;
 import dev.akkad.member.remote.ClusterJoiner;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.JoinerCommand;
@@ -21,9 +24,6 @@ import dev.akkad.member.remote.QuarantineWatch;
 import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteListener;
 import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.member.remote.Roster;
-import dev.akkad.member.remote.RosterDesk;
-import dev.akkad.member.remote.RosterInquiry;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.FreshThread;
@@ -75,9 +75,9 @@ public final class MemberSystem {
     private final MemberNode node;
     private final DataDir directory;
     private final LevelJournal journal;
-    private final Surroundings surroundings;
+    private final PortDecorator portDecorator;
     private final SplittableRandom random;
-    private final BiConsumer<Ending, String> fatal;
+    private final BiConsumer<ExitReason, String> fatal;
     private final Executor rebuilding = new FreshThread("akkad-rebuild");
     private volatile RemoteSettings remote;
     /** The store that was opened last: the machine's own may be something put around it. */
@@ -95,9 +95,9 @@ public final class MemberSystem {
             RemoteSettings remote,
             DataDir directory,
             LevelJournal journal,
-            Surroundings surroundings,
+            PortDecorator portDecorator,
             SplittableRandom random,
-            BiConsumer<Ending, String> fatal) {
+            BiConsumer<ExitReason, String> fatal) {
         this.hosted = hosted;
         this.member = hosted.context();
         this.node = hosted.node();
@@ -105,7 +105,7 @@ public final class MemberSystem {
         this.remote = remote;
         this.directory = directory;
         this.journal = journal;
-        this.surroundings = surroundings;
+        this.portDecorator = portDecorator;
         this.random = random;
         this.fatal = fatal;
         directory.space().keepRoomFor(this::owedBytes);
@@ -117,7 +117,7 @@ public final class MemberSystem {
      *
      * @param remote as the flags have it
      * @param isAddressNamed whether the flags name the member's own address
-     * @param surroundings what is put between the member and its world
+     * @param portDecorator what is put between the member and its world
      * @param fatal told once when the member cannot go on, with the reason
      * @throws IOException when journal or store cannot be opened, {@code JournalDamagedException} among them
      */
@@ -126,10 +126,10 @@ public final class MemberSystem {
             RemoteSettings remote,
             boolean isAddressNamed,
             DataDir directory,
-            Surroundings surroundings,
-            BiConsumer<Ending, String> fatal)
+            PortDecorator portDecorator,
+            BiConsumer<ExitReason, String> fatal)
             throws IOException {
-        Clock clock = surroundings.clock(new SystemClock());
+        Clock clock = portDecorator.clock(new SystemClock());
         // Chance must differ between members and lives, or elections would tie for ever.
         SplittableRandom random = new SplittableRandom(settings.memberId() ^ clock.monotonicNanos());
         LevelJournal journal = directory.openJournal();
@@ -145,7 +145,7 @@ public final class MemberSystem {
             ownAddress = OwnAddress.of(settings.memberId(), store);
         }
         RemoteSettings first = ownAddress.atStart(remote, isAddressNamed);
-        return new MemberSystem(hosted, ownAddress, first, directory, journal, surroundings, random, fatal);
+        return new MemberSystem(hosted, ownAddress, first, directory, journal, portDecorator, random, fatal);
     }
 
     /** A proposal is written twice: to the journal, and to the store. */
@@ -161,7 +161,7 @@ public final class MemberSystem {
         RemoteListener listener = rebuildOnce();
         // Set before the guardian starts, which alone tells it anything.
         AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
-        MemberPorts ports = surroundings.ports(
+        MemberPorts ports = portDecorator.ports(
                 new MemberPorts(incoming(), stores(), reclaim(), view(joiner::get, listener), fatal));
         Supervision supervision = hosted.supervision(ports);
         ArteryPeerTransport transport = ArteryPeerTransport.start(
@@ -169,7 +169,7 @@ public final class MemberSystem {
         PeerTraffic traffic = transport.traffic();
         member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
         remote.greeted().forEach(transport::greet);
-        RosterDesk.start(booted, supervision, settings.clusterId(), () -> {
+        ClusterInfoResponder.start(booted, supervision, settings.clusterId(), () -> {
             Machine machine = member.machineState().machine;
             return machine == null ? List.of() : machine.members();
         });
@@ -181,8 +181,8 @@ public final class MemberSystem {
                 listener));
         hosted.start(
                 booted,
-                surroundings.journal(journal),
-                surroundings.transport(transport),
+                portDecorator.journal(journal),
+                portDecorator.transport(transport),
                 ports,
                 Secrets.random(),
                 supervision);
@@ -207,7 +207,7 @@ public final class MemberSystem {
             try {
                 directory.requireHealthy();
             } catch (IOException e) {
-                supervision.end(Ending.DISK, String.valueOf(e.getMessage()), null);
+                supervision.end(ExitReason.DISK, String.valueOf(e.getMessage()), null);
             }
         };
         var readers = actors.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.read-dispatcher"));
@@ -227,7 +227,7 @@ public final class MemberSystem {
     /** Nobody restarts the guardian: when it fails all end with it, and the member must not look alive. */
     private void ended(ActorSystem<?> dead) {
         if (!member.inFlight().stopping && dead != replaced) {
-            fatal.accept(Ending.INVARIANT, "its actors ended");
+            fatal.accept(ExitReason.INVARIANT, "its actors ended");
         }
     }
 
@@ -350,7 +350,7 @@ public final class MemberSystem {
             bootAgain();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            fatal.accept(Ending.TERMINATED, "interrupted between two actor systems");
+            fatal.accept(ExitReason.TERMINATED, "interrupted between two actor systems");
         }
     }
 
@@ -362,7 +362,7 @@ public final class MemberSystem {
         try {
             system = boot();
         } catch (RuntimeException e) {
-            fatal.accept(Ending.TERMINATED, "cannot start remoting again: " + e.getMessage());
+            fatal.accept(ExitReason.TERMINATED, "cannot start remoting again: " + e.getMessage());
         }
     }
 
@@ -404,8 +404,8 @@ public final class MemberSystem {
     }
 
     /** Asks those at {@code others} who the members are, once; for a member that the others do not let in. */
-    public CompletionStage<Roster.Answer> askRoster(List<PeerAddress> others) {
-        return RosterInquiry.ask(system, remote.advertise(), others);
+    public CompletionStage<ClusterInfo.Answer> askRoster(List<PeerAddress> others) {
+        return ClusterInfoQuery.ask(system, remote.advertise(), others);
     }
 
     /** The Akka Cluster as this member sees it; to show, never to decide. */

@@ -17,7 +17,7 @@ import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -116,8 +116,8 @@ final class MembershipCalls {
 
     private void transfer(ActorRef<RaftCommand> target, long to, Reply<Outcome> reply) {
         long id = env.nextId();
-        Pending.Waiting waiting =
-                new Pending.Waiting(id, Pending.Kind.TRANSFER, env.clock().monotonicMillis(), reply);
+        PendingRequests.Waiting waiting = new PendingRequests.Waiting(
+                id, PendingRequests.Kind.TRANSFER, env.clock().monotonicMillis(), reply);
         if (inFlight.pending.register(waiting)) {
             target.tell(new RaftCommand.MoveLeader(to, id));
         }

@@ -2,7 +2,7 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
@@ -99,7 +99,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         }
         if (outvotedBy.remove(from) && differs(trip.source())) {
             guardian.tell(new GuardianCommand.Fatal(
-                    Ending.REFUSED,
+                    ExitReason.REFUSED,
                     "this member was restored from another snapshot than the majority, or only one side was;"
                             + " restore all members from one file",
                     null));

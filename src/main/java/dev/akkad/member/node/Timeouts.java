@@ -6,7 +6,7 @@ import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.state.RaftView;
 import java.time.Duration;
@@ -37,11 +37,11 @@ final class Timeouts {
     }
 
     static void refuseOverdue(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
-        Pending pending = inFlight.pending;
+        PendingRequests pending = inFlight.pending;
         long timeout = env.settings().timing().requestTimeout().toMillis();
-        List<Pending.Kind> expired =
+        List<PendingRequests.Kind> expired =
                 pending.expire(env.clock().monotonicMillis() - timeout, waiting -> reason(env, raftState, waiting));
-        for (int failed = Collections.frequency(expired, Pending.Kind.PROPOSAL) + pending.takeGivenUp();
+        for (int failed = Collections.frequency(expired, PendingRequests.Kind.PROPOSAL) + pending.takeGivenUp();
                 failed > 0;
                 failed--) {
             env.meters().raft().proposalsFailed.increment();
@@ -55,7 +55,7 @@ final class Timeouts {
     }
 
     /** Why a request was not answered in time, in etcd's words (semantics 9.2). */
-    static EtcdError reason(MemberEnvironment env, RaftState raftState, Pending.Waiting waiting) {
+    static EtcdError reason(MemberEnvironment env, RaftState raftState, PendingRequests.Waiting waiting) {
         RaftView view = raftState.view;
         long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();
         long electionMillis = env.settings().timing().electionTimeout().toMillis();

@@ -2,7 +2,7 @@ package dev.akkad.member.protocol;
 
 import dev.akkad.member.codec.PeerMessage;
 
-/** Messages to {@code MembershipDesk}. */
+/** Messages to {@code MembershipChangeForwarder}. */
 public sealed interface ForwarderCommand {
 
     /** There is a new request, or time has passed. */

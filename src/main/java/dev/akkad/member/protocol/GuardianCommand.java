@@ -1,9 +1,9 @@
 package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import org.jspecify.annotations.Nullable;
 
 /** Messages to {@code MemberGuardian}. */
@@ -30,7 +30,7 @@ public sealed interface GuardianCommand {
     record DiscardSnapshots(long wanted) implements GuardianCommand {}
 
     /** The member cannot go on. */
-    record Fatal(Ending ending, String reason, @Nullable Throwable cause) implements GuardianCommand {}
+    record Fatal(ExitReason ending, String reason, @Nullable Throwable cause) implements GuardianCommand {}
 
     record FromPeer(long from, PeerMessage message) implements GuardianCommand {}
 
@@ -43,10 +43,10 @@ public sealed interface GuardianCommand {
     record Defragment(long id) implements GuardianCommand {}
 
     /** A client wants a copy of the store. */
-    record OpenExport(ExportHandle handle) implements GuardianCommand {}
+    record OpenSnapshotStream(SnapshotStreamHandle handle) implements GuardianCommand {}
 
     /** Fault injection. */
-    record Kill(Victim victim) implements GuardianCommand {}
+    record Kill(ActorKind victim) implements GuardianCommand {}
 
     /** Timers and other messages that are private to the actor. */
     non-sealed interface Internal extends GuardianCommand {}

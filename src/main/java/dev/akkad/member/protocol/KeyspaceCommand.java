@@ -33,7 +33,7 @@ public sealed interface KeyspaceCommand {
     /** The hash of a compaction of this machine is computed, or lost: what it made invisible may go. */
     record CompactionHashed(Machine machine) implements KeyspaceCommand {}
 
-    /** A client wants the store rewritten; answered through {@code Pending} under {@code id}. */
+    /** A client wants the store rewritten; answered through {@code PendingRequests} under {@code id}. */
     record Defragment(long id) implements KeyspaceCommand {}
 
     enum Defragmented implements KeyspaceCommand {

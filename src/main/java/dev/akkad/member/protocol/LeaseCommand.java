@@ -18,7 +18,7 @@ public sealed interface LeaseCommand {
     record LeadershipChanged(long term, boolean leads, boolean established) implements LeaseCommand {}
 
     /**
-     * A client's keep-alive; answered through {@code Pending} under {@code id}.
+     * A client's keep-alive; answered through {@code PendingRequests} under {@code id}.
      *
      * @param revision of this member when it came: at a later one the lease may have ended
      */

@@ -40,7 +40,7 @@ public sealed interface RaftCommand {
     /** A member, this one or another, wants the membership changed. */
     record AskChange(long from, PeerMessage.ChangeAsked asked) implements RaftCommand {}
 
-    /** A client wants {@code to} to lead; answered through {@code Pending} under {@code id}. */
+    /** A client wants {@code to} to lead; answered through {@code PendingRequests} under {@code id}. */
     record MoveLeader(long to, long id) implements RaftCommand {}
 
     /** Hand leadership over to the member that is most up to date; answers when there is nothing (more) to do. */

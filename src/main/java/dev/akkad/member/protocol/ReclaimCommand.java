@@ -3,7 +3,7 @@ package dev.akkad.member.protocol;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 
-/** Messages to {@code Reclaimer}. */
+/** Messages to {@code SpaceReclaimer}. */
 public sealed interface ReclaimCommand {
 
     /**

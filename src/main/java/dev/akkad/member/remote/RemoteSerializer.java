@@ -55,10 +55,10 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
         if (message instanceof ClusterProbe.Answer) {
             return ANSWER;
         }
-        if (message instanceof Roster.Question) {
+        if (message instanceof ClusterInfo.Question) {
             return WHO;
         }
-        if (message instanceof Roster.Answer) {
+        if (message instanceof ClusterInfo.Answer) {
             return ROSTER;
         }
         throw unexpected(message);
@@ -82,9 +82,9 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
         } else if (message instanceof ClusterProbe.Answer answer) {
             out.putLong(answer.clusterId()).putLong(answer.from());
             out.put(flag(answer.inCluster())).put(flag(answer.knowsAsker())).putLong(answer.uid());
-        } else if (message instanceof Roster.Question question) {
+        } else if (message instanceof ClusterInfo.Question question) {
             writeShort(Bytes.utf8(question.address()), out);
-        } else if (message instanceof Roster.Answer answer) {
+        } else if (message instanceof ClusterInfo.Answer answer) {
             out.putLong(answer.clusterId()).putShort((short) answer.members().size());
             answer.members().forEach(member -> writeShort(member.encode(), out));
         } else {
@@ -109,7 +109,7 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
                 case QUESTION -> readQuestion(in);
                 case ANSWER ->
                     new ClusterProbe.Answer(in.getLong(), in.getLong(), in.get() != 0, in.get() != 0, in.getLong());
-                case WHO -> new Roster.Question(read(in, in.getShort()).utf8());
+                case WHO -> new ClusterInfo.Question(read(in, in.getShort()).utf8());
                 case ROSTER -> readRoster(in);
                 default -> throw new NotSerializableException("manifest: " + manifest + " (expected: f, q, a, w or r)");
             };
@@ -125,10 +125,10 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
         if (message instanceof ClusterProbe.Question question) {
             return PROBE_BYTES + Bytes.utf8(question.address()).length();
         }
-        if (message instanceof Roster.Question question) {
+        if (message instanceof ClusterInfo.Question question) {
             return 1 + 2 + Bytes.utf8(question.address()).length();
         }
-        if (message instanceof Roster.Answer answer) {
+        if (message instanceof ClusterInfo.Answer answer) {
             int bytes = 1 + 8 + 2;
             for (MemberRecord member : answer.members()) {
                 bytes += 2 + member.encode().length();
@@ -138,13 +138,13 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
         return 1 + 2 * 8 + 2 + 8;
     }
 
-    private static Roster.Answer readRoster(ByteBuffer in) {
+    private static ClusterInfo.Answer readRoster(ByteBuffer in) {
         long clusterId = in.getLong();
         List<MemberRecord> members = new ArrayList<>();
         for (int left = in.getShort(); left > 0; left--) {
             members.add(MemberRecord.decode(read(in, in.getShort())));
         }
-        return new Roster.Answer(clusterId, members);
+        return new ClusterInfo.Answer(clusterId, members);
     }
 
     private static void writeFrame(PeerFrame frame, ByteBuffer out) {

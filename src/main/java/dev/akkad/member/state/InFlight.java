@@ -7,7 +7,7 @@ import dev.akkad.member.QueueLimits;
 
 /** Client requests that are not answered yet. Thread-safe; outlives every actor, so that no restart loses one. */
 public final class InFlight {
-    public final Pending pending;
+    public final PendingRequests pending;
     public final Intake<Proposal> proposals = new Intake<>();
     public final Intake<PendingRead> reads = new Intake<>();
     public final ConfirmedReads confirmedReads = new ConfirmedReads();
@@ -18,7 +18,7 @@ public final class InFlight {
     public volatile boolean stopping;
 
     public InFlight(QueueLimits limits) {
-        this.pending = new Pending(limits);
+        this.pending = new PendingRequests(limits);
     }
 
     public void refuse(long id, EtcdError error) {

@@ -12,7 +12,7 @@ import java.util.function.ToIntFunction;
  * A queue from many edge threads to one actor that costs one wake-up for many items.
  *
  * <p>What is offered survives the actor: its next incarnation finds it here. The number of items is bounded by {@link
- * Pending}, which every item is registered with first.
+ * PendingRequests}, which every item is registered with first.
  */
 public final class Intake<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();

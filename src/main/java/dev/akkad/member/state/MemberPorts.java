@@ -1,8 +1,8 @@
 package dev.akkad.member.state;
 
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.store.CheckpointStore;
 import java.io.IOException;
 import java.util.List;
@@ -17,15 +17,15 @@ import java.util.function.BiConsumer;
  * @param reclaim gives disk space back, slowly, on a thread that nobody waits for
  * @param cluster the Akka Cluster around Raft's members
  * @param fatal the member cannot go on: end it, with this reason
- * @param interception what stands between actors and their messages
+ * @param behaviorDecorator what stands between actors and their messages
  */
 public record MemberPorts(
         Incoming incoming,
         StoreSource stores,
         Reclaim reclaim,
         ClusterView cluster,
-        BiConsumer<Ending, String> fatal,
-        Interception interception) {
+        BiConsumer<ExitReason, String> fatal,
+        BehaviorDecorator behaviorDecorator) {
 
     /** With nothing between actors and their messages. */
     public MemberPorts(
@@ -33,8 +33,8 @@ public record MemberPorts(
             StoreSource stores,
             Reclaim reclaim,
             ClusterView cluster,
-            BiConsumer<Ending, String> fatal) {
-        this(incoming, stores, reclaim, cluster, fatal, Interception.NONE);
+            BiConsumer<ExitReason, String> fatal) {
+        this(incoming, stores, reclaim, cluster, fatal, BehaviorDecorator.NONE);
     }
 
     /** Directories of received snapshots. */

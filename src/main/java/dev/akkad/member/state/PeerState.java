@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerState {
     public final Connections connections = new Connections();
 
-    public final Protocols protocols = new Protocols();
+    public final PeerProtocols protocols = new PeerProtocols();
 
     /** Hash of the snapshot that the data directory was restored from, 0 = none. */
     public volatile long source;

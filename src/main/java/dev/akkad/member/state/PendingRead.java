@@ -1,7 +1,7 @@
 package dev.akkad.member.state;
 
 import dev.akkad.machine.Request;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 public record PendingRead(
         long id,
         @Nullable Request request,
-        Caller caller,
+        Credentials caller,
         @Nullable LeaderProof proof) {
-    public PendingRead(long id, @Nullable Request request, Caller caller) {
+    public PendingRead(long id, @Nullable Request request, Credentials caller) {
         this(id, request, caller, null);
     }
 
     /** For nobody in particular. */
     public PendingRead(long id, @Nullable Request request) {
-        this(id, request, Caller.NOBODY);
+        this(id, request, Credentials.NOBODY);
     }
 }

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.supervision.Supervisor.Children;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -21,20 +21,21 @@ import org.slf4j.LoggerFactory;
 public final class Supervision {
     private static final Logger LOG = LoggerFactory.getLogger(Supervision.class);
 
-    private final Interception interception;
+    private final BehaviorDecorator behaviorDecorator;
     private final LongSupplier clockMillis;
-    private final BiConsumer<Ending, String> fatal;
+    private final BiConsumer<ExitReason, String> fatal;
     private final AtomicBoolean isEnding = new AtomicBoolean();
 
     /** @param fatal told once, on any thread, that the member cannot go on */
-    public Supervision(Interception interception, LongSupplier clockMillis, BiConsumer<Ending, String> fatal) {
-        this.interception = interception;
+    public Supervision(
+            BehaviorDecorator behaviorDecorator, LongSupplier clockMillis, BiConsumer<ExitReason, String> fatal) {
+        this.behaviorDecorator = behaviorDecorator;
         this.clockMillis = clockMillis;
         this.fatal = fatal;
     }
 
-    public Interception interception() {
-        return interception;
+    public BehaviorDecorator behaviorDecorator() {
+        return behaviorDecorator;
     }
 
     /** Starts an actor that is there as long as its parent, which hears when it stops. */
@@ -43,8 +44,10 @@ public final class Supervision {
     }
 
     /** The same for one that may be put behind something. */
-    public <T> ActorRef<T> spawn(ActorContext<?> context, Victim kind, String name, Behavior<T> behavior, Props props) {
-        return spawnWatched(context, name, interception.around(kind, permanent(name, behavior, Children.STOP)), props);
+    public <T> ActorRef<T> spawn(
+            ActorContext<?> context, ActorKind kind, String name, Behavior<T> behavior, Props props) {
+        return spawnWatched(
+                context, name, behaviorDecorator.around(kind, permanent(name, behavior, Children.STOP)), props);
     }
 
     private static <T> ActorRef<T> spawnWatched(
@@ -62,24 +65,28 @@ public final class Supervision {
     public <T> ActorRef<T> spawnOnce(
             ActorContext<?> context, String name, Behavior<T> behavior, Props props, Runnable failed) {
         return context.spawnAnonymous(
-                Supervisor.once(name, interception.within(name, behavior), new Owner(name, failed)), props);
+                Supervisor.once(name, behaviorDecorator.within(name, behavior), new Owner(name, failed)), props);
     }
 
     /** Guards an actor that the member cannot do without. */
     public <T> Behavior<T> permanent(String name, Behavior<T> behavior, Children children) {
         return Supervisor.restarting(
-                name, interception.within(name, behavior), children, clockMillis, new Owner(name, null));
+                name, behaviorDecorator.within(name, behavior), children, clockMillis, new Owner(name, null));
     }
 
     /** @param lost gets the message at which the actor failed, on the actor's thread and before it starts again */
     public <T> Behavior<T> permanent(String name, Behavior<T> behavior, Consumer<Object> lost) {
         return Supervisor.restarting(
-                name, interception.within(name, behavior), Children.STOP, clockMillis, new Owner(name, null, lost));
+                name,
+                behaviorDecorator.within(name, behavior),
+                Children.STOP,
+                clockMillis,
+                new Owner(name, null, lost));
     }
 
     /** Guards an actor that restarts with its parent. An Error is not left to the parent, which may be restarting. */
     public <T> Behavior<T> escalating(String name, Behavior<T> behavior) {
-        return Failures.reported(interception.withinEscalating(name, behavior), failure -> {
+        return Failures.reported(behaviorDecorator.withinEscalating(name, behavior), failure -> {
             if (Failures.isError(failure)) {
                 new Owner(name, null).broken(failure);
             }
@@ -89,7 +96,7 @@ public final class Supervision {
     /** Guards the guardian, which nobody restarts: any failure of it ends the member. */
     public <T> Behavior<T> root(Behavior<T> guardian) {
         String name = "guardian";
-        return Failures.reported(interception.withinEscalating(name, guardian), new Owner(name, null)::broken);
+        return Failures.reported(behaviorDecorator.withinEscalating(name, guardian), new Owner(name, null)::broken);
     }
 
     /**
@@ -99,13 +106,13 @@ public final class Supervision {
      */
     public <T> Behavior<T> session(String name, Behavior<T> behavior, Runnable givenUp) {
         return Supervisor.restarting(
-                name, interception.within(name, behavior), Children.STOP, clockMillis, new Owner(name, givenUp));
+                name, behaviorDecorator.within(name, behavior), Children.STOP, clockMillis, new Owner(name, givenUp));
     }
 
     /** The member cannot go on; only the first reason counts. */
-    public void end(Ending ending, String reason, @Nullable Throwable cause) {
+    public void end(ExitReason ending, String reason, @Nullable Throwable cause) {
         if (isEnding.compareAndSet(false, true)) {
-            if (ending != Ending.REMOVED) {
+            if (ending != ExitReason.REMOVED) {
                 LOG.error("member stops: {}", reason, cause);
             }
             fatal.accept(ending, reason);
@@ -134,13 +141,13 @@ public final class Supervision {
 
         @Override
         public void broken(Throwable failure) {
-            end(Ending.INVARIANT, "actor " + actor + " met a broken invariant: " + failure, failure);
+            end(ExitReason.INVARIANT, "actor " + actor + " met a broken invariant: " + failure, failure);
         }
 
         @Override
         public void givenUp(int failures, Throwable last) {
             if (givenUp == null) {
-                end(Ending.FAILING, "actor %s failed %d times, now of %s".formatted(actor, failures, last), last);
+                end(ExitReason.FAILING, "actor %s failed %d times, now of %s".formatted(actor, failures, last), last);
             } else {
                 LOG.error("actor {} failed", actor, last);
                 givenUp.run();

@@ -8,9 +8,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.Dispatch;
 import dev.akkad.member.meter.WatchMeters;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor;
-import dev.akkad.member.supervision.Victim;
 import dev.akkad.member.watch.SessionsCommand.Crash;
 import dev.akkad.member.watch.SessionsCommand.CrashSessions;
 import dev.akkad.member.watch.SessionsCommand.EndAll;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parent of a member's {@link WatchSession}s: opens them and tells each which hub to join. Reached by its {@link
- * WatchLane}.
+ * WatchCommandQueue}.
  *
  * <p>Sessions go on while it restarts; what it must remember, the hub, is kept outside its incarnations.
  */
@@ -78,7 +78,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
      */
     public static ActorRef<Next> spawn(
             ActorContext<?> context,
-            WatchLane lane,
+            WatchCommandQueue lane,
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
@@ -120,9 +120,9 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
                 .plusNanos((long) (settings.progressInterval().toNanos() * 0.1 * random.getAsDouble()));
         ActorRef<SessionCommand> session = getContext()
                 .spawnAnonymous(supervision
-                        .interception()
+                        .behaviorDecorator()
                         .around(
-                                Victim.WATCH_SESSIONS,
+                                ActorKind.WATCH_SESSIONS,
                                 WatchSession.create(
                                         new WatchSession.Parts(open.listener(), history, settings, interval, meters),
                                         supervision)));

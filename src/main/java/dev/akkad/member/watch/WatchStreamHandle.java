@@ -15,7 +15,7 @@ public final class WatchStreamHandle implements WatchStream {
     private WatchStreamHandle() {}
 
     /** Opens a session under {@code sessions}, whose responses go to {@code listener}. */
-    public static WatchStreamHandle open(WatchLane sessions, WatchListener listener) {
+    public static WatchStreamHandle open(WatchCommandQueue sessions, WatchListener listener) {
         WatchStreamHandle handle = new WatchStreamHandle();
         sessions.tell(new SessionsCommand.Open(handle, listener));
         return handle;

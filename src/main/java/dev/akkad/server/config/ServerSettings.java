@@ -33,7 +33,7 @@ public record ServerSettings(
         Limits limits,
         Timing timing,
         AutoCompaction autoCompaction,
-        MemberSettings.Upkeep upkeep,
+        MemberSettings.Maintenance upkeep,
         AuthSettings auth,
         Map<FeatureGate, Boolean> gates,
         LogSettings log,

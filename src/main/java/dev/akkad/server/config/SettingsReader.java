@@ -349,20 +349,20 @@ public final class SettingsReader {
                 (int) inRange("max-learners", 0, Integer.MAX_VALUE));
     }
 
-    private MemberSettings.Upkeep upkeep(Map<FeatureGate, Boolean> gates) {
+    private MemberSettings.Maintenance upkeep(Map<FeatureGate, Boolean> gates) {
         Duration compareEvery = values.duration("corrupt-check-time");
         Duration compactions = positive("compact-hash-check-time");
         long batch = values.number("compaction-batch-limit");
         Duration pause = values.duration("compaction-sleep-interval");
-        return new MemberSettings.Upkeep(
+        return new MemberSettings.Maintenance(
                 gates.getOrDefault(FeatureGate.INITIAL_CORRUPT_CHECK, false),
                 compareEvery.isNegative() ? Duration.ZERO : compareEvery,
                 gates.getOrDefault(FeatureGate.COMPACT_HASH_CHECK, false) ? compactions : Duration.ZERO,
-                batch > 0 ? (int) Math.min(batch, Integer.MAX_VALUE) : MemberSettings.Upkeep.COMPACTION_BATCH,
-                pause.isZero() || pause.isNegative() ? MemberSettings.Upkeep.COMPACTION_PAUSE : pause,
+                batch > 0 ? (int) Math.min(batch, Integer.MAX_VALUE) : MemberSettings.Maintenance.COMPACTION_BATCH,
+                pause.isZero() || pause.isNegative() ? MemberSettings.Maintenance.COMPACTION_PAUSE : pause,
                 values.number("bootstrap-defrag-threshold-megabytes") << 20,
                 gates.getOrDefault(FeatureGate.LEASE_CHECKPOINT, false)
-                        ? MemberSettings.Upkeep.LEASE_CHECKPOINT_INTERVAL
+                        ? MemberSettings.Maintenance.LEASE_CHECKPOINT_INTERVAL
                         : Duration.ZERO);
     }
 

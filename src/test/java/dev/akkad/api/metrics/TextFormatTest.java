@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TextFormatTest {
     private final PrometheusRegistry registry = new PrometheusRegistry();
-    private final Families families = new Families(registry);
+    private final MetricFamilies families = new MetricFamilies(registry);
 
     @ParameterizedTest
     @CsvSource({
@@ -67,7 +67,7 @@ class TextFormatTest {
         Distribution nanos = Distribution.doubling(100_000, 3);
         nanos.add(150_000);
         nanos.add(5_000_000);
-        families.histogram("h_seconds", "H.", Families.SECONDS, nanos);
+        families.histogram("h_seconds", "H.", MetricFamilies.SECONDS, nanos);
 
         assertThat(page()).isEqualTo("""
             # HELP h_seconds H.

@@ -16,11 +16,11 @@ import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
@@ -59,7 +59,7 @@ final class AuthCallsTest {
 
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
-    private static final Export NO_EXPORT = new Export() {
+    private static final SnapshotStream NO_EXPORT = new SnapshotStream() {
         @Override
         public void next() {}
 
@@ -76,7 +76,7 @@ final class AuthCallsTest {
         fixture.close();
     }
 
-    private Caller caller() {
+    private Credentials caller() {
         fixture.member.authEnabled = true;
         fixture.member.machine = request -> FakeMember.done(new Response.Put(3, null));
         client.unary("etcdserverpb.KV/Put", PUT, PutResponse.getDefaultInstance());
@@ -140,12 +140,12 @@ final class AuthCallsTest {
 
             assertThat(http.head().status()).isEqualTo(200);
         }
-        assertThat(fixture.member.callers).extracting(Caller::token).containsExactly("abc.1");
+        assertThat(fixture.member.callers).extracting(Credentials::token).containsExactly("abc.1");
     }
 
     @Test
     void withoutATokenNobodyCalls() {
-        assertThat(caller()).isSameAs(Caller.NOBODY);
+        assertThat(caller()).isSameAs(Credentials.NOBODY);
     }
 
     @Test
@@ -203,7 +203,7 @@ final class AuthCallsTest {
                         reply.complete(new Outcome.Refused(EtcdError.PERMISSION_DENIED));
                         return null;
                     }
-                    if (last instanceof ExportListener copier) {
+                    if (last instanceof SnapshotStreamListener copier) {
                         copier.onFailed(EtcdError.PERMISSION_DENIED);
                         return NO_EXPORT;
                     }

@@ -3,9 +3,9 @@ package dev.akkad.member.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Principal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,56 +15,58 @@ final class IdentitiesTest {
 
     private final Identities identities = new Identities(AuthSettings.DEFAULT, () -> 0, () -> 0);
 
-    private Asker asker(Caller caller) {
+    private Principal principal(Credentials caller) {
         Identities.Identity identity = identities.of(caller, ON);
         assertThat(identity.error()).isNull();
-        return identity.asker();
+        return identity.principal();
     }
 
     @Test
     void whileAuthenticationIsOffNobodyAsks() {
-        assertThat(identities.of(Caller.of("garbage", ""), OFF).asker()).isEqualTo(Asker.NOBODY);
-        assertThat(identities.of(Caller.of("garbage", ""), OFF).error()).isNull();
-        assertThat(identities.of(Caller.of(null, "alice"), OFF).asker()).isEqualTo(Asker.NOBODY);
+        assertThat(identities.of(Credentials.of("garbage", ""), OFF).principal())
+                .isEqualTo(Principal.NOBODY);
+        assertThat(identities.of(Credentials.of("garbage", ""), OFF).error()).isNull();
+        assertThat(identities.of(Credentials.of(null, "alice"), OFF).principal())
+                .isEqualTo(Principal.NOBODY);
     }
 
     @Test
     void aTokenStandsForItsUserWithOrWithoutBearer() {
         identities.tokens().apply(new AuthChange.TokenIssued("abc.9", "alice"));
 
-        assertThat(asker(Caller.of("abc.9", ""))).isEqualTo(new Asker("alice", 5));
-        assertThat(asker(Caller.of("Bearer abc.9", ""))).isEqualTo(new Asker("alice", 5));
-        assertThat(identities.of(Caller.of("abc.8", ""), ON).error()).isEqualTo(EtcdError.INVALID_TOKEN);
-        assertThat(identities.of(Caller.of("", ""), ON).error()).isEqualTo(EtcdError.INVALID_TOKEN);
+        assertThat(principal(Credentials.of("abc.9", ""))).isEqualTo(new Principal("alice", 5));
+        assertThat(principal(Credentials.of("Bearer abc.9", ""))).isEqualTo(new Principal("alice", 5));
+        assertThat(identities.of(Credentials.of("abc.8", ""), ON).error()).isEqualTo(EtcdError.INVALID_TOKEN);
+        assertThat(identities.of(Credentials.of("", ""), ON).error()).isEqualTo(EtcdError.INVALID_TOKEN);
     }
 
     @Test
     void aCertificateNamesAUserAndATokenGoesBeforeIt() {
-        assertThat(asker(Caller.of(null, "alice"))).isEqualTo(new Asker("alice", 5));
-        assertThat(identities.of(Caller.of("abc.8", "alice"), ON).error()).isEqualTo(EtcdError.INVALID_TOKEN);
-        assertThat(asker(Caller.of(null, ""))).isEqualTo(Asker.NOBODY);
+        assertThat(principal(Credentials.of(null, "alice"))).isEqualTo(new Principal("alice", 5));
+        assertThat(identities.of(Credentials.of("abc.8", "alice"), ON).error()).isEqualTo(EtcdError.INVALID_TOKEN);
+        assertThat(principal(Credentials.of(null, ""))).isEqualTo(Principal.NOBODY);
     }
 
     @Test
     void nobodyCanBecomeTheClusterItself() {
-        assertThat(asker(Caller.SELF)).isEqualTo(Asker.SELF);
-        assertThat(Caller.of(null, "")).isSameAs(Caller.NOBODY).isNotSameAs(Caller.SELF);
+        assertThat(principal(Credentials.SELF)).isEqualTo(Principal.SELF);
+        assertThat(Credentials.of(null, "")).isSameAs(Credentials.NOBODY).isNotSameAs(Credentials.SELF);
     }
 
     @Test
     void aTokenOfALaterEntryIsWaitedForAndGarbageIsNot() {
-        assertThat(identities.isAhead(Caller.of("abc.9", ""), 8)).isTrue();
-        assertThat(identities.isAhead(Caller.of("abc.9", ""), 9)).isFalse();
+        assertThat(identities.isAhead(Credentials.of("abc.9", ""), 8)).isTrue();
+        assertThat(identities.isAhead(Credentials.of("abc.9", ""), 9)).isFalse();
         for (String garbage : List.of("", "abc", "abc.", "abc.x", ".", "abc.99999999999999999999", "abc.1.2")) {
-            assertThat(identities.isAhead(Caller.of(garbage, ""), 0))
+            assertThat(identities.isAhead(Credentials.of(garbage, ""), 0))
                     .as(garbage)
                     .isFalse();
         }
-        assertThat(identities.isAhead(Caller.NOBODY, 0)).isFalse();
+        assertThat(identities.isAhead(Credentials.NOBODY, 0)).isFalse();
     }
 
     @Test
     void noTokenStandsInATextOfACaller() {
-        assertThat(Caller.of("secretletters.5", "")).asString().doesNotContain("secret");
+        assertThat(Credentials.of("secretletters.5", "")).asString().doesNotContain("secret");
     }
 }

@@ -9,8 +9,8 @@ import dev.akkad.auth.Accounts;
 import dev.akkad.auth.Role;
 import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Principal;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -151,9 +151,10 @@ final class JwtTest {
         Identities identities = new Identities(new AuthSettings(4, 300, Optional.of(jwt)), () -> 0, () -> NOW);
         Accounts accounts = accounts();
 
-        assertThat(identities.of(Caller.of("Bearer " + jwt.sign(ALICE, NOW), ""), accounts))
-                .isEqualTo(new Identities.Identity(new Asker("alice", 7), null));
-        assertThat(identities.of(Caller.of("garbage", ""), accounts).error()).isEqualTo(EtcdError.INVALID_TOKEN);
+        assertThat(identities.of(Credentials.of("Bearer " + jwt.sign(ALICE, NOW), ""), accounts))
+                .isEqualTo(new Identities.Identity(new Principal("alice", 7), null));
+        assertThat(identities.of(Credentials.of("garbage", ""), accounts).error())
+                .isEqualTo(EtcdError.INVALID_TOKEN);
     }
 
     @Test
@@ -164,7 +165,7 @@ final class JwtTest {
         for (Jwt.Claims claims : List.of(
                 new Jwt.Claims("", -1), new Jwt.Claims("", 7), new Jwt.Claims("root", -1), new Jwt.Claims("root", 0))) {
             assertThat(identities
-                            .of(Caller.of(jwt.sign(claims, NOW), ""), accounts())
+                            .of(Credentials.of(jwt.sign(claims, NOW), ""), accounts())
                             .error())
                     .as("%s", claims)
                     .isEqualTo(EtcdError.INVALID_TOKEN);

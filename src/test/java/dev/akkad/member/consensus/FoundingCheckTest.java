@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.Ending;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.codec.PeerMessage;
@@ -66,7 +66,8 @@ final class FoundingCheckTest {
 
         assertThat(founded).isFalse();
         assertThat(guardian.receiveMessage())
-                .isEqualTo(new GuardianCommand.Fatal(Ending.FORGOTTEN, "member 1 has already been bootstrapped", null));
+                .isEqualTo(new GuardianCommand.Fatal(
+                        ExitReason.FORGOTTEN, "member 1 has already been bootstrapped", null));
     }
 
     /** The one that knows it may be slower than the others. */

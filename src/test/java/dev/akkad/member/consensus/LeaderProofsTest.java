@@ -8,12 +8,12 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.state.ConfirmedRound;
 import dev.akkad.member.state.LeaderProof;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;
@@ -48,8 +48,8 @@ final class LeaderProofsTest {
 
     private PendingRead read(LeaderProof proof) {
         long id = member.env().nextId();
-        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.READ, 0, answers::add));
-        return new PendingRead(id, null, Caller.NOBODY, proof);
+        member.inFlight().pending.register(new PendingRequests.Waiting(id, PendingRequests.Kind.READ, 0, answers::add));
+        return new PendingRead(id, null, Credentials.NOBODY, proof);
     }
 
     private List<PendingRead> waiting(PendingRead... reads) {

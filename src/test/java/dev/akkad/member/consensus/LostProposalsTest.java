@@ -6,7 +6,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.Request;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.node.MemberContext;
-import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
@@ -54,9 +54,11 @@ final class LostProposalsTest {
     }
 
     private void propose(long id, long term) {
-        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.PROPOSAL, 0, outcome -> {}));
+        member.inFlight()
+                .pending
+                .register(new PendingRequests.Waiting(id, PendingRequests.Kind.PROPOSAL, 0, outcome -> {}));
         Proposal proposal = new Proposal(id, payload(id));
-        assertThat(member.inFlight().pending.handOver(new Pending.Handed(proposal, term, raft.committed())))
+        assertThat(member.inFlight().pending.handOver(new PendingRequests.Handed(proposal, term, raft.committed())))
                 .isTrue();
     }
 

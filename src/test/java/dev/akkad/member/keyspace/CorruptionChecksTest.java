@@ -35,7 +35,7 @@ final class CorruptionChecksTest {
     private final List<PeerMessage> sent = new ArrayList<>();
     private final MemberContext member = MemberContexts.of(SELF, sent);
     private final MemberNode node = new MemberNode(member);
-    private final ReaderLane lane = new ReaderLane();
+    private final ReaderQueue lane = new ReaderQueue();
     private final BehaviorTestKit<Reader.Command> reader = BehaviorTestKit.create(lane.reader(member.forReaders()));
     private final BehaviorTestKit<CheckCommand> checks = BehaviorTestKit.create(CorruptionChecks.create(
             member.forChecks(),

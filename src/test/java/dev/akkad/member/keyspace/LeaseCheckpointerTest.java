@@ -19,7 +19,7 @@ import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.state.Pending;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftView;
 import dev.akkad.wire.EntryCodec;
 import java.time.Duration;
@@ -171,7 +171,7 @@ final class LeaseCheckpointerTest {
                 return nowMillis;
             }
         };
-        var upkeep = new MemberSettings.Upkeep(false, Duration.ZERO, Duration.ZERO, 1, Duration.ZERO, 0, interval);
+        var upkeep = new MemberSettings.Maintenance(false, Duration.ZERO, Duration.ZERO, 1, Duration.ZERO, 0, interval);
         member = MemberContexts.of(SELF, new ArrayList<>(), clock, upkeep);
         machine.skip(machine.appliedIndex() + 1, ++term);
         member.machineState().machine = machine;
@@ -233,7 +233,9 @@ final class LeaseCheckpointerTest {
 
     private long register(List<Outcome> answers) {
         long id = member.env().nextId();
-        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.LEASE, nowMillis, answers::add));
+        member.inFlight()
+                .pending
+                .register(new PendingRequests.Waiting(id, PendingRequests.Kind.LEASE, nowMillis, answers::add));
         return id;
     }
 

@@ -8,12 +8,12 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Clock;
@@ -23,8 +23,8 @@ import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftView;
 import dev.akkad.wire.EntryCodec;
 import java.time.Duration;
@@ -104,7 +104,9 @@ final class LeaseManagerTest {
 
     private long register(TestProbe<Outcome> probe) {
         long id = member.env().nextId();
-        member.inFlight().pending.register(new Pending.Waiting(id, Pending.Kind.LEASE, 0, probe.ref()::tell));
+        member.inFlight()
+                .pending
+                .register(new PendingRequests.Waiting(id, PendingRequests.Kind.LEASE, 0, probe.ref()::tell));
         return id;
     }
 
@@ -241,7 +243,7 @@ final class LeaseManagerTest {
         knowsALease(3);
         renew();
         Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
-        machine.apply(1, TERM, Asker.NOBODY, new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false));
+        machine.apply(1, TERM, Principal.NOBODY, new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false));
         member.machineState().machine = machine;
         assertThat(member.machineState().revision()).isEqualTo(2);
 

@@ -11,7 +11,7 @@ import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Request;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.node.MemberContext;
-import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.EventSelection;
 import dev.akkad.member.watch.HistoryReader;
@@ -38,10 +38,10 @@ final class MachineHistoryTest {
     private HistoryReader.Result read(long from, long to) throws Exception {
         CompletableFuture<HistoryReader.Result> result = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
-            Supervision supervision = new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {});
+            Supervision supervision = new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {});
             HistoryReader history = new MachineHistory(
                     member.machineState(),
-                    Readers.spawn(context, member.forReaders(), member.readerLanes(), supervision));
+                    Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision));
             history.read(new HistoryReader.Request(EVENTS, from, to, 100, 1 << 20), result::complete);
             return Behaviors.empty();
         }));

@@ -13,9 +13,9 @@ import dev.akkad.machine.Response;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.ReadWork;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
-import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.state.PendingRequests;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,8 +52,8 @@ final class ReaderLanesTest {
             spawned.complete(Readers.spawn(
                     context,
                     member.forReaders(),
-                    member.readerLanes(),
-                    new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {})));
+                    member.readerQueues(),
+                    new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {})));
             return Behaviors.empty();
         }));
         readers = spawned.get();
@@ -82,7 +82,9 @@ final class ReaderLanesTest {
 
     @Test
     void aReadOfFewKeysDoesNotWaitForAnyList() throws Exception {
-        member.inFlight().pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, answer::complete));
+        member.inFlight()
+                .pending
+                .register(new PendingRequests.Waiting(1, PendingRequests.Kind.READ, 0, answer::complete));
 
         readers.read(List.of(new PendingRead(1, null)));
 

@@ -14,8 +14,8 @@ import dev.akkad.machine.Request.SortTarget;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.Reply;
 import dev.akkad.member.protocol.ReadWork;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +28,12 @@ final class ReadersTest {
 
     private final TestInbox<Reader.Command> points = TestInbox.create();
     private final TestInbox<Reader.Command> lists = TestInbox.create();
-    private final Pending pending = new Pending(QueueLimits.forLog(0));
+    private final PendingRequests pending = new PendingRequests(QueueLimits.forLog(0));
     private final Readers readers =
             new Readers(lane(points), List.of(lane(lists)), lane(TestInbox.<Reader.Command>create()), pending);
 
-    private static ReaderLane lane(TestInbox<Reader.Command> reader) {
-        ReaderLane lane = new ReaderLane();
+    private static ReaderQueue lane(TestInbox<Reader.Command> reader) {
+        ReaderQueue lane = new ReaderQueue();
         lane.servedBy(reader.getRef());
         return lane;
     }
@@ -66,7 +66,7 @@ final class ReadersTest {
     @Test
     void aListThatWaitsForOtherListsDoesNotExpire() {
         List<Outcome> answers = new ArrayList<>();
-        pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, answers::add));
+        pending.register(new PendingRequests.Waiting(1, PendingRequests.Kind.READ, 0, answers::add));
         readers.read(List.of(new PendingRead(1, LIST)));
 
         pending.expire(100, waiting -> EtcdError.TIMEOUT);
@@ -77,7 +77,7 @@ final class ReadersTest {
 
     @Test
     void nothingIsReadForACallThatIsOver() {
-        pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, new Reply<>() {
+        pending.register(new PendingRequests.Waiting(1, PendingRequests.Kind.READ, 0, new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
                 throw new AssertionError("answered");
@@ -98,7 +98,7 @@ final class ReadersTest {
     /** Who asks may know the lane since the former actor system. */
     @Test
     void theReaderThatTakesOverIsToldOfEachPiece() {
-        ReaderLane lane = lane(points);
+        ReaderQueue lane = lane(points);
         lane.add(new ReadWork.Hash(1));
         lane.servedBy(lists.getRef());
         lane.add(new ReadWork.Hash(2));
@@ -111,7 +111,7 @@ final class ReadersTest {
     }
 
     private boolean isAmongPoints(Request request) {
-        pending.register(new Pending.Waiting(1, Pending.Kind.READ, 0, outcome -> {}));
+        pending.register(new PendingRequests.Waiting(1, PendingRequests.Kind.READ, 0, outcome -> {}));
         readers.read(List.of(new PendingRead(1, request)));
         boolean isPoint = points.hasMessages();
         assertThat(lists.hasMessages()).isNotEqualTo(isPoint);

@@ -14,18 +14,18 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Export;
-import dev.akkad.member.ExportListener;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.Interception;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
@@ -79,9 +79,9 @@ final class ActorDeathsTest {
     private volatile boolean isError;
 
     /** The next message of the actor that is doomed is its last. */
-    private final class Doom implements Interception {
+    private final class Doom implements BehaviorDecorator {
         @Override
-        public <T> Behavior<T> around(Victim kind, Behavior<T> behavior) {
+        public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
             return behavior;
         }
 
@@ -120,12 +120,12 @@ final class ActorDeathsTest {
                 new MemberSettings.Timing(Duration.ofMillis(20), 5, 50, Duration.ofMinutes(10), Duration.ofMillis(100)),
                 new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 16 << 20),
                 MemberSettings.AutoCompaction.OFF,
-                MemberSettings.Upkeep.DEFAULT,
+                MemberSettings.Maintenance.DEFAULT,
                 AuthSettings.DEFAULT,
                 MemberSettings.Reconfiguration.DEFAULT);
         DataDir data = DataDir.open(directory);
         data.found(new Identity(CLUSTER, MEMBER, "m1"));
-        Surroundings surroundings = new Surroundings() {
+        PortDecorator portDecorator = new PortDecorator() {
             @Override
             public MemberPorts ports(MemberPorts real) {
                 return new MemberPorts(
@@ -137,7 +137,7 @@ final class ActorDeathsTest {
                 RemoteSettings.ofUrls(url, url),
                 true,
                 data,
-                surroundings,
+                portDecorator,
                 (ending, reason) -> ended.accept(ending + ": " + reason));
         within(system.whenReady());
         return system;
@@ -181,9 +181,9 @@ final class ActorDeathsTest {
     /** Ends when the copy does, whole or not. */
     private static CompletableFuture<Void> copy(MemberNode node) {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        AtomicReference<Export> export = new AtomicReference<>();
+        AtomicReference<SnapshotStream> export = new AtomicReference<>();
         CompletableFuture<Void> connected = new CompletableFuture<>();
-        export.set(node.export(new ExportListener() {
+        export.set(node.openSnapshotStream(new SnapshotStreamListener() {
             @Override
             public void onOpened(long bytes, String storageVersion) {
                 var unused = connected.thenRun(() -> export.get().next());

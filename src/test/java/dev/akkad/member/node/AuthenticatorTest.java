@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.auth.Caller;
+import dev.akkad.member.auth.Credentials;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -25,13 +25,13 @@ final class AuthenticatorTest {
                 waiting::add);
 
         for (int i = 0; i < 65; i++) {
-            passwords.changePassword(Caller.NOBODY, "u", "p", answers::add);
+            passwords.changePassword(Credentials.NOBODY, "u", "p", answers::add);
         }
         assertThat(waiting).hasSize(64);
         assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
 
         waiting.remove(0).run();
-        passwords.changePassword(Caller.NOBODY, "u", "p", answers::add);
+        passwords.changePassword(Credentials.NOBODY, "u", "p", answers::add);
         assertThat(waiting).hasSize(64);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Quiet;
 import dev.akkad.it.SingleMember;
 import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.supervision.Victim;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.server.config.ExitCode;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Quiet.class)
 final class MemberSystemTest {
     /** What no guardian can handle. */
-    private static final Victim NOBODY = null;
+    private static final ActorKind NOBODY = null;
 
     @Test
     void whoseGuardianFailsEndsAndSaysSo() throws Exception {

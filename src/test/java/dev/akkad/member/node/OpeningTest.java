@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Asker;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.member.Member;
@@ -20,8 +20,8 @@ import dev.akkad.member.Reply;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
-import dev.akkad.member.auth.Caller;
-import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.HubStarted;
 import dev.akkad.member.watch.WatchHub;
@@ -51,7 +51,7 @@ final class OpeningTest {
                     new AuthRequest.RoleAdd("root"),
                     new AuthRequest.UserGrantRole("root", "root"),
                     new AuthRequest.Enable());
-            changes.forEach(change -> machine.apply(machine.appliedIndex() + 1, 1, Asker.NOBODY, change));
+            changes.forEach(change -> machine.apply(machine.appliedIndex() + 1, 1, Principal.NOBODY, change));
         }
         member.machineState().machine = machine;
         member.opening().opened();
@@ -60,11 +60,11 @@ final class OpeningTest {
     @Test
     void nobodyIsLetInWhileItIsNotKnownWhoMay() {
         assertThat(node.isAuthEnabled()).isTrue();
-        Member nobody = node.as(Caller.NOBODY);
+        Member nobody = node.as(Credentials.NOBODY);
         nobody.hash(answers::add);
         nobody.timeToLive(1, true, answers::add);
         nobody.defragment(answers::add);
-        nobody.authorize(Privilege.SOMEBODY, answers::add);
+        nobody.authorize(Privilege.AUTHENTICATED, answers::add);
         assertThat(answers).isEmpty();
 
         open(true);
@@ -75,7 +75,7 @@ final class OpeningTest {
     @Test
     void whatWasAskedBeforeIsCarriedOut() {
         node.submit(GET, answers::add);
-        node.as(Caller.of(null, "somebody")).submit(GET, answers::add);
+        node.as(Credentials.of(null, "somebody")).submit(GET, answers::add);
         assertThat(member.inFlight().reads.isEmpty()).isTrue();
 
         open(false);
@@ -125,7 +125,7 @@ final class OpeningTest {
     /** Its probes and timers ask again. */
     @Test
     void theMemberItselfIsToldAtOnce() {
-        node.as(Caller.SELF).submit(GET, answers::add);
+        node.as(Credentials.SELF).submit(GET, answers::add);
 
         assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.STOPPED));
     }
@@ -144,12 +144,12 @@ final class OpeningTest {
                         WatchSettings.of(Duration.ofMinutes(10), 1 << 20),
                         () -> 0,
                         member.env().meters().watches(),
-                        new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {}));
+                        new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {}));
                 return Behaviors.empty();
             }));
             WatchHub hub = new WatchHub(1, -1, event -> null);
             member.watches().tell(new HubStarted(hub::handle, hub.token()));
-            WatchStream stream = node.as(Caller.NOBODY).openWatch(new WatchListener() {
+            WatchStream stream = node.as(Credentials.NOBODY).openWatch(new WatchListener() {
                 @Override
                 public void onResponse(WatchResponse response) {
                     responses.add(response);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.state.Pending;
 import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftView;
 import java.util.ArrayList;
@@ -27,18 +27,23 @@ final class TimeoutsTest {
         member.raftState().view = new RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
     }
 
-    private EtcdError reason(Pending.Kind kind, long startedMillis) {
+    private EtcdError reason(PendingRequests.Kind kind, long startedMillis) {
         return Timeouts.reason(
-                member.env(), member.raftState(), new Pending.Waiting(1, kind, startedMillis, outcome -> {}));
+                member.env(), member.raftState(), new PendingRequests.Waiting(1, kind, startedMillis, outcome -> {}));
     }
 
     @Test
     void whatHasTimedOutLeavesItsQueueWithoutALeader() {
         member.inFlight()
                 .pending
-                .register(new Pending.Waiting(1, Pending.Kind.PROPOSAL, -LONG_AFTER, 100, outcome -> {}));
-        member.inFlight().pending.register(new Pending.Waiting(2, Pending.Kind.READ, -LONG_AFTER, outcome -> {}));
-        member.inFlight().pending.register(new Pending.Waiting(3, Pending.Kind.PROPOSAL, 0, 10, outcome -> {}));
+                .register(
+                        new PendingRequests.Waiting(1, PendingRequests.Kind.PROPOSAL, -LONG_AFTER, 100, outcome -> {}));
+        member.inFlight()
+                .pending
+                .register(new PendingRequests.Waiting(2, PendingRequests.Kind.READ, -LONG_AFTER, outcome -> {}));
+        member.inFlight()
+                .pending
+                .register(new PendingRequests.Waiting(3, PendingRequests.Kind.PROPOSAL, 0, 10, outcome -> {}));
         member.inFlight().proposals.putBack(new Proposal(1, Bytes.EMPTY));
         member.inFlight().reads.putBack(new PendingRead(2, null));
         member.inFlight().proposals.putBack(new Proposal(3, Bytes.EMPTY));
@@ -53,9 +58,9 @@ final class TimeoutsTest {
 
     @Test
     void withoutALeaderNobodyKnowsWhatBecameOfIt() {
-        assertThat(reason(Pending.Kind.PROPOSAL, 0)).isEqualTo(EtcdError.DEADLINE_EXCEEDED);
-        assertThat(reason(Pending.Kind.LEASE, 0)).isEqualTo(EtcdError.NO_LEADER);
-        assertThat(reason(Pending.Kind.READ, 0)).isEqualTo(EtcdError.TIMEOUT);
+        assertThat(reason(PendingRequests.Kind.PROPOSAL, 0)).isEqualTo(EtcdError.DEADLINE_EXCEEDED);
+        assertThat(reason(PendingRequests.Kind.LEASE, 0)).isEqualTo(EtcdError.NO_LEADER);
+        assertThat(reason(PendingRequests.Kind.READ, 0)).isEqualTo(EtcdError.TIMEOUT);
     }
 
     @Test
@@ -63,17 +68,17 @@ final class TimeoutsTest {
         lead();
 
         long before = ELECTED_AT_MILLIS - ELECTION_MILLIS;
-        assertThat(reason(Pending.Kind.PROPOSAL, before)).isEqualTo(EtcdError.TIMEOUT_LEADER_FAIL);
-        assertThat(reason(Pending.Kind.READ, before)).isEqualTo(EtcdError.LEADER_CHANGED);
+        assertThat(reason(PendingRequests.Kind.PROPOSAL, before)).isEqualTo(EtcdError.TIMEOUT_LEADER_FAIL);
+        assertThat(reason(PendingRequests.Kind.READ, before)).isEqualTo(EtcdError.LEADER_CHANGED);
         long longBefore = ELECTED_AT_MILLIS - 3 * ELECTION_MILLIS;
-        assertThat(reason(Pending.Kind.PROPOSAL, longBefore)).isEqualTo(EtcdError.TIMEOUT);
-        assertThat(reason(Pending.Kind.PROPOSAL, LONG_AFTER)).isEqualTo(EtcdError.TIMEOUT);
+        assertThat(reason(PendingRequests.Kind.PROPOSAL, longBefore)).isEqualTo(EtcdError.TIMEOUT);
+        assertThat(reason(PendingRequests.Kind.PROPOSAL, LONG_AFTER)).isEqualTo(EtcdError.TIMEOUT);
     }
 
     @Test
     void aTransferThatTakesTooLongHasATextOfItsOwn() {
         lead();
 
-        assertThat(reason(Pending.Kind.TRANSFER, LONG_AFTER)).isEqualTo(EtcdError.TIMEOUT_LEADER_TRANSFER);
+        assertThat(reason(PendingRequests.Kind.TRANSFER, LONG_AFTER)).isEqualTo(EtcdError.TIMEOUT_LEADER_TRANSFER);
     }
 }

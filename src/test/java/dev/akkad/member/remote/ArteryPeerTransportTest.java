@@ -12,7 +12,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.Ports;
 import dev.akkad.member.remote.PeerTransport.Lane;
-import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -249,7 +249,7 @@ class ArteryPeerTransportTest {
             BlockingQueue<Bytes> received = new LinkedBlockingQueue<>();
             ArteryPeerTransport transport = ArteryPeerTransport.start(
                     early,
-                    new Supervision(Interception.NONE, () -> 0, (ending, reason) -> {}),
+                    new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {}),
                     Node.CLUSTER,
                     2,
                     1L << 50);

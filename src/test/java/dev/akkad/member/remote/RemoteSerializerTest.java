@@ -74,10 +74,10 @@ class RemoteSerializerTest {
     @Test
     void rostersComeBack() throws Exception {
         MemberRecord member = new MemberRecord(-1, "m1", List.of("http://h:1"), List.of("http://c:1"), true);
-        for (Roster said : List.of(
-                new Roster.Question("[::1]:2380"),
-                new Roster.Answer(7, List.of()),
-                new Roster.Answer(
+        for (ClusterInfo said : List.of(
+                new ClusterInfo.Question("[::1]:2380"),
+                new ClusterInfo.Answer(7, List.of()),
+                new ClusterInfo.Answer(
                         -7, List.of(member, new MemberRecord(2, "", List.of("http://h:2"), List.of(), false))))) {
             assertThat(AKKA.findSerializerFor(said)).isSameAs(serializer);
             assertThat(serializer.fromBinary(serializer.toBinary(said), serializer.manifest(said)))

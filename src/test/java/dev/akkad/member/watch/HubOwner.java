@@ -24,7 +24,7 @@ final class HubOwner extends AbstractBehavior<HubOwner.Command> {
     /** Dies, and comes back {@code back} revisions earlier, which it then applies again. */
     record Die(long back) implements Command {}
 
-    record Sessions(WatchLane sessions) implements Command {}
+    record Sessions(WatchCommandQueue sessions) implements Command {}
 
     /** What outlives an incarnation. */
     private static final class Kept {
@@ -32,7 +32,7 @@ final class HubOwner extends AbstractBehavior<HubOwner.Command> {
         boolean died;
         long back;
         /** Nobody's until somebody is told. */
-        WatchLane sessions = new WatchLane();
+        WatchCommandQueue sessions = new WatchCommandQueue();
     }
 
     private final Kept kept;

@@ -15,10 +15,10 @@ import com.typesafe.config.ConfigFactory;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.meter.WatchMeters;
-import dev.akkad.member.supervision.Interception;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor;
-import dev.akkad.member.supervision.Victim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ class WatchSessionActorTest {
     private final AtomicLong hours = new AtomicLong();
 
     private final ActorRef<HubOwner.Command> owner = kit.spawn(HubOwner.create());
-    private final WatchLane sessions = new WatchLane();
+    private final WatchCommandQueue sessions = new WatchCommandQueue();
     private final ActorRef<WatchSessions.Next> parent = serve();
 
     private ActorRef<WatchSessions.Next> serve() {
@@ -64,9 +64,9 @@ class WatchSessionActorTest {
     }
 
     /** Actors die of a message before they have done anything about it. */
-    private final class Doom implements Interception {
+    private final class Doom implements BehaviorDecorator {
         @Override
-        public <T> Behavior<T> around(Victim kind, Behavior<T> behavior) {
+        public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
             return behavior;
         }
 

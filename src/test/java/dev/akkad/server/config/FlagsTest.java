@@ -29,12 +29,12 @@ class FlagsTest {
 
     @Test
     void upkeepIsAskedForByFlagsAndFeatureGates() {
-        assertThat(of("").upkeep()).isEqualTo(dev.akkad.member.MemberSettings.Upkeep.DEFAULT);
+        assertThat(of("").upkeep()).isEqualTo(dev.akkad.member.MemberSettings.Maintenance.DEFAULT);
         String all = "--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true --corrupt-check-time=1h"
                 + " --experimental-compact-hash-check-time=2m --compaction-batch-limit=10"
                 + " --compaction-sleep-interval=1s --bootstrap-defrag-threshold-megabytes=3";
         assertThat(of(all).upkeep())
-                .isEqualTo(new dev.akkad.member.MemberSettings.Upkeep(
+                .isEqualTo(new dev.akkad.member.MemberSettings.Maintenance(
                         true,
                         Duration.ofHours(1),
                         Duration.ofMinutes(2),

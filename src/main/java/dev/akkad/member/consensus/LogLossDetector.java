@@ -1,0 +1,43 @@
+package dev.akkad.member.consensus;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.member.ExitReason;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.raft.Message;
+import dev.akkad.raft.Raft;
+import dev.akkad.raft.Step;
+
+/** Notices that a disk has lost what its member had promised, and ends this one: nothing more could be trusted. */
+final class LogLossDetector {
+    private final ActorRef<GuardianCommand> guardian;
+    private boolean found;
+
+    LogLossDetector(ActorRef<GuardianCommand> guardian) {
+        this.guardian = guardian;
+    }
+
+    /** Whether the guardian has been told to end the member. */
+    boolean isFound() {
+        return found;
+    }
+
+    /** A leader names only what this member has acknowledged: it must be here. etcd ends with the same question. */
+    boolean isLost(Message message, Raft raft) {
+        return message instanceof Message.Heartbeat heartbeat
+                && heartbeat.term() >= raft.term()
+                && heartbeat.commit() > raft.lastIndex()
+                && end("tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?"
+                        .formatted(heartbeat.commit(), raft.lastIndex()));
+    }
+
+    boolean diverged(Step.Diverged at) {
+        return end("committed entry %d has term %d here and term %d at the leader: a member lost what it acknowledged"
+                .formatted(at.index(), at.term(), at.leaderTerm()));
+    }
+
+    private boolean end(String reason) {
+        found = true;
+        guardian.tell(new GuardianCommand.Fatal(ExitReason.DISK, reason, null));
+        return true;
+    }
+}

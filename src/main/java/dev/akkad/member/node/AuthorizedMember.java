@@ -1,0 +1,228 @@
+package dev.akkad.member.node;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
+import dev.akkad.machine.Privilege;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.Member;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberStatus;
+import dev.akkad.member.Reply;
+import dev.akkad.member.SnapshotStream;
+import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchStream;
+import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.protocol.SnapshotStreamHandle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** A member as one caller sees it: whatever the caller may not do is refused. */
+final class AuthorizedMember implements Member {
+    private final MemberNode node;
+    private final Credentials caller;
+
+    AuthorizedMember(MemberNode node, Credentials caller) {
+        this.node = node;
+        this.caller = caller;
+    }
+
+    @Override
+    public Member as(Credentials other) {
+        return node.as(other);
+    }
+
+    @Override
+    public boolean isAuthEnabled() {
+        return node.isAuthEnabled();
+    }
+
+    @Override
+    public void submit(Request request, Reply<Outcome> reply) {
+        node.submit(caller, request, reply);
+    }
+
+    @Override
+    public void authorize(Privilege privilege, Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.refusal(principal, privilege),
+                reply,
+                () -> reply.complete(new Outcome.Done(new Response.Done(node.revision()))));
+    }
+
+    /** Finds out who calls, asks whether that is allowed, and goes on or refuses. */
+    private void guarded(
+            BiFunction<Machine, Principal, @Nullable EtcdError> rule, Reply<Outcome> reply, Runnable then) {
+        node.identified(caller, reply, (machine, principal) -> {
+            EtcdError refusal = rule.apply(machine, principal);
+            if (refusal == null) {
+                then.run();
+            } else {
+                reply.complete(new Outcome.Refused(refusal));
+            }
+        });
+    }
+
+    @Override
+    public void authenticate(String name, String password, Reply<Outcome> reply) {
+        node.authenticate(name, password, reply);
+    }
+
+    @Override
+    public void addUser(String name, String password, boolean noPassword, Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                reply,
+                () -> node.authenticator().addUser(caller, name, password, noPassword, reply));
+    }
+
+    @Override
+    public void changePassword(String name, String password, Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                reply,
+                () -> node.authenticator().changePassword(caller, name, password, reply));
+    }
+
+    @Override
+    public void linearize(Reply<Outcome> reply) {
+        node.linearize(reply);
+    }
+
+    @Override
+    public void keepAlive(long leaseId, Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.keepAliveRefusal(principal, leaseId),
+                reply,
+                () -> node.keepAlive(leaseId, reply));
+    }
+
+    @Override
+    public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
+        node.identified(caller, reply, (machine, principal) -> {
+            EtcdError refusal = machine.refusal(principal, Privilege.AUTHENTICATED);
+            if (refusal != null) {
+                reply.complete(new Outcome.Refused(refusal));
+            } else {
+                node.timeToLive(leaseId, keys, hearing(principal, reply));
+            }
+        });
+    }
+
+    @Override
+    public void leases(Reply<Outcome> reply) {
+        if (Defect.UNGUARDED_AT_START.isOn() && node.machine() == null) {
+            node.leases(reply);
+            return;
+        }
+        node.identified(caller, reply, (machine, principal) -> node.leases(hearing(principal, reply)));
+    }
+
+    /** Judges the answer, not the question: which keys it tells of shows only there. */
+    private Reply<Outcome> hearing(Principal principal, Reply<Outcome> reply) {
+        return outcome -> {
+            Machine machine = node.machine();
+            EtcdError refusal = machine == null || !(outcome instanceof Outcome.Done done)
+                    ? null
+                    : machine.hearRefusal(principal, told(machine, done.response()));
+            reply.complete(refusal == null ? outcome : new Outcome.Refused(refusal));
+        };
+    }
+
+    private static List<Bytes> told(Machine machine, Response response) {
+        if (response instanceof Response.LeaseTimeToLive lease) {
+            return lease.keys();
+        }
+        List<Bytes> keys = new ArrayList<>();
+        if (response instanceof Response.LeaseLeases leases) {
+            leases.ids().forEach(id -> keys.addAll(machine.leaseKeys(id)));
+        }
+        return keys;
+    }
+
+    @Override
+    public void hashKv(long revision, Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                reply,
+                () -> node.hashKv(revision, reply));
+    }
+
+    @Override
+    public void hash(Reply<Outcome> reply) {
+        guarded((machine, principal) -> machine.refusal(principal, Privilege.ROOT), reply, () -> node.hash(reply));
+    }
+
+    @Override
+    public void defragment(Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                reply,
+                () -> node.defragment(reply));
+    }
+
+    @Override
+    public void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                reply,
+                () -> node.membership().change(kind, memberId, peerUrls, reply));
+    }
+
+    @Override
+    public void moveLeader(long memberId, Reply<Outcome> reply) {
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                reply,
+                () -> node.membership().moveLeader(memberId, reply));
+    }
+
+    @Override
+    public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
+        SnapshotStreamHandle handle = node.exportHandle(listener);
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                outcome -> {
+                    if (outcome instanceof Outcome.Refused refused) {
+                        handle.fail(refused.error());
+                    }
+                },
+                () -> node.start(handle));
+        return handle;
+    }
+
+    @Override
+    public WatchStream openWatch(WatchListener listener) {
+        return node.openWatch(caller, listener);
+    }
+
+    @Override
+    public AnswerMemory answers() {
+        return node.answers();
+    }
+
+    @Override
+    public MemberStatus status() {
+        return node.status();
+    }
+
+    @Override
+    public List<MemberInfo> members() {
+        return node.members();
+    }
+
+    @Override
+    public MemberMeters meters() {
+        return node.meters();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.akkad.member.remote;
+
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.supervision.Supervisor.Children;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells whoever asks, a member or not yet one, who is in the cluster. */
+public final class ClusterInfoResponder {
+    static final String NAME = "akkad-roster";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterInfoResponder.class);
+
+    private ClusterInfoResponder() {}
+
+    /**
+     * Starts the desk at its well-known path; once for each ActorSystem.
+     *
+     * @param members as applied here; empty while that is not known
+     */
+    public static void start(
+            ActorSystem<?> system, Supervision supervision, long clusterId, Supplier<List<MemberRecord>> members) {
+        ActorRefResolver resolver = ActorRefResolver.get(system);
+        Behavior<ClusterInfo> desk = Behaviors.receive(ClusterInfo.class)
+                .onMessage(ClusterInfo.Question.class, question -> {
+                    answer(resolver, question, new ClusterInfo.Answer(clusterId, members.get()));
+                    return Behaviors.same();
+                })
+                .onAnyMessage(other -> Behaviors.same())
+                .build();
+        system.systemActorOf(
+                supervision.permanent("roster", desk, Children.STOP),
+                NAME,
+                DispatcherSelector.fromConfig(RemoteDispatchers.RAFT));
+    }
+
+    private static void answer(ActorRefResolver resolver, ClusterInfo.Question question, ClusterInfo.Answer answer) {
+        if (answer.members().isEmpty()) {
+            return;
+        }
+        try {
+            PeerAddress asker = PeerAddress.ofText(question.address());
+            resolver.<ClusterInfo>resolveActorRef(asker.actor(ClusterInfoQuery.NAME))
+                    .tell(answer);
+        } catch (IllegalArgumentException e) {
+            LOG.warn("question from nowhere: {}", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.akkad.member.state;
+
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Reply;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Holds what clients ask for until the machine is there. The client port opens seconds before a large store does, and
+ * until then nobody knows whether authentication is on, or who is a member.
+ */
+public final class StartupGate {
+    private static final Outcome OPEN = new Outcome.Done(new Response.Done(0));
+
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final Set<Runnable> streams = ConcurrentHashMap.newKeySet();
+
+    public StartupGate(MemberEnvironment env, MachineState machineState, InFlight inFlight) {
+        this.env = env;
+        this.machineState = machineState;
+        this.inFlight = inFlight;
+    }
+
+    /** Goes on with a call once the machine is there; a call that waits too long is refused. */
+    public void hold(Reply<Outcome> reply, Runnable then) {
+        if (inFlight.stopping) {
+            reply.complete(new Outcome.Refused(EtcdError.STOPPED));
+            return;
+        }
+        long id = env.nextId();
+        Reply<Outcome> held = new Reply<>() {
+            @Override
+            public void complete(Outcome outcome) {
+                if (outcome != OPEN) {
+                    reply.complete(outcome);
+                } else if (reply.isWanted()) { // who has given up may have asked another member since
+                    then.run();
+                }
+            }
+
+            @Override
+            public boolean isWanted() {
+                return reply.isWanted();
+            }
+        };
+        PendingRequests.Waiting waiting = new PendingRequests.Waiting(
+                id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), held);
+        if (inFlight.pending.register(waiting) && machineState.machine != null) {
+            inFlight.pending.complete(id, OPEN); // it came in between
+        }
+    }
+
+    /** Calls {@code onOpen} once the machine is there, however long that takes, unless it is let go before. */
+    public void hold(Runnable onOpen) {
+        streams.add(onOpen);
+        if (machineState.machine != null) {
+            goOn(onOpen);
+        }
+    }
+
+    public void letGo(Runnable onOpen) {
+        streams.remove(onOpen);
+    }
+
+    /** Called when the machine was put in its place. */
+    public void opened() {
+        inFlight.pending.completeAll(PendingRequests.Kind.OPENING, OPEN);
+        streams.forEach(this::goOn);
+    }
+
+    private void goOn(Runnable onOpen) {
+        if (streams.remove(onOpen)) {
+            onOpen.run();
+        }
+    }
+}

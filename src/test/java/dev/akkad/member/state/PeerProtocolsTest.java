@@ -1,0 +1,69 @@
+package dev.akkad.member.state;
+
+import static dev.akkad.machine.Protocol.FIRST;
+import static dev.akkad.machine.Protocol.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.machine.Protocol;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class PeerProtocolsTest {
+    private static final int NONE = 0;
+
+    private final PeerProtocols protocols = new PeerProtocols();
+
+    @Test
+    void nothingNewIsWrittenBeforeTheLogSaysThatAllReadIt() {
+        protocols.told(2, SECOND.number());
+
+        assertThat(protocols.allSpeak(SECOND, FIRST)).isFalse();
+        assertThat(protocols.allSpeak(FIRST, FIRST)).isTrue();
+        assertThat(protocols.allSpeak(SECOND, SECOND)).isTrue();
+    }
+
+    @Test
+    void whatTheLogSaysHoldsWhileAMemberIsAway() {
+        assertThat(protocols.allSpeak(SECOND, SECOND)).isTrue();
+    }
+
+    @Test
+    void aMemberThatCameBackWithTheFirstReleaseIsSparedAtOnce() {
+        protocols.told(2, SECOND.number());
+        protocols.told(3, NONE);
+
+        assertThat(protocols.allSpeak(SECOND, SECOND)).isFalse();
+
+        protocols.keepOnly(List.of(2L));
+        assertThat(protocols.allSpeak(SECOND, SECOND)).isTrue();
+    }
+
+    @Test
+    void aMessageOfALaterProtocolIsOnlyForWhoHasToldIt() {
+        protocols.told(2, SECOND.number());
+        protocols.told(3, NONE);
+
+        assertThat(protocols.speaks(2, SECOND)).isTrue();
+        assertThat(protocols.speaks(3, SECOND)).isFalse();
+        assertThat(protocols.speaks(4, SECOND)).isFalse();
+        assertThat(protocols.speaks(4, FIRST)).isTrue();
+    }
+
+    @Test
+    void theLowestIsKnownWhenEachHasTold() {
+        assertThat(protocols.lowest(List.of())).contains(Protocol.CURRENT);
+        protocols.told(2, SECOND.number());
+        assertThat(protocols.lowest(List.of(2L, 3L))).isEmpty();
+        protocols.told(3, NONE);
+        assertThat(protocols.lowest(List.of(2L, 3L))).contains(FIRST);
+        assertThat(protocols.lowest(List.of(2L))).contains(SECOND);
+    }
+
+    @Test
+    void whoSpeaksALaterOneSpeaksOursToo() {
+        protocols.told(2, Protocol.CURRENT.number() + 1);
+
+        assertThat(protocols.lowest(List.of(2L))).contains(Protocol.CURRENT);
+        assertThat(protocols.speaks(2, Protocol.CURRENT)).isTrue();
+    }
+}
