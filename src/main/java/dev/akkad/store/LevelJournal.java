@@ -138,7 +138,7 @@ public final class LevelJournal implements JournalLog {
             for (int i = 0; i < values.length; i++) {
                 batch.put(JournalFormat.key(records.get(i).sequence()), values[i]);
             }
-            batch.put(JournalFormat.MARK_KEY, mark);
+            batch.put(JournalFormat.markKey(), mark);
         });
         boolean firstEver = last == 0;
         remember(records, values, newFirst, newBefore);

@@ -24,7 +24,6 @@ public final class JournalFormat {
         static final Mark EMPTY = new Mark(1, 0, 0, 0);
     }
 
-    public static final byte[] MARK_KEY = {0};
     /** Above every record key. */
     static final byte[] END_KEY = {2};
 
@@ -37,6 +36,10 @@ public final class JournalFormat {
 
     private final CRC32C crc = new CRC32C();
     private final byte[] sequenceBytes = new byte[8];
+
+    public static byte[] markKey() {
+        return new byte[] {0};
+    }
 
     public static byte[] key(long sequence) {
         byte[] key = new byte[KEY_BYTES];

@@ -48,7 +48,7 @@ public record JournalVerification(JournalFormat.Mark mark, KeptRecords kept, lon
         }
 
         private JournalVerification read(LevelDb db) throws IOException {
-            byte[] markBytes = db.get(JournalFormat.MARK_KEY);
+            byte[] markBytes = db.get(JournalFormat.markKey());
             JournalFormat.Mark mark = JournalFormat.Mark.EMPTY;
             if (markBytes != null) {
                 JournalFormat.Mark decoded = JournalFormat.decodeMark(markBytes);
