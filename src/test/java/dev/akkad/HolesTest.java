@@ -7,14 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The holes that {@code bin/check --holes} makes can still be made; whether they are noticed takes it minutes. */
+/** The patches of {@code bin/check --holes} still apply and name a test. Running those tests takes minutes. */
 final class HolesTest {
     private static final Path DIRECTORY = Path.of("src/test/holes");
+    private static final Pattern NOTICED_BY = Pattern.compile("(?m)^Noticed by: (\\w+)#(\\w+)$");
 
     static List<Path> holes() throws IOException {
         try (Stream<Path> files = Files.list(DIRECTORY)) {
@@ -26,13 +29,10 @@ final class HolesTest {
     @MethodSource("holes")
     void fitsTheSourceAndNamesItsTest(Path hole) throws IOException {
         String[] perFile = Files.readString(hole).split("(?m)^--- a/");
-        String test = perFile[0]
-                .lines()
-                .filter(line -> line.startsWith("Noticed by: "))
-                .map(line -> line.substring("Noticed by: ".length()))
-                .collect(Collectors.joining());
+        Matcher test = NOTICED_BY.matcher(perFile[0]);
 
-        assertThat(tests()).contains(test + ".java");
+        assertThat(test.find()).as("a line that matches %s", NOTICED_BY).isTrue();
+        assertThat(TestSources.find(test.group(1)).orElseThrow()).content().contains(" void " + test.group(2) + "(");
         assertThat(perFile).hasSizeGreaterThan(1);
         for (String change : Arrays.asList(perFile).subList(1, perFile.length)) {
             String source = Files.readString(Path.of(change.lines().findFirst().orElseThrow()));
@@ -40,12 +40,6 @@ final class HolesTest {
             for (String hunk : Arrays.asList(hunks).subList(1, hunks.length)) {
                 assertThat(source).contains(before(hunk));
             }
-        }
-    }
-
-    private static List<String> tests() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-            return files.map(file -> file.getFileName().toString()).toList();
         }
     }
 

@@ -30,8 +30,8 @@ final class DifferentialIT {
 
     @Test
     void akkadAnswersAsEtcdDoes() {
-        Sweep here = new Sweep(Sweep.akkadHere(), Tampering.NONE);
-        Sweep process = new Sweep(Sweep.akkadProcess(), Tampering.NONE);
+        Sweep here = new Sweep(Sweep.akkadHere());
+        Sweep process = new Sweep(Sweep.akkadProcess());
 
         long apart = REQUESTS >= 2 * Sweep.ROUND_REQUESTS ? Sweep.ROUND_REQUESTS : 0;
         here.run(SEED, REQUESTS - apart);
@@ -51,8 +51,8 @@ final class DifferentialIT {
     }
 
     @Test
-    void aWrongCountIsFoundAndShrunk() {
-        Sweep sweep = new Sweep(Sweep.akkadHere(), new Tampering() {
+    void aWrongCountIsFound() {
+        Sweep sweep = Sweep.tampered(new Tampering() {
             @Override
             public Answer answer(Step.Call call, Answer answer) {
                 return answer instanceof Answer.Given given
@@ -63,7 +63,6 @@ final class DifferentialIT {
 
         assertThatThrownBy(() -> sweep.run(TAMPERED_SEED, TAMPERED_REQUESTS))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("after 1 of ")
                 .hasMessageContaining("KV/Range { ")
                 .hasMessageContaining("-Dakkad.differ.seed=");
     }
@@ -77,8 +76,8 @@ final class DifferentialIT {
     }
 
     @Test
-    void aLostPreviousValueIsFoundAndShrunk() {
-        Sweep sweep = new Sweep(Sweep.akkadHere(), new Tampering() {
+    void aLostPreviousValueIsFound() {
+        Sweep sweep = Sweep.tampered(new Tampering() {
             @Override
             public WatchResponse watch(WatchResponse response) {
                 WatchResponse.Builder builder = response.toBuilder();
@@ -89,7 +88,6 @@ final class DifferentialIT {
 
         assertThatThrownBy(() -> sweep.run(TAMPERED_SEED, TAMPERED_REQUESTS))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("Watch events")
-                .hasMessageMatching("(?s).* after [1-6] of .*");
+                .hasMessageContaining("Watch events");
     }
 }

@@ -19,13 +19,24 @@ final class Sweep {
 
     private final Supplier<SingleMember> akkad;
     private final Tampering tampering;
+    private final int shrinkTries;
     private final Coverage coverage = new Coverage();
     private int judgesEnded;
 
-    /** @param akkad starts one */
-    Sweep(Supplier<SingleMember> akkad, Tampering tampering) {
+    /** @param akkad starts a member */
+    Sweep(Supplier<SingleMember> akkad) {
+        this(akkad, Tampering.NONE, SHRINK_TRIES_MAX);
+    }
+
+    private Sweep(Supplier<SingleMember> akkad, Tampering tampering, int shrinkTries) {
         this.akkad = akkad;
         this.tampering = tampering;
+        this.shrinkTries = shrinkTries;
+    }
+
+    /** Falsifies akkad's answers. It does not shrink, because each try restarts both servers. */
+    static Sweep tampered(Tampering tampering) {
+        return new Sweep(akkadHere(), tampering, 0);
     }
 
     static Supplier<SingleMember> akkadHere() {
@@ -122,7 +133,7 @@ final class Sweep {
                     Difference difference = replay(steps);
                     return difference != null && difference.where().equals(where);
                 },
-                SHRINK_TRIES_MAX);
+                shrinkTries);
         List<Step> shortest = shrinker.shrink(failure.steps());
         Difference difference = replay(shortest);
         Difference told = difference == null ? failure.difference() : difference;

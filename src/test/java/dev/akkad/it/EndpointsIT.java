@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each of three members, leader or not, answers the real etcdctl alike. */
+/** The real etcdctl against three members; through a follower, whose requests pass the leader too. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class EndpointsIT {
@@ -29,11 +30,10 @@ final class EndpointsIT {
         cluster.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void keysAreWrittenReadAndDeleted(int index) {
-        Etcdctl etcdctl = cluster.etcdctl(index);
-        String key = "keys" + index + "/";
+    @Test
+    void keysAreWrittenReadAndDeleted() {
+        Etcdctl etcdctl = cluster.etcdctl(cluster.follower());
+        String key = "keys/";
 
         assertThat(etcdctl.run("put", key + "a", "1").lines()).containsExactly("OK");
         assertThat(etcdctl.run("put", key + "a", "2", "--prev-kv").lines()).containsExactly("OK", key + "a", "1");
@@ -64,40 +64,37 @@ final class EndpointsIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void transactionsTakeOneBranch(int index) {
-        Etcdctl etcdctl = cluster.etcdctl(index);
-        String key = "txn" + index;
+    @Test
+    void transactionsTakeOneBranch() {
+        Etcdctl etcdctl = cluster.etcdctl(cluster.follower());
+        String key = "txn";
         String txn = "create(\"%s\") = \"0\"\n\nput %s new\n\nget %s\n\n".formatted(key, key, key);
 
         assertThat(etcdctl.runWithInput(txn, "txn").lines()).containsExactly("SUCCESS", "", "OK");
         assertThat(etcdctl.runWithInput(txn, "txn").lines()).containsExactly("FAILURE", "", key, "new");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void leasesAreGrantedKeptShownAndRevoked(int index) {
-        Etcdctl etcdctl = cluster.etcdctl(index);
+    @Test
+    void leasesAreGrantedKeptShownAndRevoked() {
+        Etcdctl etcdctl = cluster.etcdctl(cluster.follower());
         String lease = etcdctl.run("lease", "grant", "60").ok().split(" ", -1)[1];
 
-        etcdctl.run("put", "--lease=" + lease, "leased" + index, "x").ok();
+        etcdctl.run("put", "--lease=" + lease, "leased", "x").ok();
         assertThat(etcdctl.run("lease", "keep-alive", "--once", lease).ok())
                 .isEqualTo("lease %s keepalived with TTL(60)", lease);
         assertThat(etcdctl.run("lease", "timetolive", "--keys", lease).ok())
-                .matches("lease %s granted with TTL\\(60s\\), remaining\\((59|60)s\\), attached keys\\(\\[leased%d]\\)"
-                        .formatted(lease, index));
+                .matches("lease %s granted with TTL\\(60s\\), remaining\\((59|60)s\\), attached keys\\(\\[leased]\\)"
+                        .formatted(lease));
         assertThat(etcdctl.run("lease", "list").lines()).contains(lease);
         assertThat(etcdctl.run("lease", "revoke", lease).ok()).isEqualTo("lease %s revoked", lease);
-        assertThat(etcdctl.run("get", "leased" + index).ok()).isEmpty();
+        assertThat(etcdctl.run("get", "leased").ok()).isEmpty();
         assertThat(etcdctl.run("lease", "timetolive", lease).ok()).isEqualTo("lease %s already expired", lease);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void aLeaseThatRunsOutTakesItsKeysWithIt(int index) {
-        Etcdctl etcdctl = cluster.etcdctl(index);
-        String key = "expiring" + index;
+    @Test
+    void aLeaseThatRunsOutTakesItsKeysWithIt() {
+        Etcdctl etcdctl = cluster.etcdctl(cluster.follower());
+        String key = "expiring";
         String lease = etcdctl.run("lease", "grant", "8").ok().split(" ", -1)[1];
         etcdctl.run("put", "--lease=" + lease, key, "x").ok();
 
@@ -108,10 +105,9 @@ final class EndpointsIT {
                 () -> etcdctl.run("get", key).ok().isEmpty());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void errorsAreThoseOfEtcd(int index) {
-        Etcdctl etcdctl = cluster.etcdctl(index);
+    @Test
+    void errorsAreThoseOfEtcd() {
+        Etcdctl etcdctl = cluster.etcdctl(cluster.follower());
 
         assertFails(etcdctl.run("put", "", "x"), "etcdserver: key is not provided");
         assertFails(
@@ -122,10 +118,10 @@ final class EndpointsIT {
         assertFails(etcdctl.run("put", "k", "v", "--lease=123"), "etcdserver: requested lease not found");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void aWatchFollowsFromARevision(int index) {
-        String key = "watched" + index;
+    @Test
+    void aWatchFollowsFromARevision() {
+        int index = cluster.follower();
+        String key = "watched";
         long revision = cluster.client(index)
                 .execute(dev.akkad.check.Action.Write.put(key, "1"))
                 .revision();

@@ -60,9 +60,9 @@ final class StreamsIT {
             for (int i = 0; i < STREAMS; i++) {
                 assertToldOnce(i, streams.get(i));
             }
-            assertThat(sessions(cluster)).isIn((double) STREAMS, -1.0);
+            awaitSessions(cluster, STREAMS);
             streams.forEach(KubeWatch::close);
-            awaitNoSessions(cluster);
+            awaitSessions(cluster, 0);
             cluster.passed();
         } finally {
             connections.forEach(KubeStorage::close);
@@ -109,7 +109,7 @@ final class StreamsIT {
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - before),
                     cluster.member(0).peakResidentBytes() >> 20);
             watch.drop();
-            awaitNoSessions(cluster);
+            awaitSessions(cluster, 0);
             cluster.passed();
         }
     }
@@ -154,7 +154,7 @@ final class StreamsIT {
                 watch.await(last, LIMIT);
                 watch.drop();
             }
-            awaitNoSessions(cluster);
+            awaitSessions(cluster, 0);
             cluster.passed();
         } finally {
             connections.forEach(Connection::close);
@@ -178,16 +178,19 @@ final class StreamsIT {
         return cluster.startedOrClosed();
     }
 
-    /** Watch streams that the member serves; −1 where it does not say. */
+    /** The number of watch streams that the member serves. */
     private static double sessions(ProcessCluster cluster) {
         return HttpPage.get(cluster.member(0).clientUrl() + "/metrics").lines("akkad_watch_sessions ").stream()
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
                 .findFirst()
-                .orElse(-1);
+                .orElseThrow(() -> new AssertionError("/metrics has no akkad_watch_sessions"));
     }
 
-    private static void awaitNoSessions(ProcessCluster cluster) {
-        Eventually.holds("no session is left", LIMIT, () -> sessions(cluster) <= 0);
+    /** etcd has no such metric. */
+    private static void awaitSessions(ProcessCluster cluster, int count) {
+        if (Program.underTest() == Program.AKKAD) {
+            Eventually.holds(count + " watch sessions", LIMIT, () -> sessions(cluster) == count);
+        }
     }
 
     private static final class Connection implements AutoCloseable {

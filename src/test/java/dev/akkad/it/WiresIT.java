@@ -2,6 +2,7 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What networks do to members that run as processes: nothing of it loses or invents anything. Where the machine allows
@@ -40,16 +41,13 @@ final class WiresIT {
         }
 
         private Wires lay(ProcessCluster cluster) {
+            assumeTrue(this == HELD || Networks.areAllowed(), "this machine allows no network namespaces");
             return layer.apply(cluster);
         }
     }
 
-    static List<Kind> kinds() {
-        return Networks.areAllowed() ? List.of(Kind.values()) : List.of(Kind.HELD);
-    }
-
     @ParameterizedTest
-    @MethodSource("kinds")
+    @EnumSource
     void whoIsCutOffIsReplacedAndServesNothingStale(Kind kind) {
         run(kind::lay, (cluster, wires, load) -> {
             int old = cluster.leader();
@@ -74,7 +72,7 @@ final class WiresIT {
 
     /** It hears that there is a leader, and so asks nobody for a vote; nor is its vote needed. */
     @ParameterizedTest
-    @MethodSource("kinds")
+    @EnumSource
     void whoHearsAndIsNotHeardCostsNobodyTheirLeader(Kind kind) {
         run(kind::lay, (cluster, wires, load) -> {
             int leader = cluster.leader();
@@ -93,7 +91,7 @@ final class WiresIT {
     }
 
     @ParameterizedTest
-    @MethodSource("kinds")
+    @EnumSource
     void oneBridgeBetweenTwoSidesIsEnough(Kind kind) {
         run(kind::lay, (cluster, wires, load) -> {
             int bridge = cluster.follower();

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever is slow is sent away, and keeps nobody else waiting. */
 @Timeout(60)
-final class DoorkeeperTest {
+final class ConnectionLimiterTest {
     private static final ConnectionLimiter.Limits SHORT = new ConnectionLimiter.Limits(300, 0, 20, 30);
     /** For what must come in time, also from a machine that is busy. */
     private static final ConnectionLimiter.Limits FAIR = new ConnectionLimiter.Limits(2_000, 0, 20, 30);
