@@ -5,120 +5,100 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeJars;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 import java.util.stream.Stream;
 
-/** Holds the table of floors: a package sees lower floors only, and the core knows nothing but plain Java. */
-@AnalyzeClasses(packages = "dev.akkad", importOptions = DoNotIncludeTests.class)
+/** Holds the code to the table of packages in docs/ARCHITECTURE.md, and that page to the code. */
+@ArchTag("slow")
+@AnalyzeClasses(
+        packages = {"dev.akkad", "akka.remote.artery.tcp", "org.iq80.leveldb.impl"},
+        importOptions = {DoNotIncludeTests.class, DoNotIncludeJars.class})
 final class ArchitectureTest {
     private static final String ROOT = "dev.akkad";
+    private static final ArchitecturePage PAGE = ArchitecturePage.read();
 
-    /** The packages of each floor, lowest first. The classes of {@value #ROOT} itself stand above them all. */
-    private static final List<List<String>> FLOORS = List.of(
-            List.of("base"),
-            List.of("raft", "mvcc", "lease", "auth", "check"),
-            List.of("machine"),
-            List.of("wire", "store", "tls", "input"),
-            List.of("member"),
-            List.of("api", "page", "sim", "lab"),
-            List.of("server", "embed"),
-            List.of("ctl"));
+    /** The layer of each package, in the order of the table. The classes of {@value #ROOT} stand above them all. */
+    private static final Map<String, Integer> LAYERS = PAGE.layers();
 
-    private static final int LAST_PURE_FLOOR = 2;
-    private static final int LAST_INJECTED_FLOOR = 4;
+    private static final int LAST_PURE_LAYER = 2;
+    private static final int LAST_INJECTED_LAYER = 4;
 
-    /** Where the real clock, random generator and threads come into the house, to be injected from there. */
-    private static final String ADAPTERS = ROOT + ".member.system..";
+    /** Where the real clock, random generator and threads are made, to be injected from there. */
+    private static final String ADAPTERS = tree("member.system");
 
     @ArchTest
-    static void everyPackageHasItsFloor(JavaClasses classes) {
-        List<String> homeless = classes.stream()
-                .map(JavaClass::getPackageName)
-                .filter(name -> !name.equals(ROOT))
-                .filter(name -> !everyPackage().contains(name.split("\\.", -1)[2]))
-                .distinct()
-                .toList();
-        assertThat(homeless).as("packages that are not in the table of floors").isEmpty();
+    static void theTableListsEveryPackage(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .map(JavaClass::getPackageName)
+                        .filter(name -> name.startsWith(ROOT + ".") && !name.startsWith(ROOT + ".wire.pb."))
+                        .map(name -> name.substring(ROOT.length() + 1))
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(LAYERS.keySet());
     }
 
     @ArchTest
-    static void packagesSeeLowerFloorsOnly(JavaClasses classes) {
-        for (int floor = 0; floor < FLOORS.size(); floor++) {
-            for (String name : FLOORS.get(floor)) {
-                noClasses()
-                        .that(resideInAPackage(tree(name)))
-                        .should()
-                        .dependOnClassesThat(resideInAnyPackage(forbiddenFrom(floor, name)))
-                        .because("floor %d, '%s', imports from lower floors only".formatted(floor, name))
-                        .allowEmptyShould(true)
-                        .check(classes);
-            }
+    static final ArchRule NO_PACKAGE_IS_PART_OF_A_CYCLE =
+            slices().matching("dev.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static void packagesImportOnlyFromAboveThemInTheTable(JavaClasses classes) {
+        for (String name : LAYERS.keySet()) {
+            noClasses()
+                    .that(resideInAPackage(ROOT + "." + name))
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage(forbiddenTo(name)))
+                    .check(classes);
         }
     }
 
     @ArchTest
+    static void everyClassAndMemberThatThePageNamesExists(JavaClasses classes) {
+        assertThat(PAGE.codeNames())
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(exists(name, classes)).as(name).isTrue());
+    }
+
+    @ArchTest
     static final ArchRule THE_CORE_KNOWS_ONLY_PLAIN_JAVA = classes()
-            .that(resideInAnyPackage(floors(0, LAST_PURE_FLOOR)))
+            .that(resideInAnyPackage(layersUpTo(LAST_PURE_LAYER)))
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage(floors(0, LAST_PURE_FLOOR))
+            .onlyDependOnClassesThat(resideInAnyPackage(layersUpTo(LAST_PURE_LAYER))
                     .or(resideInAnyPackage("java.lang", "java.lang.annotation", "java.lang.invoke"))
                     .or(resideInAnyPackage("java.lang.runtime", "java.util..", "java.nio.charset"))
                     .or(resideInAnyPackage("org.jspecify..")))
-            .because("the core must run anywhere, the simulation above all")
-            .allowEmptyShould(true);
+            .because("the core must run anywhere, the simulation above all");
 
     @ArchTest
-    static final ArchRule AKKA_STAYS_WITH_THE_ACTORS = only(
-            List.of("member", "sim", "lab", "server", "embed"), "Apache Pekko is the way out if Akka closes", "akka..");
+    static final ArchRule AKKA_STAYS_WITH_THE_ACTORS =
+            only(List.of("member", "sim", "lab", "server"), "Apache Pekko is the way out if Akka closes", "akka..");
 
     @ArchTest
     static final ArchRule VERTX_STAYS_AT_THE_CLIENT_PORT =
-            only(List.of("api", "page", "server", "embed"), "the client port alone speaks HTTP", "io.vertx..");
+            only(List.of("api", "server"), "the client port alone speaks HTTP", "io.vertx..");
 
     @ArchTest
     static final ArchRule CLUSTER_AND_REMOTING_HIDE_BEHIND_THE_PEER_TRANSPORT =
             only(List.of("member.remote"), "the simulation brings its own network", "akka.cluster..", "akka.remote..");
 
     @ArchTest
-    static final ArchRule THE_BENCHMARK_KNOWS_A_MEMBER_BY_ITS_WIRE = noClasses()
-            .that(resideInAPackage(tree("ctl.bench")))
+    static final ArchRule CLIENTS_KNOW_A_MEMBER_BY_ITS_WIRE = noClasses()
+            .that(resideInAnyPackage(trees("ctl.bench", "ctl.cli", "ctl.client", "ctl.command", "ctl.print")))
             .should()
-            .dependOnClassesThat(resideInAnyPackage(
-                    tree("store"),
-                    tree("member"),
-                    tree("api"),
-                    tree("server"),
-                    tree("embed"),
-                    tree("sim"),
-                    tree("lab")))
-            .because("it measures etcd and akkad alike, from outside")
-            .allowEmptyShould(true);
-
-    @ArchTest
-    static final ArchRule AKKADCTL_KNOWS_A_MEMBER_BY_ITS_WIRE = noClasses()
-            .that(resideInAnyPackage(
-                    tree("ctl.cli"), tree("ctl.client"), tree("ctl.command"), tree("ctl.h2"), tree("ctl.print")))
-            .should()
-            .dependOnClassesThat(resideInAnyPackage(
-                    tree("store"),
-                    tree("member"),
-                    tree("api"),
-                    tree("server"),
-                    tree("embed"),
-                    tree("sim"),
-                    tree("lab")))
-            .because("it works on etcd as well, and loads nothing that it does not need")
-            .allowEmptyShould(true);
+            .dependOnClassesThat(resideInAnyPackage(trees("store", "member", "api", "server", "sim", "lab")))
+            .because("they work on etcd as well, and load nothing that they do not need");
 
     @ArchTest
     static final ArchRule ONE_CLASS_KNOWS_THE_LAB = noClasses()
@@ -136,59 +116,74 @@ final class ArchitectureTest {
                     "akka.cluster.pubsub..",
                     "akka.cluster.singleton..",
                     "akka.cluster.typed.internal.receptionist.."))
-            .because("a member that is gone for good keeps gossip from converging, and must not keep us from serving")
-            .allowEmptyShould(true);
+            .because("a member that is gone for good keeps gossip from converging, and must not keep us from serving");
 
     @ArchTest
     static final ArchRule TIME_CHANCE_AND_THREADS_ARE_INJECTED = noClasses()
-            .that(resideInAnyPackage(floors(0, LAST_INJECTED_FLOOR)).and(notIn(ADAPTERS)))
+            .that(resideInAnyPackage(layersUpTo(LAST_INJECTED_LAYER)).and(notIn(ADAPTERS)))
             .should()
             .accessTargetWhere(ForbiddenCalls.FORBIDDEN)
-            .because("the simulation replays these floors from a seed")
-            .allowEmptyShould(true);
+            .because("the simulation replays these layers from a seed");
 
     @ArchTest
     static final ArchRule ACTORS_NEVER_ASK = noClasses()
             .should()
             .accessTargetWhere(ForbiddenCalls.ASK)
-            .because("ask leaves the actor's thread, and starts one per request on two processors")
-            .allowEmptyShould(true);
+            .because("ask leaves the actor's thread, and starts one per request on two processors");
 
     private static ArchRule only(List<String> packages, String reason, String... library) {
         return noClasses()
-                .that(notIn(packages.stream().map(ArchitectureTest::tree).toArray(String[]::new)))
+                .that(resideInAPackage(ROOT + "..").and(notIn(trees(packages.toArray(String[]::new)))))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(library))
-                .because(reason)
-                .allowEmptyShould(true);
+                .because(reason);
     }
 
     private static DescribedPredicate<JavaClass> notIn(String... packages) {
         return DescribedPredicate.not(resideInAnyPackage(packages));
     }
 
+    /** A package and those below it. A rule about one that does not exist could never fail. */
     private static String tree(String name) {
+        assertThat(LAYERS).containsKey(name);
         return ROOT + "." + name + "..";
     }
 
-    private static String[] floors(int first, int last) {
-        return IntStream.rangeClosed(first, last)
-                .mapToObj(FLOORS::get)
-                .flatMap(List::stream)
-                .map(ArchitectureTest::tree)
-                .toArray(String[]::new);
+    private static String[] trees(String... names) {
+        return Stream.of(names).map(ArchitectureTest::tree).toArray(String[]::new);
     }
 
-    private static List<String> everyPackage() {
-        return FLOORS.stream().flatMap(List::stream).toList();
+    private static String[] layersUpTo(int last) {
+        return trees(LAYERS.keySet().stream()
+                .filter(name -> LAYERS.get(name) <= last)
+                .toArray(String[]::new));
     }
 
-    /** Everything on this floor or above it but the package itself; the root's own classes too. */
-    private static String[] forbiddenFrom(int floor, String name) {
-        Stream<String> neighboursAndAbove = FLOORS.subList(floor, FLOORS.size()).stream()
-                .flatMap(List::stream)
-                .filter(other -> !other.equals(name))
-                .map(ArchitectureTest::tree);
-        return Stream.concat(neighboursAndAbove, Stream.of(ROOT)).toArray(String[]::new);
+    /** What follows a package in the table, the other trees of its layer, and the root. */
+    private static String[] forbiddenTo(String name) {
+        List<String> order = List.copyOf(LAYERS.keySet());
+        Stream<String> forbidden = order.stream()
+                .filter(other -> order.indexOf(other) > order.indexOf(name)
+                        || LAYERS.get(other).equals(LAYERS.get(name))
+                                && !top(other).equals(top(name)))
+                .map(other -> ROOT + "." + other);
+        return Stream.concat(forbidden, Stream.of(ROOT)).toArray(String[]::new);
+    }
+
+    private static String top(String name) {
+        return name.split("\\.", -1)[0];
+    }
+
+    /** Whether there is a class {@code Type}, or one with the method, field or nested type {@code Type.member}. */
+    private static boolean exists(String name, JavaClasses classes) {
+        String[] parts = name.split("\\.", -1);
+        Stream<JavaClass> types =
+                classes.stream().filter(type -> type.getSimpleName().equals(parts[0]));
+        if (parts.length == 1) {
+            return types.findAny().isPresent() || TestSources.find(name).isPresent();
+        }
+        return types.anyMatch(type -> classes.contain(type.getName() + "$" + parts[1])
+                || type.getMembers().stream()
+                        .anyMatch(member -> member.getName().equals(parts[1])));
     }
 }
