@@ -1,5 +1,7 @@
 package dev.akkad.server.config;
 
+import static dev.akkad.base.Checks.require;
+
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.auth.AuthSettings;
@@ -64,26 +66,32 @@ final class AuthFlags {
     }
 
     private static Jwt jwt(Map<String, String> options) {
-        String ttlText = options.get("ttl");
+        String method = options.getOrDefault("sign-method", "");
+        String privateKey = options.getOrDefault("priv-key", "");
+        String publicKey = options.getOrDefault("pub-key", "");
+        long ttlSeconds;
         try {
-            Duration ttl = ttlText == null ? JWT_TTL : GoDuration.parse(ttlText);
-            if (ttl.toSeconds() <= 0) {
-                throw new IllegalArgumentException("ttl=" + ttlText + " (expected: at least 1s)");
-            }
-            return new Jwt(
-                    JwtKeys.signer(
-                            options.getOrDefault("sign-method", ""),
-                            file(options.get("priv-key")),
-                            file(options.get("pub-key"))),
-                    ttl.toSeconds());
+            ttlSeconds = ttlSeconds(options.get("ttl"));
+            JwtKeys.requireOptions(method, !privateKey.isEmpty(), !publicKey.isEmpty());
+        } catch (IllegalArgumentException e) {
+            throw StartupException.settings("--auth-token=jwt: " + e.getMessage());
+        }
+        try {
+            return new Jwt(JwtKeys.signer(method, file(privateKey), file(publicKey)), ttlSeconds);
         } catch (IllegalArgumentException | IOException e) { // the key's file may be missing or half written
             throw StartupException.refused("--auth-token=jwt: " + e.getMessage());
         }
     }
 
-    private static byte @Nullable [] file(@Nullable String path) throws IOException {
+    private static long ttlSeconds(@Nullable String text) {
+        long seconds = (text == null ? JWT_TTL : GoDuration.parse(text)).toSeconds();
+        require(seconds > 0, "ttl=%s (expected: at least 1s)", text);
+        return seconds;
+    }
+
+    private static byte @Nullable [] file(String path) throws IOException {
         try {
-            return path == null || path.isEmpty() ? null : Files.readAllBytes(TypedPaths.of(path));
+            return path.isEmpty() ? null : Files.readAllBytes(TypedPaths.of(path));
         } catch (IOException e) {
             throw new IOException("cannot read " + path + ": " + e, e);
         }

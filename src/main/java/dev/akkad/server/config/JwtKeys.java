@@ -1,5 +1,7 @@
 package dev.akkad.server.config;
 
+import static dev.akkad.base.Checks.require;
+
 import dev.akkad.member.auth.JwtSigner;
 import dev.akkad.tls.KeyFiles;
 import java.security.GeneralSecurityException;
@@ -17,25 +19,30 @@ final class JwtKeys {
     /** Bits of the curve that each method prescribes. */
     private static final Map<String, Integer> CURVE_BITS = Map.of("ES256", 256, "ES384", 384, "ES512", 521);
 
+    private static final String NO_SECRET = "sign-method %s needs a secret: priv-key=FILE";
+
     private JwtKeys() {}
 
+    /** Refuses an unknown method, or one without the options that it needs, before any file is read. */
+    static void requireOptions(String method, boolean hasPrivate, boolean hasPublic) {
+        if (JwtSigner.secretMethods().contains(method)) {
+            require(hasPrivate, NO_SECRET, method);
+        } else {
+            require(JwtSigner.keyMethods().contains(method), "sign-method %s is not known", method);
+            require(hasPrivate || hasPublic, "sign-method %s needs priv-key=FILE, pub-key=FILE, or both", method);
+        }
+    }
+
     /**
+     * @param method one that {@link #requireOptions} has accepted
      * @param privateFile contents, null = none
      * @param publicFile contents, null = none
      * @throws IllegalArgumentException saying what is missing, or wrong
      */
     static JwtSigner signer(String method, byte @Nullable [] privateFile, byte @Nullable [] publicFile) {
         if (JwtSigner.secretMethods().contains(method)) {
-            if (privateFile == null || privateFile.length == 0) {
-                throw new IllegalArgumentException("sign-method " + method + " needs a secret: priv-key=FILE");
-            }
+            require(privateFile != null && privateFile.length > 0, NO_SECRET, method);
             return JwtSigner.ofSecret(method, new SecretKeySpec(privateFile, method));
-        }
-        if (!JwtSigner.keyMethods().contains(method)) {
-            throw new IllegalArgumentException("sign-method " + method + " is not known");
-        }
-        if (privateFile == null && publicFile == null) {
-            throw new IllegalArgumentException("sign-method " + method + " needs priv-key=FILE, pub-key=FILE, or both");
         }
         try {
             return pair(method, privateFile, publicFile);

@@ -19,6 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class AuthFlagsTest {
@@ -133,5 +134,24 @@ final class AuthFlagsTest {
         assertThatThrownBy(() -> auth("--auth-token=" + spec))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("--auth-token");
+    }
+
+    /** systemd restarts a member after exit code 1, and gives up after 2. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "sign-method=none | 2",
+                "sign-method=RS256 | 2",
+                "sign-method=HS256 | 2",
+                "sign-method=HS256,priv-key=/nowhere,ttl=never | 2",
+                "sign-method=HS256,priv-key=/nowhere,ttl=0s | 2",
+                "sign-method=HS256,priv-key=/nowhere | 1",
+                "sign-method=HS256,priv-key=/dev/null | 1",
+                "sign-method=RS256,pub-key=/dev/null | 1",
+            })
+    void onlyKeyFilesAreWorthAnotherStart(String options, int exitCode) {
+        assertThatThrownBy(() -> auth("--auth-token=jwt," + options))
+                .isInstanceOfSatisfying(StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(exitCode));
     }
 }
