@@ -16,7 +16,7 @@ public sealed interface AutoCompaction {
 
     /**
      * @param mode periodic or revision
-     * @param retention a Go duration or a plain number: hours when periodic, revisions otherwise; 0 = off
+     * @param retention a Go duration or a plain number: hours when periodic, revisions otherwise; 0 or empty = off
      * @throws IllegalArgumentException with etcd's text
      */
     static AutoCompaction parse(String mode, String retention) {
@@ -26,7 +26,10 @@ public sealed interface AutoCompaction {
         if (!mode.equals("periodic") && !mode.equals("revision")) {
             throw new IllegalArgumentException("unknown auto-compaction-mode \"" + mode + "\"");
         }
-        boolean plain = !retention.isEmpty() && retention.chars().allMatch(c -> c >= '0' && c <= '9');
+        if (retention.isEmpty()) {
+            return new Off();
+        }
+        boolean plain = retention.chars().allMatch(c -> c >= '0' && c <= '9');
         try {
             if (mode.equals("revision")) {
                 // etcd takes a duration here for its nanoseconds; that can only be a mistake.

@@ -35,7 +35,7 @@ final class SecurityReader {
         List<EtcdUrl> listen = new ArrayList<>(values.urls("listen-client-urls"));
         listen.addAll(values.urls("listen-client-http-urls"));
         List<EtcdUrl> metrics = values.urls("listen-metrics-urls");
-        boolean hasFiles = values.isSet("cert-file") || values.isSet("key-file");
+        boolean hasFiles = isGiven("cert-file") || isGiven("key-file");
         for (EtcdUrl url : listen) {
             if (url.isTls() && !hasFiles && !values.bool("auto-tls")) {
                 throw new IllegalArgumentException(
@@ -85,7 +85,7 @@ final class SecurityReader {
 
     private TransportSecurity.@Nullable Side peer(Protocols protocols) {
         List<EtcdUrl> listen = values.urls("listen-peer-urls");
-        boolean hasFiles = values.isSet("peer-cert-file") || values.isSet("peer-key-file");
+        boolean hasFiles = isGiven("peer-cert-file") || isGiven("peer-key-file");
         for (EtcdUrl url : listen) {
             if (!url.isTls() && hasFiles) {
                 warnings.add(
@@ -185,6 +185,10 @@ final class SecurityReader {
                             + ", cert: " + values.text(certificate) + "]");
         }
         return !values.text(certificate).isEmpty();
+    }
+
+    private boolean isGiven(String flag) {
+        return !values.text(flag).isEmpty();
     }
 
     private Path file(String flag) {

@@ -323,4 +323,9 @@ class FlagsTest {
                 .containsExactly("http://10.0.0.1:2379", "http://127.0.0.1:2379");
         assertThat(EtcdUrl.texts(settings.client().metricsUrls())).containsExactly("http://127.0.0.1:2381");
     }
+
+    @Test
+    void anEmptyRetentionTurnsAutoCompactionOff() {
+        assertThat(of("--auto-compaction-retention=").autoCompaction()).isEqualTo(of("").autoCompaction());
+    }
 }

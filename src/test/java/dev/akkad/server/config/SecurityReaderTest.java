@@ -140,4 +140,12 @@ final class SecurityReaderTest {
                 .isInstanceOf(StartupException.class)
                 .hasMessage(text);
     }
+
+    /** Templates pass every flag, some of them empty. */
+    @Test
+    void emptyFileFlagsCountAsAbsent() {
+        assertThat(client("--auto-tls --cert-file= --key-file=")).isEqualTo(client("--auto-tls"));
+        assertThat(peer("--peer-auto-tls --peer-cert-file= --peer-key-file=")).isEqualTo(peer("--peer-auto-tls"));
+        assertThat(of("--cert-file= --peer-cert-file=").warnings()).isEmpty();
+    }
 }
