@@ -35,7 +35,7 @@ final class DataDirLayout {
     private static final Pattern OURS = Pattern.compile("wal-dir(\\.tmp)?|"
             + "lock|identity|identity\\.tmp|journal|journal\\.mark|history|reserve|(store|incoming)-\\d+(\\.part)?");
     /** Found in an empty volume as well, or left when {@code member} is removed. */
-    private static final Pattern HARMLESS = Pattern.compile("lost\\+found|member\\.etcd|\\..*");
+    private static final Pattern HARMLESS = Pattern.compile("lost\\+found|member\\.etcd|fixtures|\\..*");
 
     private static final String RESTORING = "restoring";
 

@@ -190,6 +190,13 @@ final class DataDirTest {
     }
 
     @Test
+    void certificatesOfAutoTlsMayRemainWhenTheMemberDirectoryIsRemoved() throws IOException {
+        Path root = temp.resolve("data");
+        Files.createDirectories(root.resolve("fixtures/peer"));
+        assertThatCode(() -> founded(root)).doesNotThrowAnyException();
+    }
+
+    @Test
     void missingJournalUnderAnIdentityIsRefused() throws IOException {
         for (String lost : List.of("journal", "journal.mark", "journal/CURRENT")) {
             Path root = used(temp.resolve("without-" + lost.replace('/', '-')));
