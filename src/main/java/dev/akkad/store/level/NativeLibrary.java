@@ -42,17 +42,20 @@ final class NativeLibrary {
     }
 
     private static boolean load() {
+        Path directory = null;
         try {
-            if (System.getProperty(PATH_PROPERTY) == null && isLinuxOnAmd64()) {
-                Path directory = unpack();
-                if (directory != null) {
-                    System.setProperty(PATH_PROPERTY, directory.toString());
-                }
+            directory = System.getProperty(PATH_PROPERTY) == null && isLinuxOnAmd64() ? unpack() : null;
+            if (directory != null) {
+                System.setProperty(PATH_PROPERTY, directory.toString());
             }
             return JniDBFactory.factory != null;
         } catch (LinkageError e) {
             LOG.info("the native LevelDB library does not load here, the Java one is used: {}", e.getMessage());
             return false;
+        } finally {
+            if (directory != null) {
+                System.clearProperty(PATH_PROPERTY); // the JVM may belong to a program that embeds akkad
+            }
         }
     }
 
