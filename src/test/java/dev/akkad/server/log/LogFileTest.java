@@ -63,8 +63,11 @@ class LogFileTest {
         }
     }
 
-    private static void await(BooleanSupplier condition) {
+    /** Backups are deleted and compressed on another thread. */
+    private void await(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         while (!condition.getAsBoolean()) {
+            assertThat(deadline - System.nanoTime()).as("time left; files: %s", names()).isPositive();
             LockSupport.parkNanos(1_000_000);
         }
     }
