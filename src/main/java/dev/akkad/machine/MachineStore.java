@@ -14,15 +14,28 @@ import org.jspecify.annotations.Nullable;
 public interface MachineStore extends RevisionStore {
     /** Buckets, named as etcd names them in its own database (semantics 16). */
     enum Bucket {
-        META,
-        LEASE,
-        ALARM,
-        MEMBERS,
-        MEMBERS_REMOVED,
-        CLUSTER,
-        AUTH,
-        AUTH_USERS,
-        AUTH_ROLES
+        META("meta"),
+        LEASE("lease"),
+        ALARM("alarm"),
+        MEMBERS("members"),
+        MEMBERS_REMOVED("members_removed"),
+        CLUSTER("cluster"),
+        AUTH("auth"),
+        AUTH_USERS("authUsers"),
+        AUTH_ROLES("authRoles");
+
+        /** etcd's name for the bucket of the revisions, which {@link RevisionStore} holds. */
+        public static final String REVISIONS_NAME = "key";
+
+        private final String etcdName;
+
+        Bucket(String etcdName) {
+            this.etcdName = etcdName;
+        }
+
+        public String etcdName() {
+            return etcdName;
+        }
     }
 
     void put(Bucket bucket, Bytes key, Bytes value);

@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.EtcdVersion;
 import dev.akkad.machine.LeaseCheckpoints;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdRecords {
     static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
+    static final Bytes STORAGE_VERSION = Bytes.utf8("storageVersion");
     /** Whose buckets and records these are, should the members not have agreed on a version yet. */
-    private static final String SCHEMA_VERSION = "3.7.0";
+    private static final String SCHEMA_VERSION = EtcdVersion.MINOR + ".0";
     /** What a cluster has for a version until every member was heard; no schema is so old. */
     private static final Bytes UNDECIDED = Bytes.utf8("3.0.0");
 
@@ -34,14 +36,14 @@ final class EtcdRecords {
     private final StoreFormat.Meta state;
     private final Map<Bytes, byte[]> meta = new TreeMap<>();
     private final List<MemberRecord> members = new ArrayList<>();
-    private final Set<EtcdBucket> missing = EnumSet.allOf(EtcdBucket.class);
+    private final Set<Bucket> missing = EnumSet.allOf(Bucket.class);
     private @Nullable Bucket open;
     private String storageVersion = SCHEMA_VERSION;
 
     EtcdRecords(BoltWriter writer, StoreFormat.Meta state) {
         this.writer = writer;
         this.state = state;
-        writer.beginBucket(EtcdBucket.KEY);
+        writer.beginBucket(Bucket.REVISIONS_NAME);
     }
 
     void add(byte[] key, byte[] value) {
@@ -72,9 +74,8 @@ final class EtcdRecords {
 
     private void begin(Bucket bucket) {
         writer.endBucket();
-        EtcdBucket named = EtcdBucket.of(bucket);
-        missing.remove(named);
-        writer.beginBucket(named.text());
+        missing.remove(bucket);
+        writer.beginBucket(bucket.etcdName());
         open = bucket;
     }
 
@@ -89,16 +90,16 @@ final class EtcdRecords {
     /** After the last record: the buckets that have none, and what is known only now. */
     BoltLayout finish() {
         writer.endBucket();
-        missing.remove(EtcdBucket.META);
-        for (EtcdBucket empty : missing) {
-            writer.beginBucket(empty.text());
+        missing.remove(Bucket.META);
+        for (Bucket empty : missing) {
+            writer.beginBucket(empty.etcdName());
             writer.endBucket();
         }
         meta.put(Bytes.utf8("consistent_index"), BoltWriter.bigEndian(state.index()));
         meta.put(Bytes.utf8("term"), BoltWriter.bigEndian(state.term()));
         meta.put(Bytes.utf8("confState"), Bytes.utf8(confState()).unsafeArray());
-        meta.put(Bytes.utf8("storageVersion"), Bytes.utf8(storageVersion).unsafeArray());
-        writer.beginBucket(EtcdBucket.META.text());
+        meta.put(STORAGE_VERSION, Bytes.utf8(storageVersion).unsafeArray());
+        writer.beginBucket(Bucket.META.etcdName());
         meta.forEach((key, value) -> writer.put(key.unsafeArray(), value));
         writer.endBucket();
         return writer.finish();

@@ -3,6 +3,7 @@ package dev.akkad.store;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
+import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltDamagedException;
@@ -32,7 +33,6 @@ public final class SnapshotFile implements Closeable {
     private static final int HASH_BYTES = 32;
     private static final int BLOCK_BYTES = 512;
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final Bytes STORAGE_VERSION = Bytes.utf8("storageVersion");
 
     /**
      * What {@code snapshot status} shows.
@@ -182,9 +182,9 @@ public final class SnapshotFile implements Closeable {
         void add(byte[] key, byte[] value) throws IOException {
             crc.update(key);
             crc.update(value);
-            if (bucket.equals(EtcdBucket.KEY)) {
+            if (bucket.equals(Bucket.REVISIONS_NAME)) {
                 addRevision(Bytes.wrap(key), Bytes.wrap(value));
-            } else if (bucket.equals(EtcdBucket.META.text()) && STORAGE_VERSION.equals(Bytes.wrap(key))) {
+            } else if (bucket.equals(Bucket.META.etcdName()) && EtcdRecords.STORAGE_VERSION.equals(Bytes.wrap(key))) {
                 version = Bytes.wrap(value).utf8();
             }
         }

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
+import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
@@ -24,8 +25,8 @@ final class SnapshotImport {
     private static final int PIECE_BYTES = 1 << 20;
     private static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
     private static final Set<Bytes> META_KEPT = Set.of(SCHEDULED, Bytes.utf8("finishedCompactRev"));
-    private static final List<EtcdBucket> KEPT =
-            List.of(EtcdBucket.LEASE, EtcdBucket.ALARM, EtcdBucket.AUTH, EtcdBucket.AUTH_USERS, EtcdBucket.AUTH_ROLES);
+    private static final List<Bucket> KEPT =
+            List.of(Bucket.LEASE, Bucket.ALARM, Bucket.AUTH, Bucket.AUTH_USERS, Bucket.AUTH_ROLES);
 
     private final Path source;
     private final BoltFile database;
@@ -46,19 +47,19 @@ final class SnapshotImport {
     /** @param bump how much to add to the revision, marking all before as compacted; 0 = nothing of the kind */
     void run(List<MemberRecord> members, long bump, long index, long term) throws IOException {
         try {
-            database.scan(EtcdBucket.KEY, this::revision);
+            database.scan(Bucket.REVISIONS_NAME, this::revision);
             if (bump > 0) {
                 // As etcd does it: a record of no key, which only says how far the revision is.
                 record(StoreFormat.revisionKey(new Revision(revision + bump, 0), false), new byte[0]);
             }
             revision += bump;
-            for (EtcdBucket bucket : KEPT) {
-                database.scan(bucket.text(), (key, value) -> small(bucket, key, value));
+            for (Bucket bucket : KEPT) {
+                database.scan(bucket.etcdName(), (key, value) -> small(bucket, key, value));
             }
-            database.scan(EtcdBucket.META.text(), (key, value) -> {
+            database.scan(Bucket.META.etcdName(), (key, value) -> {
                 boolean replaced = bump > 0 && SCHEDULED.equals(Bytes.wrap(key));
                 if (META_KEPT.contains(Bytes.wrap(key)) && !replaced) {
-                    small(EtcdBucket.META, key, value);
+                    small(Bucket.META, key, value);
                 }
             });
         } catch (BoltDamagedException e) {
@@ -66,11 +67,11 @@ final class SnapshotImport {
         }
         if (bump > 0) {
             Bytes compacted = RevisionCodec.encode(new Revision(revision, 0));
-            small(EtcdBucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
+            small(Bucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
         }
         for (MemberRecord member : members) {
             byte[] key = Bytes.utf8(Long.toHexString(member.id())).unsafeArray();
-            small(EtcdBucket.MEMBERS, key, member.encode().unsafeArray());
+            small(Bucket.MEMBERS, key, member.encode().unsafeArray());
         }
         record(StoreFormat.META_KEY, StoreFormat.encode(new StoreFormat.Meta(index, term, liveBytes)));
         writer.end();
@@ -79,8 +80,8 @@ final class SnapshotImport {
         progress.at(ReadProgress.Phase.COPYING, database.bytes(), database.bytes());
     }
 
-    static boolean keeps(EtcdBucket bucket, Bytes key) {
-        return KEPT.contains(bucket) || bucket == EtcdBucket.META && META_KEPT.contains(key);
+    static boolean keeps(Bucket bucket, Bytes key) {
+        return KEPT.contains(bucket) || bucket == Bucket.META && META_KEPT.contains(key);
     }
 
     /** Never 0; the same for files that give the same data, whichever member they were taken from. */
@@ -112,25 +113,25 @@ final class SnapshotImport {
         }
     }
 
-    private void small(EtcdBucket bucket, byte[] key, byte[] value) throws IOException {
+    private void small(Bucket bucket, byte[] key, byte[] value) throws IOException {
         try {
-            if (bucket == EtcdBucket.LEASE) {
+            if (bucket == Bucket.LEASE) {
                 Lease.decode(Bytes.wrap(value));
-            } else if (bucket == EtcdBucket.META) {
+            } else if (bucket == Bucket.META) {
                 RevisionCodec.decode(Bytes.wrap(value));
             }
         } catch (IllegalArgumentException e) {
             throw new DamagedException(
-                    source + " is no snapshot of etcd's: bucket " + bucket.text() + ": " + e.getMessage(), e);
+                    source + " is no snapshot of etcd's: bucket " + bucket.etcdName() + ": " + e.getMessage(), e);
         }
-        record(StoreFormat.bucketKey(bucket.bucket(), key), value);
+        record(StoreFormat.bucketKey(bucket, key), value);
     }
 
     private void record(byte[] key, byte[] value) throws IOException {
         if (key != StoreFormat.META_KEY) {
             liveBytes += key.length + value.length;
         }
-        if (key != StoreFormat.META_KEY && !StoreFormat.isInBucket(key, EtcdBucket.MEMBERS.bucket())) {
+        if (key != StoreFormat.META_KEY && !StoreFormat.isInBucket(key, Bucket.MEMBERS)) {
             content.update(key);
             content.update(value);
         }

@@ -22,10 +22,10 @@ final class SnapshotStore implements MachineStore {
     SnapshotStore(BoltFile database, boolean hasRevisions) throws IOException {
         this.database = database;
         this.hasRevisions = hasRevisions;
-        for (EtcdBucket bucket : EtcdBucket.values()) {
-            database.scan(bucket.text(), (key, value) -> {
+        for (Bucket bucket : Bucket.values()) {
+            database.scan(bucket.etcdName(), (key, value) -> {
                 if (SnapshotImport.keeps(bucket, Bytes.wrap(key))) {
-                    records(bucket.bucket()).put(Bytes.wrap(key), Bytes.wrap(value));
+                    records(bucket).put(Bytes.wrap(key), Bytes.wrap(value));
                 }
             });
         }
@@ -56,7 +56,7 @@ final class SnapshotStore implements MachineStore {
         }
         boolean[] goesOn = {true};
         try {
-            database.scan(EtcdBucket.KEY, (key, value) -> {
+            database.scan(Bucket.REVISIONS_NAME, (key, value) -> {
                 Revision at = RevisionCodec.decode(Bytes.wrap(key));
                 if (goesOn[0] && at.main() >= fromMain && at.main() < toMain) {
                     goesOn[0] = visitor.visit(at, RevisionCodec.isTombstone(Bytes.wrap(key)), Bytes.wrap(value));
