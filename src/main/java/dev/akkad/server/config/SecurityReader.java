@@ -1,5 +1,7 @@
 package dev.akkad.server.config;
 
+import static dev.akkad.base.Checks.require;
+
 import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsFiles;
@@ -7,12 +9,24 @@ import dev.akkad.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the flags of TLS into {@link TransportSecurity} with etcd's checks and words; opens no file. */
+/** Turns the TLS flags into {@link TransportSecurity} with etcd's checks and error texts; opens no file. */
 final class SecurityReader {
-    private static final Path UNKNOWN = Path.of("");
+    /**
+     * How etcd names the flags of one port.
+     *
+     * @param plainScheme what etcd's warnings call a URL without TLS
+     */
+    private record Port(String name, String flagPrefix, String allowedPrefix, String plainScheme) {
+        String flag(String suffix) {
+            return flagPrefix + suffix;
+        }
+    }
+
+    private static final Port CLIENT = new Port("client", "", "client-cert-allowed-", "http or unix");
+    private static final Port PEER = new Port("peer", "peer-", "peer-cert-allowed-", "HTTP");
 
     private final FlagValues values;
     private final Path dataDir;
@@ -34,96 +48,61 @@ final class SecurityReader {
     private TransportSecurity.@Nullable Side client(Protocols protocols) {
         List<EtcdUrl> listen = new ArrayList<>(values.urls("listen-client-urls"));
         listen.addAll(values.urls("listen-client-http-urls"));
-        List<EtcdUrl> metrics = values.urls("listen-metrics-urls");
-        boolean hasFiles = isGiven("cert-file") || isGiven("key-file");
-        for (EtcdUrl url : listen) {
-            if (url.isTls() && !hasFiles && !values.bool("auto-tls")) {
-                throw new IllegalArgumentException(
-                        "TLS key/cert (--cert-file, --key-file) must be provided for client url " + url
-                                + " with HTTPS scheme");
-            }
-            if (!url.isTls() && hasFiles) {
-                warnings.add(
-                        "scheme is http or unix while key and cert files are present; ignoring key and cert files: "
-                                + url);
-            }
-            if (!url.isTls() && values.bool("client-cert-auth")) {
-                warnings.add("scheme is http or unix while --client-cert-auth is enabled; ignoring client cert auth"
-                        + " for this URL: " + url);
-            }
-        }
-        if (metrics.stream().anyMatch(EtcdUrl::isTls) && !hasFiles && !values.bool("auto-tls")) {
-            throw new IllegalArgumentException(
-                    "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
-        }
-        if (Stream.concat(listen.stream(), metrics.stream()).noneMatch(EtcdUrl::isTls)) {
+        boolean hasTlsMetrics = values.urls("listen-metrics-urls").stream().anyMatch(EtcdUrl::isTls);
+        checkUrls(
+                CLIENT,
+                listen,
+                url -> "TLS key/cert (--cert-file, --key-file) must be provided for client url " + url
+                        + " with HTTPS scheme");
+        require(
+                !hasTlsMetrics || hasCertificate(CLIENT),
+                "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
+        if (!hasTlsMetrics && listen.stream().noneMatch(EtcdUrl::isTls)) {
             return null;
         }
-        // etcd's gateway shows them where it calls its own member. Ours calls without a connection.
-        boolean hasClientFiles = requireBothOrNone("client-cert-file", "client-key-file");
-        boolean isAuthorityKnown = !values.text("trusted-ca-file").isEmpty();
-        boolean certificatesNameUsers = values.bool("client-cert-auth");
-        return side(
-                "auto-tls",
-                "client",
-                listen,
-                hasFiles,
-                new TlsSettings(
-                        new TlsFiles(
-                                file("cert-file"),
-                                file("key-file"),
-                                hasClientFiles ? file("client-cert-file") : null,
-                                hasClientFiles ? file("client-key-file") : null,
-                                values.path("trusted-ca-file"),
-                                values.path("client-crl-file")),
-                        isAuthorityKnown || certificatesNameUsers,
-                        certificatesNameUsers,
-                        allowed("client-cert-allowed-"),
-                        protocols,
-                        false));
+        boolean namesUsers = values.bool("client-cert-auth");
+        return side(CLIENT, listen, isGiven("trusted-ca-file") || namesUsers, namesUsers, protocols);
     }
 
     private TransportSecurity.@Nullable Side peer(Protocols protocols) {
         List<EtcdUrl> listen = values.urls("listen-peer-urls");
-        boolean hasFiles = isGiven("peer-cert-file") || isGiven("peer-key-file");
-        for (EtcdUrl url : listen) {
-            if (!url.isTls() && hasFiles) {
-                warnings.add(
-                        "scheme is HTTP while key and cert files are present; ignoring key and cert files: " + url);
-            }
-            if (!url.isTls() && values.bool("peer-client-cert-auth")) {
-                warnings.add("scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth"
-                        + " for this URL: " + url);
-            }
-        }
-        requireFiles(listen, hasFiles || values.bool("peer-auto-tls"));
+        checkUrls(
+                PEER,
+                listen,
+                url -> "cannot listen on TLS for " + url.address() + ": KeyFile and CertFile are not presented");
         if (listen.stream().noneMatch(EtcdUrl::isTls)) {
             return null;
         }
-        boolean hasClientFiles = requireBothOrNone("peer-client-cert-file", "peer-client-key-file");
-        boolean isAuthorityKnown = !values.text("peer-trusted-ca-file").isEmpty();
-        boolean asks = isAuthorityKnown || hasFiles && values.bool("peer-client-cert-auth");
+        boolean asks = isGiven("peer-trusted-ca-file") || hasFiles(PEER) && values.bool("peer-client-cert-auth");
         if (!asks && values.bool("peer-client-cert-auth")) {
             warnings.add("ignoring --peer-client-cert-auth: no authority knows the certificates of --peer-auto-tls");
         }
-        return side(
-                "peer-auto-tls",
-                "peer",
-                listen,
-                hasFiles,
-                new TlsSettings(
-                        new TlsFiles(
-                                file("peer-cert-file"),
-                                file("peer-key-file"),
-                                hasClientFiles ? file("peer-client-cert-file") : null,
-                                hasClientFiles ? file("peer-client-key-file") : null,
-                                values.path("peer-trusted-ca-file"),
-                                values.path("peer-crl-file")),
-                        asks,
-                        false,
-                        allowed("peer-cert-allowed-"),
-                        protocols,
-                        false));
+        return side(PEER, listen, asks, false, protocols);
+    }
+
+    /** Refuses a TLS URL without a certificate, and warns of TLS flags that a plain URL ignores. */
+    private void checkUrls(Port port, List<EtcdUrl> listen, Function<EtcdUrl, String> noCertificate) {
+        for (EtcdUrl url : listen) {
+            if (url.isTls() && !hasCertificate(port)) {
+                throw new IllegalArgumentException(noCertificate.apply(url));
+            }
+            if (!url.isTls() && hasFiles(port)) {
+                warnings.add("scheme is " + port.plainScheme()
+                        + " while key and cert files are present; ignoring key and cert files: " + url);
+            }
+            if (!url.isTls() && values.bool(port.flag("client-cert-auth"))) {
+                warnings.add("scheme is " + port.plainScheme() + " while --" + port.flag("client-cert-auth")
+                        + " is enabled; ignoring client cert auth for this URL: " + url);
+            }
+        }
+    }
+
+    private boolean hasFiles(Port port) {
+        return isGiven(port.flag("cert-file")) || isGiven(port.flag("key-file"));
+    }
+
+    private boolean hasCertificate(Port port) {
+        return hasFiles(port) || values.bool(port.flag("auto-tls"));
     }
 
     private TlsSettings.Allowed allowed(String prefix) {
@@ -137,54 +116,48 @@ final class SecurityReader {
     }
 
     private TransportSecurity.Side side(
-            String autoFlag, String name, List<EtcdUrl> listen, boolean hasFiles, TlsSettings settings) {
-        if (hasFiles) {
-            requireBoth(settings.files());
-            if (values.bool(autoFlag)) {
-                warnings.add("ignoring " + name + " auto TLS since certs given");
+            Port port, List<EtcdUrl> listen, boolean asksForCertificate, boolean namesUsers, Protocols protocols) {
+        TlsSettings settings = new TlsSettings(
+                files(port), asksForCertificate, namesUsers, allowed(port.allowedPrefix()), protocols, !hasFiles(port));
+        if (hasFiles(port)) {
+            require(
+                    isGiven(port.flag("cert-file")) && isGiven(port.flag("key-file")),
+                    "KeyFile and CertFile must both be present[key: %s, cert: %s]",
+                    settings.files().key(),
+                    settings.files().certificate());
+            if (values.bool(port.flag("auto-tls"))) {
+                warnings.add("ignoring " + port.name() + " auto TLS since certs given");
             }
             return new TransportSecurity.Side(settings, null);
         }
-        if (values.number("self-signed-cert-validity") == 0) {
-            throw new IllegalArgumentException("selfSignedCertValidity is invalid,it should be greater than 0");
-        }
-        List<String> hosts = new ArrayList<>();
-        listen.stream().filter(url -> !url.isUnix()).forEach(url -> hosts.add(url.host()));
+        require(
+                values.number("self-signed-cert-validity") != 0,
+                "selfSignedCertValidity is invalid,it should be greater than 0");
+        List<String> hosts =
+                listen.stream().filter(url -> !url.isUnix()).map(EtcdUrl::host).toList();
         return new TransportSecurity.Side(
-                new TlsSettings(
-                        settings.files(),
-                        settings.asksForCertificate(),
-                        settings.namesUsers(),
-                        settings.allowed(),
-                        settings.protocols(),
-                        true),
-                new TransportSecurity.Made(dataDir.resolve("fixtures").resolve(name), hosts));
+                settings, new TransportSecurity.Made(dataDir.resolve("fixtures").resolve(port.name()), hosts));
     }
 
-    private static void requireFiles(List<EtcdUrl> urls, boolean hasFiles) {
-        for (EtcdUrl url : urls) {
-            if (url.isTls() && !hasFiles) {
-                throw new IllegalArgumentException(
-                        "cannot listen on TLS for " + url.address() + ": KeyFile and CertFile are not presented");
-            }
-        }
-    }
-
-    private static void requireBoth(TlsFiles files) {
-        if (files.certificate().equals(UNKNOWN) || files.key().equals(UNKNOWN)) {
-            throw new IllegalArgumentException("KeyFile and CertFile must both be present[key: " + files.key()
-                    + ", cert: " + files.certificate() + "]");
-        }
-    }
-
-    /** @return whether both are given */
-    private boolean requireBothOrNone(String certificate, String key) {
-        if (values.text(certificate).isEmpty() != values.text(key).isEmpty()) {
-            throw new IllegalArgumentException(
-                    "ClientKeyFile and ClientCertFile must both be present or both absent: key: " + values.text(key)
-                            + ", cert: " + values.text(certificate) + "]");
-        }
-        return !values.text(certificate).isEmpty();
+    /**
+     * On the client port the client certificate is only validated: etcd's gateway uses it to call its own member, and
+     * akkad's gateway needs no connection for that.
+     */
+    private TlsFiles files(Port port) {
+        String certificate = port.flag("client-cert-file");
+        String key = port.flag("client-key-file");
+        require(
+                isGiven(certificate) == isGiven(key),
+                "ClientKeyFile and ClientCertFile must both be present or both absent: key: %s, cert: %s]",
+                values.text(key),
+                values.text(certificate));
+        return new TlsFiles(
+                file(port.flag("cert-file")),
+                file(port.flag("key-file")),
+                values.path(certificate),
+                values.path(key),
+                values.path(port.flag("trusted-ca-file")),
+                values.path(port.name() + "-crl-file"));
     }
 
     private boolean isGiven(String flag) {
