@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Durations as Go writes them: {@code 5s}, {@code 1h30m}, {@code 100ms}, {@code 1.5h}, {@code 0}.
+ * Parses Go's durations, which {@link GoText#duration} formats: {@code 5s}, {@code 1h30m}, {@code 100ms}, {@code 1.5h}, {@code 0}.
  *
  * <p>Bounds: a signed 64-bit number of nanoseconds, about 292 years.
  */
@@ -47,32 +47,6 @@ public final class GoDuration {
         return negative ? result.negated() : result;
     }
 
-    /** {@code 1h30m0s}, {@code 5s}, {@code 1.5s}, {@code 100ms}, {@code 20µs}, {@code 0s}. */
-    public static String format(Duration duration) {
-        if (duration.isNegative()) {
-            return "-" + format(duration.negated());
-        }
-        long nanos = duration.toNanos();
-        if (nanos == 0) {
-            return "0s";
-        }
-        if (nanos < 1_000) {
-            return nanos + "ns";
-        }
-        if (nanos < 1_000_000) {
-            return decimal(nanos, 1_000) + "µs";
-        }
-        if (nanos < 1_000_000_000) {
-            return decimal(nanos, 1_000_000) + "ms";
-        }
-        long minutes = duration.toMinutes();
-        String seconds = decimal(nanos - minutes * 60_000_000_000L, 1_000_000_000) + "s";
-        if (minutes == 0) {
-            return seconds;
-        }
-        return (minutes < 60 ? "" : minutes / 60 + "h") + minutes % 60 + "m" + seconds;
-    }
-
     private static BigDecimal nanosOf(Matcher part, String text) {
         long unit = NANOS_OF_UNIT.getOrDefault(part.group(2), 0L);
         if (unit == 0) {
@@ -80,11 +54,5 @@ public final class GoDuration {
             throw new IllegalArgumentException("time: " + what + " in duration " + GoText.quote(text));
         }
         return new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit));
-    }
-
-    private static String decimal(long nanos, long unit) {
-        BigDecimal value =
-                BigDecimal.valueOf(nanos).divide(BigDecimal.valueOf(unit)).stripTrailingZeros();
-        return value.toPlainString();
     }
 }

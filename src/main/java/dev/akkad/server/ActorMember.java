@@ -183,7 +183,7 @@ public final class ActorMember implements RunningMember {
     private static ApiSettings api(ServerSettings settings, @Nullable TlsContext tls, List<String> notices) {
         ClientSettings client = settings.client();
         ApiSettings.Limits limits = new ApiSettings.Limits(
-                        settings.limits().maxRequestBytes(),
+                        settings.limits().requestBytesMax(),
                         client.maxConcurrentStreams(),
                         ApiSettings.Limits.DEFAULT.resetsMax(),
                         client.keepalive().minTime())

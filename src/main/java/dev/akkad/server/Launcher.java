@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,45 +44,46 @@ public final class Launcher {
 
     /** Runs one member until it ends; returns the exit code. */
     public int member(List<String> arguments) throws InterruptedException {
-        try {
-            CommandLine commandLine = CommandLine.parse(arguments);
-            if (commandLine.help()) {
-                out.print(Help.text());
-                return ExitCode.STOPPED;
-            }
-            if (commandLine.values().bool("version")) {
-                out.print(Version.text());
-                return ExitCode.STOPPED;
-            }
-            ServerSettings settings = SettingsReader.read(commandLine, environment, discovery);
-            Logging.apply(settings.log());
-            ServiceManager manager = ServiceManager.of(environment);
-            Stopper stopper = Stopper.install();
-            stopper.beforehand(manager::stopping);
-            List<RunningMember> members = new Server(factory).start(List.of(settings));
-            members.forEach(stopper::add);
-            manager.readyWith(members);
-            return stopper.awaitEnd();
-        } catch (StartupException e) {
-            return refuse(e);
-        } catch (UncheckedIOException e) {
-            return refuse(StartupException.refused(FileText.of(e)));
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception | Error e) {
-            // Any exception: Scala throws checked ones without saying so.
-            return fail(e);
+        return exitCodeOf(() -> runMember(arguments));
+    }
+
+    private int runMember(List<String> arguments) throws InterruptedException {
+        CommandLine commandLine = CommandLine.parse(arguments);
+        if (commandLine.help()) {
+            out.print(Help.text());
+            return ExitCode.STOPPED;
         }
+        if (commandLine.values().bool("version")) {
+            out.print(Version.text());
+            return ExitCode.STOPPED;
+        }
+        ServerSettings settings = SettingsReader.read(commandLine, environment, discovery);
+        Logging.apply(settings.log());
+        ServiceManager manager = ServiceManager.of(environment);
+        Stopper stopper = Stopper.install();
+        stopper.beforehand(manager::stopping);
+        List<RunningMember> members = new Server(factory).start(List.of(settings));
+        members.forEach(stopper::add);
+        manager.readyWith(members);
+        return stopper.awaitEnd();
     }
 
     /** Runs a cluster on loopback until it ends; returns the exit code. */
     public int local(List<String> arguments) throws InterruptedException {
+        return exitCodeOf(() -> runLocal(arguments));
+    }
+
+    private int runLocal(List<String> arguments) throws InterruptedException {
+        if (arguments.stream().anyMatch(List.of("-h", "-help", "--help")::contains)) {
+            out.print(Help.text());
+            return ExitCode.STOPPED;
+        }
+        return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(Stopper.install());
+    }
+
+    private int exitCodeOf(Callable<Integer> program) throws InterruptedException {
         try {
-            if (arguments.stream().anyMatch(List.of("-h", "-help", "--help")::contains)) {
-                out.print(Help.text());
-                return ExitCode.STOPPED;
-            }
-            return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(Stopper.install());
+            return program.call();
         } catch (StartupException e) {
             return refuse(e);
         } catch (UncheckedIOException e) {

@@ -5,18 +5,16 @@ import dev.akkad.server.config.LogSettings;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.server.log.Logging;
+import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** {@code akkad local}: a whole cluster on loopback in this process. */
@@ -137,11 +135,9 @@ final class LocalProgram {
     }
 
     private static void delete(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            Directories.delete(directory);
+        } catch (IOException e) {
             LoggerFactory.getLogger(LocalProgram.class).warn("cannot delete {}: {}", directory, e.toString());
         }
     }

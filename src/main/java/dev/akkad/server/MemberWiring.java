@@ -2,10 +2,8 @@ package dev.akkad.server;
 
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
-import dev.akkad.server.config.AutoCompaction;
 import dev.akkad.server.config.ClusterIds;
 import dev.akkad.server.config.EtcdUrl;
-import dev.akkad.server.config.Limits;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.Timing;
 import dev.akkad.store.Identity;
@@ -18,11 +16,6 @@ final class MemberWiring {
     /** Ticks in a heartbeat: elections are spread five times finer than heartbeats come. */
     private static final int TICKS_PER_HEARTBEAT = 5;
 
-    /** The log in memory at most: a sixteenth of the heap, so that index and clients keep the rest. */
-    private static final int HEAP_SHARE = 16;
-
-    private static final long LOG_BYTES_MIN = 16L << 20;
-
     private MemberWiring() {}
 
     static MemberSettings settings(ServerSettings settings, Identity identity) {
@@ -34,14 +27,11 @@ final class MemberWiring {
                 isFounder(settings, identity) ? founding(settings) : List.of(),
                 EtcdUrl.texts(settings.client().advertiseUrls()),
                 timing(settings.timing()),
-                limits(settings.limits()),
-                autoCompaction(settings.autoCompaction()),
+                settings.limits(),
+                settings.autoCompaction(),
                 settings.upkeep(),
                 settings.auth(),
-                new MemberSettings.Reconfiguration(
-                        settings.peer().strictReconfigCheck(),
-                        settings.limits().maxLearners(),
-                        settings.peer().forceNewCluster()));
+                settings.reconfiguration());
     }
 
     /** Whether the flags found the very cluster that the directory is of: whoever was added later founds none. */
@@ -73,28 +63,5 @@ final class MemberWiring {
                 timing.watchProgressNotify(),
                 timing.slowApply(),
                 timing.preVote());
-    }
-
-    private static MemberSettings.Limits limits(Limits limits) {
-        long logBytesMax = Math.max(LOG_BYTES_MIN, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
-        return new MemberSettings.Limits(
-                limits.quotaBytes(),
-                limits.maxRequestBytes(),
-                limits.maxTxnOps(),
-                limits.snapshotCount(),
-                limits.snapshotCatchupEntries(),
-                logBytesMax);
-    }
-
-    private static MemberSettings.AutoCompaction autoCompaction(AutoCompaction compaction) {
-        if (compaction instanceof AutoCompaction.Periodic periodic) {
-            return new MemberSettings.AutoCompaction(
-                    MemberSettings.AutoCompaction.Mode.PERIODIC,
-                    periodic.period().toMillis());
-        }
-        if (compaction instanceof AutoCompaction.KeepRevisions keep) {
-            return new MemberSettings.AutoCompaction(MemberSettings.AutoCompaction.Mode.REVISION, keep.revisions());
-        }
-        return MemberSettings.AutoCompaction.OFF;
     }
 }

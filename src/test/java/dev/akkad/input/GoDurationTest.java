@@ -26,7 +26,7 @@ class GoDurationTest {
     })
     void readsAndWritesAsGoDoes(String text, Duration expected, String written) {
         assertThat(GoDuration.parse(text)).isEqualTo(expected);
-        assertThat(GoDuration.format(expected)).isEqualTo(written);
+        assertThat(GoText.duration(expected)).isEqualTo(written);
     }
 
     @ParameterizedTest

@@ -39,6 +39,12 @@ class LauncherScriptTest {
     }
 
     @Test
+    void theVersionIsThatOfTheBuild() throws IOException {
+        assertThat(Files.readString(Path.of("pom.xml")))
+                .containsPattern("(?m)^  <version>\\Q" + Version.AKKAD + "\\E(-SNAPSHOT)?</version>");
+    }
+
+    @Test
     void helpIsThatOfTheMember() throws Exception {
         assertThat(run(SCRIPT, 0, "--help")).isEqualTo(Help.text());
         assertThat(run(SCRIPT, 0, "-h")).isEqualTo(Help.text());

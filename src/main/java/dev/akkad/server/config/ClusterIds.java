@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.member.MemberIds;
+import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,7 +17,7 @@ import java.util.TreeMap;
  */
 public record ClusterIds(long clusterId, SortedMap<String, Long> memberIdByName) {
     public ClusterIds {
-        memberIdByName = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(memberIdByName));
+        memberIdByName = Collections.unmodifiableSortedMap(new TreeMap<>(memberIdByName));
     }
 
     /** The ids of a cluster that is about to be formed. */

@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoText;
 import dev.akkad.input.TypedPaths;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ public final class FlagValues {
                             case BOOL -> bool(flag.name());
                             case INT, UINT -> number(flag.name());
                             case URLS -> urls(flag.name());
-                            case DURATION -> GoDuration.format(duration(flag.name()));
+                            case DURATION -> GoText.duration(duration(flag.name()));
                             case TEXT, CLUSTER_STATE -> text(flag.name());
                         }));
         return shown;

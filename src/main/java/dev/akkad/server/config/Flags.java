@@ -12,6 +12,7 @@ import static dev.akkad.server.config.FlagKind.TEXT;
 import static dev.akkad.server.config.FlagKind.UINT;
 import static dev.akkad.server.config.FlagKind.URLS;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -301,7 +302,7 @@ final class Flags {
         Map<String, Flag> flags = new TreeMap<>();
         SECTIONS.forEach(section -> section.flags().forEach(flag -> add(flags, flag)));
         HIDDEN.forEach(flag -> add(flags, flag));
-        return java.util.Collections.unmodifiableMap(flags);
+        return Collections.unmodifiableMap(flags);
     }
 
     private static void add(Map<String, Flag> flags, Flag flag) {

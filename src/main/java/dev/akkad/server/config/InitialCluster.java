@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -19,7 +20,7 @@ public record InitialCluster(SortedMap<String, List<EtcdUrl>> peerUrlsByName) {
     public static final String UNNAMED = "";
 
     public InitialCluster {
-        peerUrlsByName = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(peerUrlsByName));
+        peerUrlsByName = Collections.unmodifiableSortedMap(new TreeMap<>(peerUrlsByName));
     }
 
     /** @throws IllegalArgumentException when a part is not {@code name=url} */

@@ -10,17 +10,9 @@ import java.util.List;
  * @param initialCluster first members of a new cluster, this one among them; of an existing one, those to ask
  * @param existing whether a member without data joins a running cluster instead of forming one
  * @param token goes into the ids of a new cluster
- * @param strictReconfigCheck refuse membership changes that would lose quorum
- * @param forceNewCluster go on alone with the data that is there
  */
 public record PeerSettings(
-        EtcdUrl listenUrl,
-        EtcdUrl advertiseUrl,
-        InitialCluster initialCluster,
-        boolean existing,
-        String token,
-        boolean strictReconfigCheck,
-        boolean forceNewCluster) {
+        EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster initialCluster, boolean existing, String token) {
 
     /** Whether the settings say where others reach this member; the default says nothing. */
     public boolean isAddressNamed() {

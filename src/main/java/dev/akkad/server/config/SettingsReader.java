@@ -1,6 +1,6 @@
 package dev.akkad.server.config;
 
-import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoText;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.MemberSettings;
@@ -29,7 +29,12 @@ public final class SettingsReader {
     private static final int ELECTION_MILLIS_MAX = 50_000;
     private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
     private static final long QUOTA_BYTES_RECOMMENDED = 8L << 30;
+    private static final long QUOTA_BYTES_DEFAULT = 2L << 30;
     private static final long REQUEST_BYTES_MAX = 1L << 30;
+    private static final long LOG_BYTES_MIN = 16L << 20;
+
+    /** The in-memory log gets a sixteenth of the heap; the key index and clients need the rest. */
+    private static final int LOG_HEAP_SHARE = 16;
 
     private final FlagValues values;
     private final boolean isFile;
@@ -102,8 +107,12 @@ public final class SettingsReader {
                 peer,
                 client(listenClient, DefaultHost.replace(advertiseClient, listenClient, "advertise-client-urls")),
                 limits(),
+                new MemberSettings.Reconfiguration(
+                        values.bool("strict-reconfig-check"),
+                        (int) inRange("max-learners", 0, Integer.MAX_VALUE),
+                        values.bool("force-new-cluster")),
                 timing,
-                AutoCompaction.parse(values.text("auto-compaction-mode"), values.text("auto-compaction-retention")),
+                CompactionFlags.parse(values.text("auto-compaction-mode"), values.text("auto-compaction-retention")),
                 upkeep(gates),
                 AuthFlags.read(values, warnings),
                 gates,
@@ -131,7 +140,7 @@ public final class SettingsReader {
         if (values.duration(progress.name()).toNanos() <= 0) {
             values.set(progress, progress.fallback());
         } else if (values.duration(progress.name()).compareTo(WATCH_PROGRESS_MIN) < 0) {
-            values.set(progress, GoDuration.format(WATCH_PROGRESS_MIN));
+            values.set(progress, GoText.duration(WATCH_PROGRESS_MIN));
             warnings.add("adjusting watch progress notify interval to minimum period");
         }
     }
@@ -187,7 +196,7 @@ public final class SettingsReader {
     private Duration positive(String name) {
         Duration value = values.duration(name);
         if (value.isZero() || value.isNegative()) {
-            throw StartupException.settings("--" + name + " must be >0 (set to " + GoDuration.format(value) + ")");
+            throw StartupException.settings("--" + name + " must be >0 (set to " + GoText.duration(value) + ")");
         }
         return value;
     }
@@ -253,9 +262,8 @@ public final class SettingsReader {
                 advertiseUrl,
                 cluster,
                 isExisting(),
-                values.text(values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"),
-                values.bool("strict-reconfig-check"),
-                values.bool("force-new-cluster"));
+                values.text(
+                        values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"));
     }
 
     private boolean hasData(String name) {
@@ -330,7 +338,7 @@ public final class SettingsReader {
                 values.bool("socket-reuse-port"));
     }
 
-    private Limits limits() {
+    private MemberSettings.Limits limits() {
         long quota = values.number("quota-backend-bytes");
         long requestBytes = values.number("max-request-bytes");
         if (requestBytes > REQUEST_BYTES_RECOMMENDED) {
@@ -340,13 +348,13 @@ public final class SettingsReader {
             warnings.add("quota exceeds the recommended maximum of " + QUOTA_BYTES_RECOMMENDED
                     + " bytes: --quota-backend-bytes=" + quota);
         }
-        return new Limits(
-                quota == 0 ? Limits.QUOTA_BYTES_DEFAULT : Math.max(0, quota),
+        return new MemberSettings.Limits(
+                quota == 0 ? QUOTA_BYTES_DEFAULT : Math.max(0, quota),
                 (int) inRange("max-request-bytes", 1, REQUEST_BYTES_MAX),
                 (int) inRange("max-txn-ops", 1, Integer.MAX_VALUE),
                 inRange("snapshot-count", 1, Long.MAX_VALUE),
                 inRange("snapshot-catchup-entries", 0, Long.MAX_VALUE),
-                (int) inRange("max-learners", 0, Integer.MAX_VALUE));
+                Math.max(LOG_BYTES_MIN, Runtime.getRuntime().maxMemory() / LOG_HEAP_SHARE));
     }
 
     private MemberSettings.Maintenance upkeep(Map<FeatureGate, Boolean> gates) {

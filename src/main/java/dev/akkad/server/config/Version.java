@@ -8,6 +8,7 @@ public final class Version {
     /** The release of etcd whose behaviour this is. */
     public static final String ETCD = EtcdVersion.RELEASE;
 
+    /** Tests keep {@code pom.xml}, {@code bin/akkad} and the files in {@code deploy} equal to this. */
     public static final String AKKAD = "0.1.0";
 
     private Version() {}

@@ -1,6 +1,6 @@
 package dev.akkad.server.log;
 
-import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -77,7 +77,7 @@ public final class JsonLine {
         } else if (value instanceof Boolean || isFinite(value)) {
             line.append(value);
         } else if (value instanceof Duration duration) {
-            appendText(GoDuration.format(duration));
+            appendText(GoText.duration(duration));
         } else if (value instanceof Iterable<?> items) {
             appendArray(items);
         } else if (value instanceof Map<?, ?> map) {

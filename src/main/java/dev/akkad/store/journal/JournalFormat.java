@@ -24,9 +24,6 @@ public final class JournalFormat {
         static final Mark EMPTY = new Mark(1, 0, 0, 0);
     }
 
-    /** Above every record key. */
-    static final byte[] END_KEY = {2};
-
     private static final byte FORMAT = 1;
     private static final int MARK_BYTES = 29;
     private static final byte RECORD = 1;

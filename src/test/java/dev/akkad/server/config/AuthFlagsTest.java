@@ -152,6 +152,7 @@ final class AuthFlagsTest {
             })
     void onlyKeyFilesAreWorthAnotherStart(String options, int exitCode) {
         assertThatThrownBy(() -> auth("--auth-token=jwt," + options))
-                .isInstanceOfSatisfying(StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(exitCode));
+                .isInstanceOfSatisfying(
+                        StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(exitCode));
     }
 }

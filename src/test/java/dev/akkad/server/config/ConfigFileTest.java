@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Damage;
+import dev.akkad.member.MemberSettings.AutoCompaction;
+import dev.akkad.member.MemberSettings.AutoCompaction.Mode;
 import dev.akkad.tls.TlsSettings.Allowed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -120,7 +122,7 @@ class ConfigFileTest {
         assertThat(settings.client().jsonGateway()).isFalse();
         assertThat(settings.timing().watchProgressNotify()).hasSeconds(5);
         assertThat(settings.client().keepalive().minTime()).isEqualTo(Duration.ofNanos(1_500_000));
-        assertThat(settings.autoCompaction()).isEqualTo(new AutoCompaction.Periodic(Duration.ofHours(2)));
+        assertThat(settings.autoCompaction()).isEqualTo(new AutoCompaction(Mode.PERIODIC, 7_200_000));
         assertThat(settings.limits().quotaBytes()).isEqualTo(1 << 20);
         assertThat(settings.log().outputs()).containsExactly("stdout", "/tmp/x.log");
     }
@@ -130,7 +132,7 @@ class ConfigFileTest {
         ServerSettings settings = read(SAMPLE);
 
         assertThat(settings.log()).isEqualTo(new LogSettings("debug", List.of("stderr"), false, null));
-        assertThat(settings.autoCompaction()).isEqualTo(new AutoCompaction.Periodic(Duration.ofHours(1)));
+        assertThat(settings.autoCompaction()).isEqualTo(new AutoCompaction(Mode.PERIODIC, 3_600_000));
         assertThat(settings.warnings())
                 .contains("--enable-pprof is accepted and has no effect", "--max-wals is accepted and has no effect");
         assertThat(SAMPLE.lines()
@@ -197,7 +199,7 @@ class ConfigFileTest {
 
     @Test
     void jsonIsYamlToo() throws IOException {
-        assertThat(read("{\"name\": \"j\", \"max-txn-ops\": 7}").limits().maxTxnOps())
+        assertThat(read("{\"name\": \"j\", \"max-txn-ops\": 7}").limits().txnOpsMax())
                 .isEqualTo(7);
     }
 

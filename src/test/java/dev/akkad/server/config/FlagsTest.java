@@ -3,6 +3,8 @@ package dev.akkad.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.member.MemberSettings.AutoCompaction;
+import dev.akkad.member.MemberSettings.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +66,11 @@ class FlagsTest {
         assertThat(settings.timing().heartbeatMillis()).isEqualTo(100);
         assertThat(settings.timing().electionMillis()).isEqualTo(1000);
         assertThat(settings.timing().watchProgressNotify()).isEqualTo(Duration.ofMinutes(10));
-        assertThat(settings.limits()).isEqualTo(new Limits(2L << 30, 1572864, 128, 10000, 5000, 1));
-        assertThat(settings.autoCompaction()).isEqualTo(new AutoCompaction.Off());
+        assertThat(settings.limits())
+                .isEqualTo(new Limits(
+                        2L << 30, 1572864, 128, 10000, 5000, settings.limits().logBytesMax()));
+        assertThat(settings.reconfiguration().learnersMax()).isEqualTo(1);
+        assertThat(settings.autoCompaction()).isEqualTo(AutoCompaction.OFF);
         assertThat(settings.log()).isEqualTo(LogSettings.DEFAULT);
         assertThat(settings.warnings()).isEmpty();
         settings.peer().verifyBootstrap(settings.name());
@@ -171,7 +176,7 @@ class FlagsTest {
         ServerSettings settings = of("--experimental-watch-progress-notify-interval=5s --experimental-max-learners 2");
 
         assertThat(settings.timing().watchProgressNotify()).isEqualTo(Duration.ofSeconds(5));
-        assertThat(settings.limits().maxLearners()).isEqualTo(2);
+        assertThat(settings.reconfiguration().learnersMax()).isEqualTo(2);
     }
 
     @Test
@@ -197,19 +202,19 @@ class FlagsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "periodic, 0, Off[]",
-        "periodic, -1h, Off[]",
-        "revision, -5, Off[]",
-        "periodic, 30m, Periodic[period=PT30M]",
-        "periodic, 5, Periodic[period=PT5H]",
-        "periodic, 1h30m, Periodic[period=PT1H30M]",
-        "revision, 0, Off[]",
-        "revision, 1000, KeepRevisions[revisions=1000]",
+        "periodic, 0, PERIODIC, 0",
+        "periodic, -1h, PERIODIC, 0",
+        "revision, -5, PERIODIC, 0",
+        "periodic, 30m, PERIODIC, 1800000",
+        "periodic, 5, PERIODIC, 18000000",
+        "periodic, 1h30m, PERIODIC, 5400000",
+        "revision, 0, PERIODIC, 0",
+        "revision, 1000, REVISION, 1000",
     })
-    void retentionIsReadByItsMode(String mode, String retention, String expected) {
+    void retentionIsReadByItsMode(String mode, String retention, AutoCompaction.Mode parsed, long amount) {
         assertThat(of("--auto-compaction-mode " + mode + " --auto-compaction-retention " + retention)
                         .autoCompaction())
-                .hasToString(expected);
+                .isEqualTo(new AutoCompaction(parsed, amount));
     }
 
     @ParameterizedTest

@@ -67,7 +67,9 @@ class LogFileTest {
     private void await(BooleanSupplier condition) {
         long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(deadline - System.nanoTime()).as("time left; files: %s", names()).isPositive();
+            assertThat(deadline - System.nanoTime())
+                    .as("time left; files: %s", names())
+                    .isPositive();
             LockSupport.parkNanos(1_000_000);
         }
     }

@@ -1,18 +1,16 @@
 package dev.akkad.server.config;
 
+import static dev.akkad.member.MemberSettings.AutoCompaction.Mode.PERIODIC;
+import static dev.akkad.member.MemberSettings.AutoCompaction.Mode.REVISION;
+import static dev.akkad.member.MemberSettings.AutoCompaction.OFF;
+
 import dev.akkad.input.GoDuration;
+import dev.akkad.member.MemberSettings.AutoCompaction;
 import java.time.Duration;
 
-/** How a member forgets old revisions by itself; only its leader does it. */
-public sealed interface AutoCompaction {
-    /** Never. */
-    record Off() implements AutoCompaction {}
-
-    /** Keeps what is younger than {@code period}, which is above 0. */
-    record Periodic(Duration period) implements AutoCompaction {}
-
-    /** Keeps the last {@code revisions}, at least 1, looking every five minutes. */
-    record KeepRevisions(long revisions) implements AutoCompaction {}
+/** Reads {@code --auto-compaction-mode} and {@code --auto-compaction-retention}. */
+final class CompactionFlags {
+    private CompactionFlags() {}
 
     /**
      * @param mode periodic or revision
@@ -27,17 +25,17 @@ public sealed interface AutoCompaction {
             throw new IllegalArgumentException("unknown auto-compaction-mode \"" + mode + "\"");
         }
         if (retention.isEmpty()) {
-            return new Off();
+            return OFF;
         }
         boolean plain = retention.chars().allMatch(c -> c >= '0' && c <= '9');
         try {
             if (mode.equals("revision")) {
-                // etcd takes a duration here for its nanoseconds; that can only be a mistake.
+                // etcd also accepts a duration here and uses its nanoseconds, which is never intended.
                 long revisions = Long.parseLong(retention);
-                return revisions > 0 ? new KeepRevisions(revisions) : new Off();
+                return revisions > 0 ? new AutoCompaction(REVISION, revisions) : OFF;
             }
             Duration period = plain ? Duration.ofHours(Integer.parseInt(retention)) : GoDuration.parse(retention);
-            return period.isZero() || period.isNegative() ? new Off() : new Periodic(period);
+            return period.isNegative() ? OFF : new AutoCompaction(PERIODIC, period.toMillis());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "error parsing CompactionRetention: " + mode + " \"" + retention + "\": " + e.getMessage(), e);
