@@ -16,7 +16,7 @@ import java.io.PrintWriter;
 import java.security.Security;
 import java.util.List;
 
-/** The entry of the jar: the first argument picks the program, a member of a cluster if it names none. */
+/** The jar's entry point. The first argument selects the program; the default is a cluster member. */
 public final class Main {
     private Main() {}
 
@@ -39,7 +39,7 @@ public final class Main {
             System.exit(GuideProgram.run(all));
         }
         TlsContext.configureProcess();
-        // A pod that restarts has another address behind its name, and the JDK would keep the old one for 30 s.
+        // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Launcher launcher =

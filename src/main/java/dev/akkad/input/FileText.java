@@ -6,11 +6,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
-/** What is wrong with a file, in the words of Go's programs; the JDK often says no more than its name. */
+/** Describes file errors as Go does; the JDK's message is often just the file name. */
 public final class FileText {
     private FileText() {}
 
-    /** {@code open x: no such file or directory}, or what any other exception says itself. */
+    /** {@code open x: no such file or directory}, or, for other exceptions, their own message. */
     public static String of(Throwable e) {
         if (e instanceof UncheckedIOException && e.getCause() != null) {
             return of(e.getCause());

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Values as Go reads them, and what Go says about those it cannot read. */
+/** Parses values as Go's {@code strconv} does, with its error texts. */
 public final class GoParse {
     private static final Pattern LITERAL =
             Pattern.compile("([+-]?)(0[xob]_?|0_?(?=[0-7_]+$))?([0-9a-f](?:_?[0-9a-f]){0,99})");
@@ -28,7 +28,7 @@ public final class GoParse {
         return integer("ParseInt", text, 10, Long.MIN_VALUE);
     }
 
-    /** As in Go's source: {@code 1_000}, {@code 0x1f}, {@code 0o17} or {@code 017}, {@code 0b11}. */
+    /** A Go integer literal: {@code 1_000}, {@code 0x1f}, {@code 0o17} or {@code 017}, {@code 0b11}. */
     public static long flagNumber(String text) {
         Matcher literal = LITERAL.matcher(text.toLowerCase(Locale.ROOT));
         if (!literal.matches()) {
@@ -50,7 +50,7 @@ public final class GoParse {
         }
     }
 
-    /** With a fraction or without. */
+    /** A floating-point number. */
     public static double fraction(String text) {
         try {
             return Double.parseDouble(text.replaceAll("(?<=\\d)_(?=\\d)", ""));
@@ -60,12 +60,12 @@ public final class GoParse {
         }
     }
 
-    /** Hexadecimal without a sign, as ids are. */
+    /** Unsigned hexadecimal, as in member ids. */
     public static long hex(String text) {
         return integer("ParseUint", text, 16, 0);
     }
 
-    /** Hexadecimal with a sign, as leases are. */
+    /** Signed hexadecimal, as in lease ids. */
     public static long signedHex(String text) {
         return integer("ParseInt", text, 16, Long.MIN_VALUE);
     }

@@ -6,7 +6,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Text as Go prints it. */
+/** Formats values as Go does. */
 public final class GoText {
     private static final String HEX = "0123456789abcdef";
 
@@ -75,7 +75,7 @@ public final class GoText {
         };
     }
 
-    /** Of the UTF-8 sequence that begins there; 0 if none does. */
+    /** Length of the valid UTF-8 sequence at {@code at}; 0 if there is none. */
     private static int sequenceLength(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;
         if (first < 0x80) {
@@ -109,12 +109,12 @@ public final class GoText {
         return text.toString();
     }
 
-    /** As ids are shown. */
+    /** The format of member and cluster ids. */
     public static String hex(long id) {
         return Long.toHexString(id);
     }
 
-    /** As leases are shown: 16 digits. */
+    /** The format of lease ids: 16 digits. */
     public static String hex16(long id) {
         String digits = Long.toHexString(id);
         return "0".repeat(16 - digits.length()) + digits;

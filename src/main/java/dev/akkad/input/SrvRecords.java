@@ -15,7 +15,7 @@ import javax.naming.directory.InitialDirContext;
 public final class SrvRecords {
     private SrvRecords() {}
 
-    /** Each as {@code host:port}, the most wanted first; none if there is no answer. */
+    /** Returns the targets as {@code host:port}, by priority and weight; empty if the lookup fails. */
     public static List<String> of(String name) {
         return records(name).stream()
                 .map(record -> record.split(" ", -1))
@@ -27,7 +27,7 @@ public final class SrvRecords {
                 .toList();
     }
 
-    /** Each {@code priority weight port host.}; the JDK has no other way to ask than this directory. */
+    /** Returns each record as {@code priority weight port host.}; JNDI is the JDK's only API for SRV lookups. */
     @SuppressWarnings({"JdkObsolete", "BanJNDI"})
     private static List<String> records(String name) {
         Hashtable<String, String> environment = new Hashtable<>();

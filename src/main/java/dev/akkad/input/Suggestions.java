@@ -2,13 +2,13 @@ package dev.akkad.input;
 
 import java.util.List;
 
-/** What somebody may have meant. */
+/** "Did you mean" suggestions for mistyped words. */
 public final class Suggestions {
     private static final int DISTANCE_MAX = 2;
 
     private Suggestions() {}
 
-    /** The nearest of the known words, quoted; empty if none is near. */
+    /** The closest known word; empty if none is close. */
     public static String of(String word, List<String> known) {
         String best = "";
         int bestDistance = DISTANCE_MAX + 1;
@@ -18,7 +18,7 @@ public final class Suggestions {
                 continue;
             }
             int distance = isBeginning ? 1 : distance(word, candidate);
-            // Of a short word nearly everything is near.
+            // Almost anything is close to a short word, so the limit is lower for those.
             if (distance < bestDistance && distance < Math.max(2, candidate.length() - 1)) {
                 best = candidate;
                 bestDistance = distance;
@@ -27,7 +27,7 @@ public final class Suggestions {
         return best;
     }
 
-    /** Letters to add, drop, replace or swap with the next. */
+    /** Edit distance, counting insertions, deletions, substitutions and swaps of neighbours. */
     public static int distance(String a, String b) {
         int[][] steps = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {

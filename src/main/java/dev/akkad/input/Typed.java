@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Arguments and variables with every byte as it was typed; the JDK replaces what the locale cannot spell. They are read
- * as UTF-8, and a byte that is none becomes a lone surrogate, U+DC80 to U+DCFF, which no real text holds.
+ * Command-line arguments and environment variables with every byte preserved; the JDK replaces bytes that the locale
+ * cannot decode. They are decoded as UTF-8, and each invalid byte becomes a lone surrogate, U+DC80 to U+DCFF, which
+ * valid text never contains.
  */
 public final class Typed {
     private static final int ESCAPE = 0xdc00;
@@ -33,7 +34,7 @@ public final class Typed {
         return out.flip().toString();
     }
 
-    /** Of text that was read with one character for each byte. */
+    /** Decodes a string that holds one byte per character. */
     public static String ofLatin1(String bytes) {
         return text(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
@@ -51,7 +52,7 @@ public final class Typed {
         return out.toByteArray();
     }
 
-    /** Whether it was valid UTF-8. */
+    /** Whether the original bytes were valid UTF-8. */
     public static boolean isText(String text) {
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             if (isEscape(text.codePointAt(i))) {
@@ -61,7 +62,7 @@ public final class Typed {
         return true;
     }
 
-    /** @throws IllegalArgumentException if it was not */
+    /** @throws IllegalArgumentException if the original bytes were not valid UTF-8 */
     public static String name(String text) {
         if (!isText(text)) {
             throw new IllegalArgumentException("the name " + GoText.quote(text) + " is not valid UTF-8");
@@ -69,7 +70,7 @@ public final class Typed {
         return text;
     }
 
-    /** Whether the JDK hands it to the system unchanged. */
+    /** Whether the JDK passes this text to the operating system unchanged. */
     public static boolean isSpelled(String text) {
         return isAscii(text) || isText(text) && "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
     }
@@ -82,11 +83,11 @@ public final class Typed {
         return StandardCharsets.US_ASCII.newEncoder().canEncode(text);
     }
 
-    /** Those of this process, which its main method was given. */
+    /** The exact bytes of the arguments that {@code main} received. */
     public static List<String> arguments(String[] given) {
         List<String> line = isAscii(String.join("", given)) ? List.of() : ofProcess("cmdline");
         List<String> typed = line.subList(Math.max(0, line.size() - given.length), line.size());
-        // They are others if Java took them from a file.
+        // The two differ if Java read the arguments from an @file.
         return !typed.isEmpty() && outline(typed).equals(outline(List.of(given))) ? typed : List.of(given);
     }
 
@@ -94,7 +95,7 @@ public final class Typed {
         return String.join("\0", words).replaceAll("\\P{ASCII}", "");
     }
 
-    /** That of this process. */
+    /** The environment of this process, with its exact bytes. */
     public static Map<String, String> environment() {
         Map<String, String> variables = new HashMap<>(System.getenv());
         if (!isAscii(String.join("", variables.values()))) {
@@ -106,7 +107,7 @@ public final class Typed {
         return variables;
     }
 
-    /** None where the system does not tell. */
+    /** Returns an empty list where there is no {@code /proc}. */
     private static List<String> ofProcess(String file) {
         try {
             List<String> words = List.of(

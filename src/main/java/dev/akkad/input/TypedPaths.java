@@ -12,9 +12,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** Paths from {@link Typed} text, with every byte. */
+/** Paths from {@link Typed} text, with every byte preserved. */
 public final class TypedPaths {
-    /** Open as long as the process lives. */
+    /** Kept open until the process exits. */
     private static final Queue<FileChannel> NAMED_BY_DESCRIPTOR = new ConcurrentLinkedQueue<>();
 
     private TypedPaths() {}
@@ -23,7 +23,7 @@ public final class TypedPaths {
         if (Typed.isSpelled(text)) {
             return Path.of(text);
         }
-        // A URI is the only way into a Path that no character set stands in.
+        // A URI is the only way to build a Path from raw bytes, without a charset.
         String escaped =
                 HexFormat.of().withPrefix("%").formatHex(Typed.bytes(text)).replaceAll("(%2f)+", "/");
         Path absolute = Path.of(URI.create((text.startsWith("/") ? "file://" : "file:///") + escaped));
@@ -31,7 +31,7 @@ public final class TypedPaths {
         return Files.isDirectory(path) ? byDescriptor(path) : path;
     }
 
-    /** For a directory that may not exist yet. One whose name the JDK cannot spell is made now. */
+    /** For a directory that may not exist yet. It is created now if the JDK cannot encode its name. */
     public static Path directory(String text) {
         if (!Typed.isSpelled(text) && !Files.exists(of(text))) {
             try {
@@ -44,7 +44,7 @@ public final class TypedPaths {
         return of(text);
     }
 
-    /** LevelDB's drivers take a directory's name as text, so it needs one in ASCII. */
+    /** Names a directory through {@code /proc/self/fd}, because LevelDB's drivers need a path that is valid text. */
     private static Path byDescriptor(Path directory) {
         try {
             NAMED_BY_DESCRIPTOR.add(FileChannel.open(directory));

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member made of actors with a client port in front: what {@code bin/akkad} runs. */
+/** A member's actors together with its client port: what {@code bin/akkad} runs. */
 public final class ActorMember implements RunningMember {
     private static final Logger LOG = LoggerFactory.getLogger(ActorMember.class);
-    /** A share of the time in which the process promises to be gone; without a leader calls wait for longer. */
+    /** Part of the two seconds allowed for shutdown; without a leader, calls would wait longer than that. */
     private static final long DRAIN_MILLIS_MAX = 700;
 
-    /** For the others to say how a member that has lost its data comes back; it ends in any case. */
+    /** How long a member that lost its data waits for the member list, to log its replacement commands. */
     private static final int ADVICE_SECONDS_MAX = 5;
 
     private final long memberId;
@@ -91,10 +91,10 @@ public final class ActorMember implements RunningMember {
                         settings.peer().isAddressNamed(),
                         directory,
                         lab.portDecorator(),
-                        (ending, reason) -> {
-                            boolean isKnown = ending == ExitReason.FORGOTTEN;
-                            CompletionStage<?> last = isKnown ? advise(started, settings, identity) : started;
-                            last.whenComplete((done, failure) -> end(termination, ending, reason));
+                        (exitReason, reason) -> {
+                            boolean hasLostData = exitReason == ExitReason.FORGOTTEN;
+                            CompletionStage<?> last = hasLostData ? advise(started, settings, identity) : started;
+                            last.whenComplete((done, failure) -> end(termination, exitReason, reason));
                         });
                 started.complete(member);
                 lab.started().accept(member.node());
@@ -113,7 +113,7 @@ public final class ActorMember implements RunningMember {
         }
     }
 
-    /** Completes when the log says how the member comes back, or when nobody could tell. */
+    /** Logs the commands that replace this member. Completes when that is done, or when no peer answered. */
     private static CompletionStage<Void> advise(
             CompletionStage<MemberSystem> started, ServerSettings settings, Identity lost) {
         return started.thenCompose(member -> member.askRoster(Joining.others(settings)))
@@ -130,7 +130,7 @@ public final class ActorMember implements RunningMember {
     private static Identity identity(DataDir directory, ServerSettings settings, RemoteSettings remote)
             throws IOException {
         Optional<Identity> known = directory.identity();
-        // Who was refused, or put out before it took part, may be somebody else by now.
+        // A member that was refused or removed before it took part may since have been added under a new id.
         boolean isBound = !(settings.peer().existing() && directory.isUnused());
         if (known.isPresent() && isBound) {
             return known.get();
@@ -200,8 +200,8 @@ public final class ActorMember implements RunningMember {
                 notices);
     }
 
-    private static int exitCode(ExitReason ending) {
-        return switch (ending) {
+    private static int exitCode(ExitReason exitReason) {
+        return switch (exitReason) {
             case DISK -> ExitCode.DISK;
             case INVARIANT -> ExitCode.INTERNAL;
             case FAILING -> ExitCode.FAILING;
@@ -211,13 +211,13 @@ public final class ActorMember implements RunningMember {
         };
     }
 
-    private static void end(CompletableFuture<Integer> termination, ExitReason ending, String reason) {
-        if (ending != ExitReason.REMOVED) {
-            fail(termination, exitCode(ending), reason);
+    private static void end(CompletableFuture<Integer> termination, ExitReason exitReason, String reason) {
+        if (exitReason != ExitReason.REMOVED) {
+            fail(termination, exitCode(exitReason), reason);
         } else if (!termination.isDone()) {
             LOG.atWarn().addKeyValue("error", reason).log("server error");
             LOG.warn("data-dir used by this member must be removed");
-            termination.complete(exitCode(ending));
+            termination.complete(exitCode(exitReason));
         }
     }
 
@@ -228,7 +228,7 @@ public final class ActorMember implements RunningMember {
         }
     }
 
-    /** The Akka Cluster as this member sees it; to show, never to decide. */
+    /** The Akka Cluster as this member sees it; for display only, never for decisions. */
     public List<ClusterNode> cluster() {
         return member.cluster();
     }
@@ -253,7 +253,7 @@ public final class ActorMember implements RunningMember {
         return termination;
     }
 
-    /** Clients are answered first, by a member that still runs; there may be no port yet, or none that could be had. */
+    /** Lets running calls finish before the member stops. The port may not be open yet, or may have failed to open. */
     private CompletionStage<Void> drained() {
         return port.isDone() && !port.isCompletedExceptionally()
                 ? port.join().drain(DRAIN_MILLIS_MAX).toCompletionStage()

@@ -13,13 +13,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates of one member, read for the first time.
+ * A member's TLS contexts, loaded at startup.
  *
  * @param client of the client port; null = no TLS there
  * @param peer of the peer port; null = no TLS there
  */
 record Certificates(@Nullable TlsContext client, @Nullable TlsContext peer) {
-    /** @throws StartupException when a file cannot be used, or one that is missing cannot be made */
+    /** @throws StartupException when a file cannot be used, or a self-signed certificate cannot be generated */
     static Certificates open(TransportSecurity security) {
         long years = security.selfSignedYears();
         return new Certificates(open(security.client(), years, false), open(security.peer(), years, true));

@@ -19,9 +19,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** How a member without data becomes the one that was added to a running cluster: by what its members say. */
+/** Finds the identity of a new member by asking the running cluster that it was added to. */
 final class Joining {
-    /** On a busy machine a JVM that has just been started needs ten for its first message. */
+    /** On a busy machine a newly started JVM can take ten seconds to send its first message. */
     private static final long ANSWER_SECONDS_MAX = 30;
 
     private static final long CLOSE_SECONDS_MAX = 10;
@@ -29,9 +29,10 @@ final class Joining {
     private Joining() {}
 
     /**
-     * Asks the others in the initial cluster; {@link StartupException} in etcd's words when this one is not among them.
+     * Queries the other members of the initial cluster.
      *
-     * @param before who it was when it last asked; it still is when nobody answers
+     * @param before the identity from an earlier attempt, kept if no peer answers
+     * @throws StartupException with etcd's text if this member has not been added
      */
     static Identity join(ServerSettings settings, RemoteSettings remote, Optional<Identity> before) {
         ClusterInfoQuery inquiry = ClusterInfoQuery.start(remote, others(settings));
@@ -64,7 +65,7 @@ final class Joining {
         return others;
     }
 
-    /** Every member of the cluster must be named at its address, and this one must be among them and new. */
+    /** The initial cluster must list every member at its peer URL, and this member must not have started before. */
     static Identity identity(String name, InitialCluster cluster, ClusterInfo.Answer roster) {
         SortedMap<String, MemberRecord> byName = new TreeMap<>();
         String reason = roster.members().size() == cluster.size() ? null : "member count is unequal";
@@ -74,7 +75,7 @@ final class Joining {
                 reason = "PeerURLs: no match found for existing member (" + Long.toHexString(member.id()) + ", "
                         + list(member.peerUrls()) + "), last resolver error (<nil>)";
             } else if (found != null) {
-                byName.put(found, member); // of those without a name nobody asks for one
+                byName.put(found, member); // unnamed members are never looked up
             }
         }
         if (reason != null) {
@@ -86,7 +87,7 @@ final class Joining {
                     "couldn't find local name \"" + name + "\" in the initial cluster configuration");
         }
         if (!self.clientUrls().isEmpty()) {
-            // It had a log, and promised things with it: without it, it must not come back under this id.
+            // It has voted and acknowledged entries with a log that is now lost, so it must not reuse this id.
             Replacement.advise(roster, self.id(), name);
             throw StartupException.refused("member " + Long.toHexString(self.id()) + " has already been bootstrapped");
         }

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * What stands around a member, which is nothing without {@code --lab}; then nothing of the lab is loaded either.
+ * The server's only link to the fault-injection lab. Without {@code --lab} it does nothing and loads no lab class.
  *
- * @param notices for whoever asks for the member's status
- * @param started told once of the running member
+ * @param notices shown in the member's status
+ * @param started called once with the running member
  */
 record LabHook(PortDecorator portDecorator, List<String> notices, Consumer<MemberNode> started, Runnable close) {
     private static final LabHook NONE = new LabHook(PortDecorator.NONE, List.of(), node -> {}, () -> {});
@@ -39,7 +39,7 @@ record LabHook(PortDecorator portDecorator, List<String> notices, Consumer<Membe
         }
     }
 
-    /** Not said before: a refusal is to be the only line. */
+    /** Logged only now, so that a refused start prints a single line. */
     private static void started(Lab lab, MemberNode node, String notice) {
         lab.attach(node);
         LoggerFactory.getLogger(LabHook.class).warn(notice);

@@ -91,17 +91,17 @@ public final class Launcher {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception | Error e) {
-            // Any exception: Scala throws checked ones without saying so.
+            // Scala code throws checked exceptions without declaring them.
             return fail(e);
         }
     }
 
-    /** Ends this process, without hooks. */
+    /** Halts the process without running shutdown hooks. */
     public static void end(int exitCode) {
         Stopper.end(exitCode);
     }
 
-    /** One line, plain for a command line that cannot be parsed as Go prints it, else as a log line. */
+    /** Prints one line: plain text for a flag syntax error, as Go does, otherwise a JSON log line. */
     private int refuse(StartupException refusal) {
         if (refusal.isPlain()) {
             err.println(refusal.text());

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** From URLs to sockets: {@code http} and {@code https} on one address share one. */
+/** Maps listen URLs to sockets; {@code http} and {@code https} on the same address share one. */
 final class Listeners {
     private Listeners() {}
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * What {@code akkad local} is asked for.
+ * The options of {@code akkad local}.
  *
  * <p>Without a base port, member i (from 0) serves clients on 2379, 22379, 32379, 42379, 52379, 62379, 12379 and its
  * peers one port higher; with {@code --base-port P} on P + 10 × i and one higher.
@@ -22,7 +22,7 @@ import java.util.StringJoiner;
  * @param dataDir one directory per member in it, {@code n1} to {@code n7}
  * @param ephemeral whether the data is thrown away at the end
  * @param training whether to serve a few requests and end, for the class-data archive
- * @param others flags handed on to every member
+ * @param others flags passed on to every member
  */
 record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, boolean training, List<String> others) {
     static final int MEMBERS_MAX = 7;
@@ -99,7 +99,7 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
         return cluster.toString();
     }
 
-    /** As etcdctl's {@code --endpoints} takes them. */
+    /** The client URLs in the format of {@code --endpoints}. */
     String endpoints() {
         StringJoiner endpoints = new StringJoiner(",");
         for (int i = 0; i < members; i++) {

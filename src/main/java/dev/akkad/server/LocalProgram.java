@@ -41,9 +41,9 @@ final class LocalProgram {
         }
         List<ServerSettings> all = options.settings(directory);
         LogSettings log = all.get(0).log();
-        boolean isWatched = Boolean.getBoolean("akkad.terminal")
+        boolean isInteractive = Boolean.getBoolean("akkad.terminal")
                 && "default".equals(all.get(0).flags().get("log-outputs"));
-        Logging.apply(isWatched ? toFile(log, directory) : log);
+        Logging.apply(isInteractive ? toFile(log, directory) : log);
         verifySameCluster(directory);
         List<RunningMember> members = new Server(factory).start(all);
         members.forEach(stopper::add);
@@ -58,11 +58,11 @@ final class LocalProgram {
         if (options.training()) {
             return train(CompletableFuture.allOf(ready), all, stopper);
         }
-        if (isWatched) {
+        if (isInteractive) {
             var unused = CompletableFuture.allOf(ready).thenRun(() -> welcome(all.get(0), directory));
         }
         int exitCode = stopper.awaitEnd();
-        if (isWatched && exitCode != ExitCode.STOPPED) {
+        if (isInteractive && exitCode != ExitCode.STOPPED) {
             out.println("a member failed; see " + directory.resolve(LOG_FILE));
         }
         return exitCode;
@@ -104,7 +104,7 @@ final class LocalProgram {
         return stopper.stopAll();
     }
 
-    /** Another number of members, or other ports, would be another cluster over the same data. */
+    /** A different member count or base port would start a different cluster on the same data. */
     private void verifySameCluster(Path directory) {
         Path file = directory.resolve(CLUSTER_FILE);
         try {

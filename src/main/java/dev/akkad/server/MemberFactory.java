@@ -2,12 +2,12 @@ package dev.akkad.server;
 
 import dev.akkad.server.config.ServerSettings;
 
-/** Starts members: the seam between the programs and what they run. */
+/** Starts members; tests substitute their own. */
 @FunctionalInterface
 public interface MemberFactory {
     /**
-     * Starts a member and returns without waiting until it is ready. Ports have been found free and the data directory
-     * is locked and known to be ours.
+     * Starts a member and returns without waiting until it is ready. The caller has checked that the ports are free and
+     * that the data directory is akkad's.
      *
      * @throws StartupException when it cannot start, with one line for the operator
      */

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What flags mean to a member. */
+/** Builds the member's settings from the server's, once its identity is known. */
 final class MemberWiring {
-    /** Ticks in a heartbeat: elections are spread five times finer than heartbeats come. */
+    /** Election timeouts are randomized in steps of a fifth of the heartbeat interval. */
     private static final int TICKS_PER_HEARTBEAT = 5;
 
     private MemberWiring() {}
@@ -34,7 +34,7 @@ final class MemberWiring {
                 settings.reconfiguration());
     }
 
-    /** Whether the flags found the very cluster that the directory is of: whoever was added later founds none. */
+    /** Whether the bootstrap flags describe this directory's cluster and member. False for a member added later. */
     private static boolean isFounder(ServerSettings settings, Identity identity) {
         ClusterIds ids = settings.peer().ids();
         return ids.clusterId() == identity.clusterId() && ids.memberIdByName().containsValue(identity.memberId());

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds an occupied port before anything is started or written. */
+/** Detects occupied ports before anything is started or written. */
 final class Ports {
     private static final int PAIR_ATTEMPTS = 100;
 
@@ -49,7 +49,7 @@ final class Ports {
         }
     }
 
-    /** A port of the loopback interface that is free, like the one above it; for a moment at least. */
+    /** Returns a loopback port that, like the next one, was free a moment ago. */
     static int freePair() {
         for (int attempt = 0; attempt < PAIR_ATTEMPTS; attempt++) {
             InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -87,7 +87,7 @@ final class Ports {
         }
     }
 
-    /** The file of a unix socket stays when its owner is killed, and then nobody can listen there. */
+    /** Deletes a stale unix socket file, which a killed process leaves behind and which would prevent listening. */
     private static void clear(Path socket) {
         if (!Files.exists(socket, LinkOption.NOFOLLOW_LINKS)) {
             return;
@@ -109,7 +109,7 @@ final class Ports {
 
     private static void deleteSocket(Path socket) {
         try {
-            // Whatever else lies there is none of ours.
+            // Never delete a regular file or directory.
             if (!Files.readAttributes(socket, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                     .isOther()) {
                 throw StartupException.refused("listen unix " + socket + ": bind: address already in use");

@@ -8,18 +8,18 @@ import java.util.StringJoiner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How a member that has lost its data comes back: as a new one, by commands that its log has ready to be pasted. */
+/** Logs the commands, ready to paste, that replace a member that has lost its data. */
 final class Replacement {
     private static final Logger LOG = LoggerFactory.getLogger(Replacement.class);
 
     private Replacement() {}
 
-    /** Writes the commands to the log; nothing when the members know of no such member. */
+    /** Logs nothing if the cluster has no such member. */
     static void advise(ClusterInfo.Answer roster, long lost, String name) {
         lines(roster, lost, name).forEach(LOG::warn);
     }
 
-    /** @param name by which it is started, for one that the others know no name of */
+    /** @param name this member's {@code --name}; the cluster may not know it */
     static List<String> lines(ClusterInfo.Answer roster, long lost, String name) {
         StringJoiner endpoints = new StringJoiner(",");
         StringJoiner cluster = new StringJoiner(",");
@@ -40,7 +40,7 @@ final class Replacement {
         }
         String akkadctl = "akkadctl --endpoints=" + endpoints + " ";
         return List.of(
-                "this member has lost its data; it comes back as a new one, with these commands and settings:",
+                "this member has lost its data; add it again as a new member with these commands and settings:",
                 akkadctl + "member remove " + Long.toHexString(lost),
                 akkadctl + adding.get(0),
                 "--initial-cluster-state=existing --initial-cluster=" + cluster);

@@ -17,10 +17,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Makes a data directory: a store with what the snapshot holds, and a journal that begins with it. Before it gets its
- * place it is checked as a member checks it, so that what is there in the end is known to start.
+ * Builds a data directory from a snapshot file. Before the directory is moved into place, {@link HistoryCheck} verifies
+ * its revision history in bounded memory, so a history with a gap fails the restore and not the member's start.
  *
- * @param bump how much to add to the revision, marking all before as compacted; 0 = nothing of the kind
+ * @param bump how much to add to the revision, marking all before as compacted; 0 = no bump
  */
 public record Restore(Path file, boolean skipHashCheck, long bump) {
     /** @return the revision at which the member will start */
@@ -43,13 +43,13 @@ public record Restore(Path file, boolean skipHashCheck, long bump) {
                 RestoreArea.INDEX, RestoreArea.TERM, new HardState(RestoreArea.TERM, 0), voters)));
     }
 
-    /** @return the revision of the machine without its keys: that of the last compaction */
+    /** @return the revision of the last compaction, which is all that a state machine loaded without keys knows */
     private long check(SnapshotFile snapshot, RestoreArea area) throws IOException {
         try {
             HistoryCheck.run(area.store(), Runtime.getRuntime().maxMemory() / 3);
             return snapshot.machine(false).revision();
         } catch (AssertionError | RuntimeException e) {
-            // The machine's own invariants: a history with a hole, a member on which it would stop.
+            // A broken invariant of the state machine, such as a gap in the history, on which a member would stop.
             throw new DamagedException(file + " holds a history that does not fit together: " + e.getMessage(), e);
         }
     }

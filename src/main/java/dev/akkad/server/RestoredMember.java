@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who the directory is for.
+ * The member that a restored directory will belong to.
  *
  * @param members of the new cluster, this one among them
  */
@@ -19,7 +19,11 @@ public record RestoredMember(Identity identity, List<MemberRecord> members) {
         members = List.copyOf(members);
     }
 
-    /** From what etcd's tool is told; {@link IllegalArgumentException} when it contradicts itself. */
+    /**
+     * Parses the flags of {@code snapshot restore}.
+     *
+     * @throws IllegalArgumentException if they contradict each other
+     */
     public static RestoredMember of(String name, String initialCluster, String token, String advertisedPeerUrls) {
         InitialCluster cluster = InitialCluster.parse(Typed.name(initialCluster));
         List<EtcdUrl> own = cluster.peerUrlsByName().get(name);

@@ -16,8 +16,8 @@ public interface RunningMember {
     CompletionStage<Integer> termination();
 
     /**
-     * Asks it to hand leadership over and end; {@link #termination} tells when that is done. The process waits for that
-     * less than two seconds, whatever happens.
+     * Asks the member to transfer leadership and stop; {@link #termination} completes when it has. The process waits
+     * less than two seconds for that.
      */
     void stop();
 }

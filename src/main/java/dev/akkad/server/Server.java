@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Starts members in this process and tells when they serve. */
+/** Starts members in this process and logs when they are ready. */
 public final class Server {
     /** The line that scripts around etcd wait for. */
     static final String READY = "ready to serve client requests";
@@ -32,7 +32,7 @@ public final class Server {
     }
 
     /**
-     * Starts one member per settings: every check of every member first, then data directories, then the members.
+     * Starts one member for each settings object, after checking the directories and ports of all of them.
      *
      * @throws StartupException when one of them cannot start; those already started are asked to stop
      */
@@ -53,7 +53,7 @@ public final class Server {
         return members;
     }
 
-    /** Whether the directory holds no member yet. What etcd's tool has restored there becomes one. */
+    /** Whether the directory holds no member yet. A directory restored by etcdutl is converted first. */
     private static boolean isFresh(ServerSettings settings) {
         Path directory = settings.dataDir();
         try {
@@ -67,7 +67,7 @@ public final class Server {
         }
     }
 
-    /** Says nothing before the member has started: a refusal is to be the only line. */
+    /** Logs nothing until the member has started, so that a refused start prints a single line. */
     private RunningMember start(ServerSettings settings) {
         RunningMember member = factory.start(settings);
         settings.warnings().forEach(LOG::warn);

@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells systemd, or whatever has started this process, how far it is: one datagram each to the socket that {@code
- * NOTIFY_SOCKET} names, as sd_notify(3) describes. Without that variable nothing is told.
+ * Notifies systemd of readiness and shutdown, with datagrams to {@code NOTIFY_SOCKET} as sd_notify(3) describes. Does
+ * nothing without that variable.
  *
- * <p>Java has no datagrams in the file system, so Netty's native transport sends them. Where there is none, a warning
- * says so: a unit with {@code Type=notify} would wait in vain. What cannot be sent stops nobody.
+ * <p>The JDK has no unix datagram sockets, so Netty's native transport sends them. A failure to send is only logged as
+ * a warning; a unit with {@code Type=notify} will then time out.
  */
 final class ServiceManager {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
@@ -34,18 +34,18 @@ final class ServiceManager {
         return new ServiceManager(environment.getOrDefault(VARIABLE, ""));
     }
 
-    /** Tells, as etcd does, once every member serves clients. */
+    /** Reports readiness, as etcd does, once every member serves clients. */
     void readyWith(List<RunningMember> members) {
         CompletableFuture<?>[] ready =
                 members.stream().map(m -> m.ready().toCompletableFuture()).toArray(CompletableFuture<?>[]::new);
-        var unused = CompletableFuture.allOf(ready).thenRun(() -> tell("READY=1\nSTATUS=" + Server.READY));
+        var unused = CompletableFuture.allOf(ready).thenRun(() -> notifyState("READY=1\nSTATUS=" + Server.READY));
     }
 
     void stopping() {
-        tell("STOPPING=1\nSTATUS=stopping");
+        notifyState("STOPPING=1\nSTATUS=stopping");
     }
 
-    private void tell(String state) {
+    private void notifyState(String state) {
         if (socket.isEmpty()) {
             return;
         }

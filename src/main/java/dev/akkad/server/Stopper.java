@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the process in time.
+ * Stops the process within two seconds.
  *
- * <p>On SIGTERM and SIGINT members are asked to stop; when they are done, or after {@value #GRACE_MILLIS} ms whatever
- * hangs, the process is halted. A failure nobody caught ends it at once.
+ * <p>On SIGTERM or SIGINT the members are asked to stop, and the process halts when they have, or after
+ * {@value #GRACE_MILLIS} ms at the latest. An uncaught exception halts it at once.
  */
 final class Stopper {
-    /** Two seconds less what the signal and the halt may take. */
+    /** Two seconds, minus time for signal delivery and the halt. */
     private static final long GRACE_MILLIS = 1_800;
 
     private static final Logger LOG = LoggerFactory.getLogger(Stopper.class);
@@ -30,7 +30,7 @@ final class Stopper {
     private final AtomicBoolean stopping = new AtomicBoolean();
     private final CompletableFuture<Integer> done = new CompletableFuture<>();
 
-    /** Takes charge of this process. */
+    /** Installs the shutdown hook and the handler for uncaught exceptions. */
     static Stopper install() {
         Stopper stopper = new Stopper();
         Runtime.getRuntime().addShutdownHook(new Thread(stopper::onSignal, "akkad-stop"));
@@ -39,7 +39,7 @@ final class Stopper {
                     .addMarker(LogMarkers.FATAL)
                     .addKeyValue("thread", thread.getName())
                     .setCause(failure)
-                    .log("unexpected failure, the process ends");
+                    .log("unexpected failure, exiting");
             end(ExitCode.INTERNAL);
         });
         return stopper;
@@ -60,8 +60,8 @@ final class Stopper {
     }
 
     /**
-     * Waits until a member has ended by itself, stops the others, and returns its exit code. Only after a broken
-     * invariant nobody is stopped: the process is to end now.
+     * Waits until a member has ended by itself, stops the others, and returns its exit code. After a broken invariant
+     * it returns at once, without stopping the others.
      */
     int awaitEnd() throws InterruptedException {
         CompletableFuture<?>[] ends =
@@ -74,29 +74,29 @@ final class Stopper {
             code = ExitCode.INTERNAL;
         }
         if (code == ExitCode.INTERNAL) {
-            return code; // at once: stopping in good order takes time, in which it would go on serving
+            return code; // a graceful stop takes time, during which possibly wrong state would be served
         }
         int others = stopAll();
         return code == ExitCode.STOPPED ? others : code;
     }
 
-    /** No hooks and no finalizers: what must be on disk is there already. */
+    /** Halts without hooks or finalizers; everything acknowledged is already on disk. */
     static void end(int exitCode) {
         Runtime.getRuntime().halt(exitCode);
     }
 
     /** Stops every member and returns the exit code; never longer than {@value #GRACE_MILLIS} ms. */
     int stopAll() {
-        // A signal stops the members, whose end then wakes whoever waits for it: the second call joins the first.
+        // Called twice after a signal, by the hook and by awaitEnd. The second call waits for the first.
         if (stopping.compareAndSet(false, true)) {
-            Thread worker = new Thread(this::stopAndTell, "akkad-stopping");
+            Thread worker = new Thread(this::stopMembers, "akkad-stopping");
             worker.setDaemon(true);
             worker.start();
         }
         try {
             return done.get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            LOG.warn("members did not stop in time, the process ends without them");
+            LOG.warn("members did not stop in time, exiting anyway");
             return ExitCode.STOPPED;
         } catch (ExecutionException e) {
             LOG.error("cannot stop", e.getCause());
@@ -107,7 +107,7 @@ final class Stopper {
         }
     }
 
-    private void stopAndTell() {
+    private void stopMembers() {
         try {
             beforehand.forEach(Runnable::run);
             members.forEach(RunningMember::stop);

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The requests that a training run for the class-data archive serves: one of each common kind, so that the classes
- * they need are in the archive; then some thousands of the most frequent ones, so that the archive's profiles tell the
- * just-in-time compiler of a later start what is worth its time, long before that start has seen it.
+ * The workload of a training run for the class-data archive. One request of each common kind puts its classes into the
+ * archive. Then thousands of the most frequent requests record method profiles, which let the JIT compiler of later
+ * starts optimize the hot methods early.
  */
 final class Training {
     private static final String PUT = "/etcdserverpb.KV/Put";
@@ -53,7 +53,7 @@ final class Training {
         }
     }
 
-    /** The leader is one of them, and followers get requests too. */
+    /** Sends load to every member, so that both leader and follower paths are profiled. */
     private static void load(List<EtcdUrl> urls) throws IOException {
         List<TrainingConnection> connections = new ArrayList<>();
         try {

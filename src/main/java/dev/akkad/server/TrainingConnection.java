@@ -16,8 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * gRPC calls in HTTP/2 frames, for training runs only: written straight to a socket, for a client library would fill
- * the archive with its own classes.
+ * A minimal gRPC client for training runs. It writes HTTP/2 frames straight to a socket, because a client library would
+ * fill the class-data archive with its own classes.
  */
 final class TrainingConnection implements Closeable {
     private static final int TIMEOUT_MILLIS = 60_000;
@@ -30,7 +30,7 @@ final class TrainingConnection implements Closeable {
     private static final int WINDOW_UPDATE = 8;
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
-    /** More than all answers of a training run; so no windows need to be kept. */
+    /** Larger than all responses of a training run, so flow control can be ignored. */
     private static final int WINDOW_BYTES = 1 << 30;
 
     private final Socket socket;
@@ -82,7 +82,7 @@ final class TrainingConnection implements Closeable {
         in.readInt();
         in.skipNBytes(length);
         if (type == GO_AWAY) {
-            throw new EOFException("sent away");
+            throw new EOFException("received GOAWAY");
         }
         boolean ended = (type == HEADERS || type == DATA) && (flags & END_STREAM) != 0;
         open -= ended || type == RESET ? 1 : 0;
@@ -95,7 +95,7 @@ final class TrainingConnection implements Closeable {
         return frame.array();
     }
 
-    /** HPACK without table and Huffman code: a zero, then name and value, each behind its length. */
+    /** HPACK without table and Huffman code: a zero, then name and value, each prefixed with its length. */
     private byte[] headers(String path) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         List<String> fields = List.of(

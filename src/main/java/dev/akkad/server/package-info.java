@@ -1,15 +1,17 @@
 /**
- * Configuration in, running member out.
+ * Runs members as a process: startup, joining a cluster, restore, and shutdown.
  *
- * <p>{@link dev.akkad.server.config.Flags} knows every flag of etcd; command line, environment and configuration file all end
- * in
- * the same {@link dev.akkad.server.config.FlagValues}, and {@link dev.akkad.server.config.SettingsReader} turns those into one
- * checked
- * {@link dev.akkad.server.config.ServerSettings} or refuses with one clear line before anything is written.
+ * <p>Start with {@link dev.akkad.server.Launcher}. It reads the settings ({@code server.config}) and passes them to
+ * {@link dev.akkad.server.Server}, which checks directories and ports and starts each
+ * {@link dev.akkad.server.ActorMember}. {@code Stopper} ends the process.
  *
- * <p>{@link dev.akkad.server.Server} then starts a member through {@link dev.akkad.server.MemberFactory}, tells when
- * it is
- * ready and sees to it that the process is gone in time once it is asked to stop.
+ * <ul>
+ *   <li>A refused start prints one line, and exits with 2 if a restart cannot help.
+ *   <li>Ports and settings are checked before the data directory is created.
+ *   <li>Once a member has data, its identity comes from the directory and not from the flags.
+ *   <li>The process exits within two seconds of SIGTERM, and at once after a broken invariant.
+ *   <li>Only {@code LabHook} refers to the lab.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.server;

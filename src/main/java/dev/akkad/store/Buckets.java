@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** The small buckets, held in memory in full; read by any thread while one changes them. */
+/** In-memory copy of every bucket except the revisions. One thread writes; any thread may read. */
 final class Buckets {
     private final Map<Bucket, ConcurrentNavigableMap<Bytes, Bytes>> maps = new EnumMap<>(Bucket.class);
 
@@ -40,13 +40,13 @@ final class Buckets {
         return map(bucket).get(key);
     }
 
-    /** Puts a record; gives what was there before. */
+    /** Returns the previous value. */
     @Nullable
     Bytes put(Bucket bucket, Bytes key, Bytes value) {
         return map(bucket).put(key, value);
     }
 
-    /** Removes a record; gives what was there before. */
+    /** Returns the previous value. */
     @Nullable
     Bytes remove(Bucket bucket, Bytes key) {
         return map(bucket).remove(key);

@@ -7,49 +7,49 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine's store with its write-behind: the writer stages and seals batches; one other thread makes them durable,
- * in order. A sealed but unwritten batch stays readable.
+ * The state machine's store, with write-behind. The applying thread stages records and seals them into batches; one
+ * other thread makes the batches durable, in order. A sealed batch is readable before it is written.
  */
 public interface CheckpointStore extends MachineStore, Closeable {
-    /** Everything staged up to the last {@link MachineStore#applied}, as one batch; null when there is nothing. */
+    /** Seals everything staged up to the last {@link MachineStore#applied}. Returns null if there is nothing. */
     @Nullable
     Sealed seal();
 
     /**
-     * Makes a batch durable; batches must come in the order they were sealed. A large one takes several synced writes,
-     * each ending at an applied index. After a {@code NoSpaceException} the same batch is to be given again.
+     * Makes a batch durable. Batches must be passed in the order they were sealed. A large one takes several synced
+     * writes, each ending at an applied index. After a {@code NoSpaceException}, retry with the same batch.
      */
     void write(Sealed batch) throws IOException;
 
-    /** Applied index of the last durable batch: what a restart will find. Raft's log must not be compacted past it. */
+    /** Applied index of the last durable batch, where a restart resumes. The Raft log must not be compacted past it. */
     long durableIndex();
 
-    /** Bytes sealed or staged but not durable, to bound the backlog. */
+    /** Bytes staged or sealed but not yet durable; used to bound the backlog. */
     long pendingBytes();
 
-    /** The durable state as of now, for a member that is behind; costs no copy until read. */
+    /** A snapshot of the durable state, to send to a lagging member. Nothing is copied until it is read. */
     Snapshot snapshot();
 
-    /** The durable state as of now as etcd's database; costs no copy until read. */
+    /** The durable state as an etcd database file. Nothing is copied until it is read. */
     EtcdFile etcdFile();
 
-    /** Room on the same disk for the part of a log that memory cannot hold; empty. */
+    /** Creates an empty spill file, on the store's disk, for log entries that do not fit in memory. */
     LogOverflow overflow() throws IOException;
 
-    /** One batch on its way to disk. */
+    /** A batch waiting to be written. */
     interface Sealed {
         long appliedIndex();
 
         long bytes();
     }
 
-    /** A consistent picture at ({@link #index}, {@link #term}), read piece by piece. */
+    /** A point-in-time view at ({@link #index}, {@link #term}), read in chunks. */
     interface Snapshot extends Closeable {
         long index();
 
         long term();
 
-        /** The next piece, about {@code bytesMax} long, or null at the end. */
+        /** Returns the next chunk of at most {@code bytesMax} bytes, or null at the end. */
         @Nullable
         Bytes next(int bytesMax);
 
@@ -57,20 +57,20 @@ public interface CheckpointStore extends MachineStore, Closeable {
         void close();
     }
 
-    /** A consistent picture at {@link #index} as a file of etcd: first measured, then read piece by piece. */
+    /** A point-in-time view at {@link #index} in etcd's file format: measure it first, then read it in chunks. */
     interface EtcdFile extends Closeable {
         long index();
 
-        /** Goes on counting, {@code recordsMax} records at most. @return whether it is done */
+        /** Measures up to {@code recordsMax} more records. Returns true when all are measured. */
         boolean measure(int recordsMax);
 
-        /** Length of the file, once it is measured. */
+        /** Length of the file; available once it is measured. */
         long bytes();
 
-        /** Such as {@code 3.7.0}; once it is measured. */
+        /** For example {@code 3.7.0}; available once the file is measured. */
         String storageVersion();
 
-        /** The next bytes, {@code bytesMax} of them but at the end; null after the last. */
+        /** Returns the next {@code bytesMax} bytes (fewer at the end), or null after the last. */
         @Nullable
         Bytes next(int bytesMax);
 
@@ -85,7 +85,7 @@ public interface CheckpointStore extends MachineStore, Closeable {
         /** Syncs files and directory; afterwards the snapshot survives a crash until adopted or discarded. */
         void complete(long index, long term) throws IOException;
 
-        /** Gives up and removes what was received, unless complete. */
+        /** Deletes what was received, unless it is complete. */
         @Override
         void close() throws IOException;
     }

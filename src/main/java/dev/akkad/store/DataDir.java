@@ -29,19 +29,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member's data directory: locked, known by its identity, holding the journal and the checkpoint.
+ * A member's data directory: its lock, its identity, and two LevelDB databases, the journal and the store.
  *
- * <p>Whoever opens it owns the two databases behind it; journals and stores handed out share them. Opening the journal
- * or the store again, after the actor that used it died, gives a fresh one at the durable state and shuts the former
- * one's writes out; readers of the former one go on. A database closes only when its last reader has let go.
+ * <p>This object owns both databases; the journals and stores that it returns share them. When an actor restarts and
+ * opens the journal or store again, it gets a fresh instance at the durable state. The previous instance can no longer
+ * write, but its readers may finish: a database closes only after its last reader.
  *
- * <p>Snapshot install: {@link #incoming} receives and syncs; the caller makes "installed" durable in its journal; then
- * {@link #adopt} makes the received database the store with one rename. What was
- * received and is not what the journal says is installed goes with {@link #discardReceived}.
+ * <p>Installing a snapshot takes three steps: {@link #incoming} receives and syncs it; the caller records the
+ * installation in its journal; {@link #adopt} makes it the store with one atomic rename. A received snapshot that the
+ * journal does not name is deleted by {@link #discardReceived}.
  */
 public final class DataDir implements Closeable {
     /**
-     * How the databases are opened and the disk is watched.
+     * How the databases are opened and free space is monitored.
      *
      * @param usableBytes free space of the volume, null = ask the file system
      * @param keepsLog whether records that compactions drop from the journal stay on disk
@@ -65,7 +65,7 @@ public final class DataDir implements Closeable {
             return new Settings(journal, store, marks, usableBytes, keeps);
         }
 
-        /** Unsafe: what was acknowledged may be gone when the machine loses its power. */
+        /** Unsafe: a power loss can lose acknowledged writes. */
         public Settings withoutSync() {
             return new Settings(journal.withoutSync(), store.withoutSync(), marks, usableBytes, keepsLog);
         }
@@ -79,7 +79,7 @@ public final class DataDir implements Closeable {
     private final @Nullable DirectoryLock journalLock;
     private final SpaceGuard space;
     private final Set<Path> retired = new HashSet<>();
-    /** Directories read in full at the start and not opened since. */
+    /** Databases verified at startup and not yet opened. */
     private final Map<Path, LevelFiles> verified = new TreeMap<>();
 
     private @Nullable Identity identity;
@@ -110,7 +110,7 @@ public final class DataDir implements Closeable {
         return hasTwoVolumes ? Math.min(bytes, layout.journalHome().toFile().getUsableSpace()) : bytes;
     }
 
-    /** Refuses a directory that is not akkad's, or whose journal is gone, with one clear line; writes nothing. */
+    /** Throws if the directory is not akkad's or has lost its journal. Writes nothing. */
     public static void inspect(Path directory) throws IOException {
         DataDirLayout layout = new DataDirLayout(directory);
         layout.inspect();
@@ -121,18 +121,18 @@ public final class DataDir implements Closeable {
         }
     }
 
-    /** Whether a member was founded in it; flags for a new cluster mean nothing then. */
+    /** Whether the directory already belongs to a member. If so, the bootstrap flags are ignored. */
     public static boolean isFounded(Path directory) {
         return Files.exists(new DataDirLayout(directory).identity());
     }
 
-    /** Of one that has data: false if its first start was cut short before its journal said who the members are. */
+    /** For a founded directory: false if the first start ended before the membership reached the journal. */
     public static boolean hasLog(Path directory) {
         try {
             JournalMark.Content mark = JournalMark.read(new DataDirLayout(directory).journalMark());
             return mark == null || mark.last() > 0;
         } catch (IOException e) {
-            return true; // opening it says what is wrong
+            return true; // opening the directory reports the problem
         }
     }
 
@@ -140,12 +140,12 @@ public final class DataDir implements Closeable {
         return open(directory, Settings.standard());
     }
 
-    /** Opens and locks a directory, making it if there is none. */
+    /** Opens and locks a directory, creating it if necessary. */
     public static DataDir open(Path directory, Settings settings) throws IOException {
         return open(directory, null, settings);
     }
 
-    /** @param walDir where the journal is to lie from now on, null = where it does */
+    /** @param walDir where to keep the journal from now on; null = leave it where it is */
     public static DataDir open(Path directory, @Nullable Path walDir, Settings settings) throws IOException {
         inspect(directory);
         DataDirLayout layout = new DataDirLayout(directory);
@@ -154,7 +154,7 @@ public final class DataDir implements Closeable {
         DirectoryLock lock = DirectoryLock.take(layout.member());
         DirectoryLock journalLock = null;
         try {
-            journalLock = JournalHome.settle(layout, walDir);
+            journalLock = JournalHome.prepare(layout, walDir);
             DataDir dir = new DataDir(layout, settings, lock, journalLock);
             dir.verify();
             dir.sweep();
@@ -170,7 +170,7 @@ public final class DataDir implements Closeable {
         }
     }
 
-    /** An identity without the journal that it had: what was acknowledged is gone. */
+    /** Throws if the journal is missing: acknowledged writes would be lost. */
     private static void requireJournal(DataDirLayout layout) throws IOException {
         String gone = "data directory " + layout.root() + " is damaged: ";
         String advice = "; replace this member, do not start it on what is left";
@@ -186,7 +186,7 @@ public final class DataDir implements Closeable {
         }
     }
 
-    /** Reads both databases before anything is written: what is damaged stays as it is, for whoever looks into it. */
+    /** Verifies both databases before anything is written, so that damaged files stay intact for analysis. */
     private void verify() throws IOException {
         if (identity == null) {
             return;
@@ -233,21 +233,21 @@ public final class DataDir implements Closeable {
         }
         long current = stores.isEmpty() ? -1 : stores.get(stores.size() - 1);
         for (Long index : layout.received()) {
-            // Of the others only the journal knows whether one of them is to be adopted.
+            // Only the journal knows whether a newer snapshot must still be adopted.
             if (index <= current) {
                 Directories.delete(layout.incoming(index));
             }
         }
     }
 
-    /** Whose directory it is; empty when it has not been founded. */
+    /** The member that owns the directory; empty before it is founded. */
     public synchronized Optional<Identity> identity() {
         return Optional.ofNullable(identity);
     }
 
     /**
-     * Whether the member has promised nothing to anybody: its journal never held a record. As long as that is so, its
-     * identity binds nobody.
+     * Whether the journal has never held a record. Such a member has neither voted nor acknowledged an entry, so its
+     * identity may still be replaced.
      */
     public synchronized boolean isUnused() throws IOException {
         if (identity == null) {
@@ -257,7 +257,7 @@ public final class DataDir implements Closeable {
         return journalHandle == null && mark != null && mark.last() == 0;
     }
 
-    /** Makes it the directory of a member; nothing happens if it already is that member's, another's is refused. */
+    /** Assigns the directory to a member. Does nothing if that member already owns it; throws if another does. */
     public synchronized void found(Identity founder) throws IOException {
         if (identity != null) {
             if (!identity.equals(founder)) {
@@ -266,24 +266,26 @@ public final class DataDir implements Closeable {
             }
             return;
         }
-        // The identity last: with it the rest must be there, without it the rest is started anew.
+        // Write the identity last: if it exists, so does the rest; if not, the next start begins again.
         JournalMark.create(layout.journalMark());
         Directories.createPrivate(layout.store(0));
         Directories.replace(layout.identity(), founder.encode(0));
         identity = founder;
     }
 
-    /** Notes the hash of the snapshot that it was made of. */
+    /** Records the hash of the snapshot that the directory was restored from. */
     public synchronized void restoredFrom(long source) throws IOException {
         Directories.replace(layout.identity(), identity().orElseThrow().encode(source));
     }
 
-    /** The hash of the snapshot that it was restored from, 0 = none is known. */
+    /** The hash of the snapshot that the directory was restored from; 0 = unknown. */
     public long source() throws IOException {
         return Identity.source(Files.readAllBytes(layout.identity()));
     }
 
-    /** Makes an unused directory nobody's. Wherever it is cut short, it is one that is unused, or nobody's. */
+    /**
+     * Removes the identity of an unused directory. A crash at any point leaves it either unused or without an identity.
+     */
     public synchronized void forget() throws IOException {
         require(isUnused(), "data directory %s (expected: unused)", layout.root());
         Directories.delete(layout.journal());
@@ -296,7 +298,7 @@ public final class DataDir implements Closeable {
         discardReceived(Set.of());
     }
 
-    /** The journal, verified; a former one from here is refused further writes. */
+    /** Opens and verifies the journal. A journal returned earlier can no longer write. */
     public synchronized LevelJournal openJournal() throws IOException {
         requireFounded();
         requireJournal(layout);
@@ -311,7 +313,7 @@ public final class DataDir implements Closeable {
         }
     }
 
-    /** The checkpoint at its durable state; a former one from here is refused further writes. */
+    /** Opens the store at its durable state. A store returned earlier can no longer write. */
     public synchronized LevelStore openStore() throws IOException {
         requireFounded();
         StoreHandle handle = usable(storeHandle, layout.store(layout.currentStore()), settings.store());
@@ -332,7 +334,7 @@ public final class DataDir implements Closeable {
         return new StoreHandle(db, () -> databaseClosed(directory));
     }
 
-    /** Throws when a database has failed in the background. To be asked now and then; it waits for no write. */
+    /** Throws if a database has failed in the background. Call it periodically; it does not wait for writes. */
     public void requireHealthy() throws IOException {
         for (LevelDb db : space.databases()) {
             db.requireHealthy();
@@ -346,7 +348,7 @@ public final class DataDir implements Closeable {
         require(identity != null, "data directory %s (expected: founded)", layout.root());
     }
 
-    /** Receives a snapshot of the state at {@code index}; one that was received before for it is replaced. */
+    /** Starts receiving the snapshot at {@code index}, replacing any received earlier for that index. */
     public synchronized CheckpointStore.Incoming incoming(long index) throws IOException {
         requireFounded();
         return new LevelIncoming(layout.incomingPartial(index), layout.incoming(index), settings.store(), space);
@@ -358,8 +360,8 @@ public final class DataDir implements Closeable {
     }
 
     /**
-     * Makes the snapshot received for {@code index} the store: a store opened from now on is it. One that is open
-     * refuses further writes; its files go when its last reader does.
+     * Makes the snapshot received for {@code index} the current store. A store that is still open can no longer write;
+     * its files are deleted after its last reader is done.
      */
     public synchronized void adopt(long index) throws IOException {
         requireFounded();
@@ -381,7 +383,7 @@ public final class DataDir implements Closeable {
         handle.close();
     }
 
-    /** Removes what was received but not adopted, except what is still {@code wanted}. */
+    /** Deletes received snapshots that were not adopted, except those in {@code wanted}. */
     public synchronized void discardReceived(Set<Long> wanted) throws IOException {
         for (Long index : layout.received()) {
             if (!wanted.contains(index)) {
@@ -404,7 +406,7 @@ public final class DataDir implements Closeable {
             try {
                 Directories.delete(directory);
             } catch (IOException e) {
-                LOG.warn("cannot remove the former store {}; the next start will", directory, e);
+                LOG.warn("cannot delete the previous store {}; the next start will retry", directory, e);
             }
         }
         unlockIfDone();
@@ -421,11 +423,11 @@ public final class DataDir implements Closeable {
             }
             Ownership.follow(layout.member(), layout.member());
         } catch (IOException e) {
-            LOG.warn("cannot let go of {}", layout.root(), e);
+            LOG.warn("cannot release the data directory {}", layout.root(), e);
         }
     }
 
-    /** Gives up the databases and, once the last reader has let go of them, the lock. */
+    /** Closes the databases. The lock is released once their last reader is done. */
     @Override
     public synchronized void close() {
         if (closed) {

@@ -12,21 +12,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where things lie below a data directory, and whether what lies there is ours.
+ * The paths inside a data directory, and the check that a directory is akkad's.
  *
  * <pre>{@code
  * DIR/member/lock            held while in use
- *            identity        whose directory it is; written last when it is founded
+ *            identity        the owning cluster and member; written last when founding
  *            journal/        LevelDB
- *            wal-dir         a link to where journal/ is, if it is not here
+ *            wal-dir         with --wal-dir, a link to the directory that holds journal/
  *            journal.mark    high-water mark of the journal
- *            history/        what compactions dropped from the journal, if it is to be kept
- *            store-N/        LevelDB; the highest N counts, N = index of the snapshot it began as, 0 = from nothing
+ *            history/        with --keep-log, the records dropped from the journal
+ *            store-N/        LevelDB; the highest N is current; N = index of its initial snapshot, 0 = none
  *            incoming-N/     a received snapshot, whole and synced, not adopted yet
  *            incoming-N.part a snapshot being received
- *            reserve         space to give up when the disk is full
- * DIR/proxy/                 empty: etcd refuses a directory that has it beside member
- * DIR/restoring/             a restore that is under way, or was cut short
+ *            reserve         deleted to free space when the disk is nearly full
+ * DIR/proxy/                 empty: etcd refuses a directory with both member and proxy
+ * DIR/restoring/             a running or interrupted restore
  * }</pre>
  */
 final class DataDirLayout {
@@ -34,7 +34,7 @@ final class DataDirLayout {
     private static final Pattern INCOMING = Pattern.compile("incoming-(\\d{1,18})");
     private static final Pattern OURS = Pattern.compile("wal-dir(\\.tmp)?|"
             + "lock|identity|identity\\.tmp|journal|journal\\.mark|history|reserve|(store|incoming)-\\d+(\\.part)?");
-    /** Found in an empty volume as well, or left when {@code member} is removed. */
+    /** Entries that an empty volume has, or that remain when an operator removes {@code member}. */
     private static final Pattern HARMLESS = Pattern.compile("lost\\+found|member\\.etcd|fixtures|\\..*");
 
     private static final String RESTORING = "restoring";
@@ -67,12 +67,14 @@ final class DataDirLayout {
         return member.resolve("wal-dir");
     }
 
-    /** Its volume is not mounted, perhaps. */
+    /** Whether the link to the journal dangles, for example because its volume is not mounted. */
     boolean isJournalAway() {
         return Files.isSymbolicLink(journalHome()) && !Files.exists(journalHome());
     }
 
-    /** Where it can be made: without it etcd would start here, empty, as if all were lost. */
+    /**
+     * Creates {@code proxy} if possible. Without it etcd would start here with no data, which looks like total loss.
+     */
     void keepEtcdOut() throws IOException {
         Path proxy = root.resolve("proxy");
         if (proxy.toFile().mkdir()) {
@@ -104,12 +106,12 @@ final class DataDirLayout {
         return member.resolve("incoming-" + index + ".part");
     }
 
-    /** Where a restore makes the directory before it moves it to its place. */
+    /** Where a restore builds the directory before moving it into place. */
     Path restoring() {
         return root.resolve(RESTORING);
     }
 
-    /** Whether nothing of anybody's lies here but what a restore has left behind. */
+    /** Whether the directory is empty, apart from harmless entries and the remains of a restore. */
     boolean isEmptyButForRestore() throws IOException {
         if (!Files.isDirectory(root)) {
             return false;
@@ -123,7 +125,7 @@ final class DataDirLayout {
         return true;
     }
 
-    /** Also {@code proxy}, and a {@code --wal-dir} in here. */
+    /** Also accepts the empty {@code proxy} directory, and a {@code --wal-dir} inside the data directory. */
     private static boolean isHarmless(Path path) throws IOException {
         return HARMLESS.matcher(path.getFileName().toString()).matches()
                 || !path.endsWith("member")
@@ -138,7 +140,7 @@ final class DataDirLayout {
         return numbered(STORE);
     }
 
-    /** Index of the store that counts. */
+    /** Index of the current store. */
     long currentStore() throws IOException {
         List<Long> stores = stores();
         if (stores.isEmpty()) {
@@ -164,7 +166,7 @@ final class DataDirLayout {
         return indexes;
     }
 
-    /** Refuses, without writing anything, a directory whose content is not akkad's. */
+    /** Throws if the directory holds anything that is not akkad's. Writes nothing. */
     void inspect() throws IOException {
         if (!Files.exists(root)) {
             return;

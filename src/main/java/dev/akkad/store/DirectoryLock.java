@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps every other process, and every other member of this process, out of a directory. */
+/** An exclusive lock on a directory, against other processes and other members in this process. */
 final class DirectoryLock implements Closeable {
-    // The file lock belongs to the process, and closing a second channel on the file would drop it: look here first.
+    // A file lock belongs to the process, and closing a second channel on the file would release it. Check this first.
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path directory;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A data directory that etcd's own tool restored becomes one of ours. What etcd wrote stays, as {@code member.etcd}.
+ * Converts a data directory written by {@code etcdutl snapshot restore} into akkad's format. etcd's files are kept as
+ * {@code member.etcd}.
  *
  * @param walDir where etcd's log is, null = in the directory
  */
@@ -19,18 +20,21 @@ public record EtcdDirectory(Path root, @Nullable Path walDir) {
     private static final String KEPT = "member.etcd";
     private static final String STAGING = "from-etcd";
 
-    /** Makes a data directory of etcd's database. */
+    /** Builds a data directory from etcd's database file. */
     @FunctionalInterface
     public interface Restorer {
         void restore(Path database, Path into, Identity identity, List<MemberRecord> members) throws IOException;
     }
 
-    /** Whether etcd or its tool wrote it. */
+    /** Whether etcd or etcdutl wrote the directory. */
     public static boolean isThere(Path root) {
         return Files.exists(root.resolve("member/snap")) || Files.exists(root.resolve(STAGING));
     }
 
-    /** Does nothing to any other directory. Cut short, it begins again or goes on at the next call. */
+    /**
+     * Converts a freshly restored directory and leaves any other alone. After a crash the next call redoes or finishes
+     * the work.
+     */
     public void takeOver(Restorer restorer) throws IOException {
         Path member = root.resolve("member");
         Path staging = root.resolve(STAGING);
@@ -54,7 +58,7 @@ public record EtcdDirectory(Path root, @Nullable Path walDir) {
             Directories.rename(staging.resolve("member"), member);
             Directories.delete(staging);
             LoggerFactory.getLogger(EtcdDirectory.class)
-                    .info("took over what etcdutl restored; {} may be removed", root.resolve(KEPT));
+                    .info("converted the directory restored by etcdutl; {} can be deleted", root.resolve(KEPT));
         }
     }
 }

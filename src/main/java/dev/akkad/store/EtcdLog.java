@@ -18,20 +18,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The write-ahead log of a directory that {@code etcdutl snapshot restore} wrote and etcd has not run on: one entry for
- * each member, all of term 1, and then the note of a snapshot behind them.
+ * The write-ahead log that {@code etcdutl snapshot restore} writes, before etcd has run on it: one configuration change
+ * per member, all in term 1, followed by a snapshot record.
  */
 record EtcdLog(Identity identity, List<MemberRecord> members) {
     private static final int BYTES_MAX = 1 << 20;
     private static final long LENGTH_BITS = -1L >>> 8;
 
-    // Types of records.
+    // Record types.
     private static final int METADATA = 1;
     private static final int ENTRY = 2;
     private static final int STATE = 3;
     private static final int SNAPSHOT = 5;
 
-    /** Empty if it holds anything else: the database beside it may lack what was acknowledged. */
+    /** Returns empty if the log holds anything else, because the database may then lack acknowledged writes. */
     static Optional<EtcdLog> ofRestore(Path directory) throws IOException {
         List<Path> files = Files.isDirectory(directory)
                 ? Directories.list(directory).stream()
@@ -61,13 +61,13 @@ record EtcdLog(Identity identity, List<MemberRecord> members) {
             if (type == METADATA) {
                 metadata = data;
             } else if (type == ENTRY) {
-                require(number(data, 1) == 1 && number(data, 2) == 1, "no change of the members in term 1");
+                require(number(data, 1) == 1 && number(data, 2) == 1, "not a configuration change of term 1");
                 members.add(MemberRecord.decode(bytes(bytes(data, 4), 4)));
             }
             require(type != STATE || number(data, 1) == 1, "a later term");
             endsWithSnapshot = type == SNAPSHOT && number(data, 1) == members.size();
         }
-        require(endsWithSnapshot, "no restore");
+        require(endsWithSnapshot, "not the log of a restore");
         long own = number(metadata, 1);
         long cluster = number(metadata, 2);
         return members.stream()

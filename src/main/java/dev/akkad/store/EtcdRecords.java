@@ -19,17 +19,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the records of a checkpoint, in the order of its LevelDB, into the buckets of etcd's database.
+ * Converts the store's records, in LevelDB key order, into the buckets of an etcd database.
  *
- * <p>All goes over as it is, for the machine keeps it in etcd's form; the bucket {@code meta} gets what etcd wants to
- * know of Raft in addition: {@code consistent_index}, {@code term}, {@code confState}, {@code storageVersion}.
+ * <p>Records are copied unchanged, because the state machine keeps them in etcd's encoding. The {@code meta} bucket
+ * also gets what etcd needs: {@code consistent_index}, {@code term}, {@code confState} and {@code storageVersion}.
  */
 final class EtcdRecords {
     static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
     static final Bytes STORAGE_VERSION = Bytes.utf8("storageVersion");
-    /** Whose buckets and records these are, should the members not have agreed on a version yet. */
+    /** The storage version to write while the members have not agreed on a cluster version. */
     private static final String SCHEMA_VERSION = EtcdVersion.MINOR + ".0";
-    /** What a cluster has for a version until every member was heard; no schema is so old. */
+    /** The cluster version until every member has reported its own; not a valid storage version. */
     private static final Bytes UNDECIDED = Bytes.utf8("3.0.0");
 
     private final BoltWriter writer;
@@ -87,7 +87,7 @@ final class EtcdRecords {
         }
     }
 
-    /** After the last record: the buckets that have none, and what is known only now. */
+    /** Call after the last record: writes the empty buckets and the {@code meta} bucket. */
     BoltLayout finish() {
         writer.endBucket();
         missing.remove(Bucket.META);
@@ -105,7 +105,7 @@ final class EtcdRecords {
         return writer.finish();
     }
 
-    /** Such as {@code 3.7.0}; it follows the version of the cluster. */
+    /** For example {@code 3.7.0}; follows the cluster version. */
     String storageVersion() {
         return storageVersion;
     }

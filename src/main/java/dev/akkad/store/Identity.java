@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * Whose data directory it is: the cluster, the member in it, and the format of everything beside it.
+ * The cluster and member that own a data directory. The file also records the directory's format version.
  *
- * <p>On disk: lines {@code format=1}, {@code cluster-id=…}, {@code member-id=…} (lower-case hex, as etcd prints
- * ids), {@code name=…}, of a founder {@code restored-from=…}, and {@code crc32c=…} over the lines before it.
+ * <p>On disk: lines {@code format=1}, {@code cluster-id=…}, {@code member-id=…} (lower-case hex, as etcd prints ids),
+ * {@code name=…}, {@code restored-from=…} (founding members only), and {@code crc32c=…} over the lines before it.
  */
 public record Identity(long clusterId, long memberId, String name) {
-    /** The source of a member that founded its cluster empty. */
+    /** The {@code restored-from} value of a member that founded its cluster without a snapshot. */
     public static final long NO_SNAPSHOT = 1;
 
     private static final String FORMAT = "1";
@@ -63,7 +63,7 @@ public record Identity(long clusterId, long memberId, String name) {
         }
     }
 
-    /** Of a file that {@link #decode} takes. */
+    /** Reads {@code restored-from} from a file that {@link #decode} accepts; 0 if absent. */
     static long source(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8)
                 .lines()

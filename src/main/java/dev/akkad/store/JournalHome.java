@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory for the journal outside the data directory, {@code --wal-dir}. A link in the data directory names it, so
- * that tools find it without the flag. Its name is new each time: what another member has left is never touched.
+ * The journal's directory under {@code --wal-dir}. A symbolic link in the data directory points to it, so that tools
+ * find it without the flag. Each one gets a fresh name, so another member's files are never overwritten.
  */
 final class JournalHome {
     private JournalHome() {}
 
     /**
-     * Moves the journal below {@code walDir} unless it is there. The link changes last, in one step.
+     * Moves the journal under {@code walDir} unless it is already there. The link is switched last, atomically.
      *
-     * @return the lock of its home; null if it has none
+     * @return the lock on the journal's directory; null if the journal is inside the data directory
      */
-    static @Nullable DirectoryLock settle(DataDirLayout layout, @Nullable Path walDir) throws IOException {
+    static @Nullable DirectoryLock prepare(DataDirLayout layout, @Nullable Path walDir) throws IOException {
         Path link = layout.journalHome();
         if (walDir != null && Files.isSymbolicLink(link)) {
-            Path twin = walDir.resolve(Files.readSymbolicLink(link).getFileName());
-            if (Files.isDirectory(twin) && !isSame(link, twin)) {
-                point(link, twin); // the operator has moved or copied it
+            Path relocated = walDir.resolve(Files.readSymbolicLink(link).getFileName());
+            if (Files.isDirectory(relocated) && !isSame(link, relocated)) {
+                point(link, relocated); // the operator has moved or copied it
             }
         }
         if (layout.isJournalAway()) {
@@ -54,11 +54,11 @@ final class JournalHome {
         return DirectoryLock.take(link);
     }
 
-    /** A copy of the data directory names the same home, and must not write to the journal of the original. */
+    /** Records which data directory owns the journal: a copy has the same link, and must not write to it. */
     private static void claim(DataDirLayout layout) throws IOException {
         Path link = layout.journalHome();
-        Path note = link.resolve("owner");
-        Path owner = Files.exists(note) ? Path.of(URI.create(Files.readString(note))) : note;
+        Path ownerFile = link.resolve("owner");
+        Path owner = Files.exists(ownerFile) ? Path.of(URI.create(Files.readString(ownerFile))) : ownerFile;
         if (isSame(owner, layout.member())) {
             return;
         }
@@ -66,14 +66,14 @@ final class JournalHome {
             throw new IOException("the journal in " + link.toRealPath() + " is in use by " + owner);
         }
         Directories.replace(
-                note, layout.member().toRealPath().toUri().toString().getBytes(UTF_8));
+                ownerFile, layout.member().toRealPath().toUri().toString().getBytes(UTF_8));
     }
 
     private static boolean isSame(Path one, Path other) throws IOException {
         return Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
     }
 
-    /** etcd's default, {@code member/wal}, is often spelled out. */
+    /** Operators often pass etcd's default, {@code member/wal}; the journal then stays where it is. */
     private static boolean isBelow(@Nullable Path path, Path directory) throws IOException {
         return path != null && (isSame(path, directory) || isBelow(path.getParent(), directory));
     }

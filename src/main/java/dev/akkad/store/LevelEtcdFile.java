@@ -13,11 +13,12 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable state as etcd's database, walked over twice by one cursor, which shows the same picture both times: once
- * to count the pages, once to write them. Memory holds what a piece takes, and the largest record.
+ * The durable state as an etcd database file. The file's first pages state its length, so one cursor reads the same
+ * point-in-time view twice: first to count the pages, then to write them. Nothing is copied to disk, and memory holds
+ * only one chunk and the largest record.
  */
 final class LevelEtcdFile implements CheckpointStore.EtcdFile {
-    private final LevelPicture picture;
+    private final LevelView view;
     private final Deque<byte[]> finished = new ArrayDeque<>();
     private long finishedBytes;
     private int taken;
@@ -26,24 +27,24 @@ final class LevelEtcdFile implements CheckpointStore.EtcdFile {
     private String version = "";
     private boolean ended;
 
-    private LevelEtcdFile(LevelPicture picture) {
-        this.picture = picture;
-        this.records = new EtcdRecords(BoltWriter.measuring(), picture.meta);
+    private LevelEtcdFile(LevelView view) {
+        this.view = view;
+        this.records = new EtcdRecords(BoltWriter.measuring(), view.meta);
     }
 
     static LevelEtcdFile of(StoreHandle handle) throws IOException {
-        return new LevelEtcdFile(LevelPicture.of(handle));
+        return new LevelEtcdFile(LevelView.of(handle));
     }
 
     @Override
     public long index() {
-        return picture.meta.index();
+        return view.meta.index();
     }
 
     @Override
     public synchronized boolean measure(int recordsMax) {
         try {
-            picture.requireOpen("copy");
+            view.requireOpen("copy");
             if (layout != null) {
                 return true;
             }
@@ -52,10 +53,9 @@ final class LevelEtcdFile implements CheckpointStore.EtcdFile {
             }
             BoltLayout measured = records.finish();
             version = records.storageVersion();
-            picture.rewind();
-            // A transaction's number means nothing to a reader, but it must not be lower than 1 in either meta.
-            records = new EtcdRecords(
-                    BoltWriter.writing(measured, picture.meta.index() + 2, this::finished), picture.meta);
+            view.rewind();
+            // Readers ignore the transaction id, but it must be at least 1 in both meta pages.
+            records = new EtcdRecords(BoltWriter.writing(measured, view.meta.index() + 2, this::finished), view.meta);
             layout = measured;
             return true;
         } catch (IOException e) {
@@ -66,10 +66,10 @@ final class LevelEtcdFile implements CheckpointStore.EtcdFile {
     /** @return whether there are more records */
     private boolean feed(int recordsMax) throws IOException {
         for (int i = 0; i < recordsMax; i++) {
-            if (!picture.cursor.next()) {
+            if (!view.cursor.next()) {
                 return false;
             }
-            records.add(picture.cursor.key(), picture.cursor.value());
+            records.add(view.cursor.key(), view.cursor.value());
         }
         return true;
     }
@@ -103,7 +103,7 @@ final class LevelEtcdFile implements CheckpointStore.EtcdFile {
         require(bytesMax > 0, "bytesMax: %d (expected: positive)", bytesMax);
         measured();
         try {
-            picture.requireOpen("copy");
+            view.requireOpen("copy");
             while (!ended && finishedBytes < bytesMax) {
                 if (!feed(1)) {
                     records.finish();
@@ -134,11 +134,11 @@ final class LevelEtcdFile implements CheckpointStore.EtcdFile {
         return Bytes.wrap(piece);
     }
 
-    /** Not while another thread reads: the native driver would not survive it. */
+    /** Synchronized: closing the cursor during a read would crash the native driver. */
     @Override
     public synchronized void close() {
         try {
-            picture.close();
+            view.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,13 +15,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a received checkpoint into a database of its own: first in a directory that a start sweeps away, which gets
- * its lasting name only when every byte is on disk.
+ * Writes a received snapshot into a new database. Its directory has a temporary name, which the next start deletes, and
+ * gets its final name only when every byte is synced.
  */
 final class LevelIncoming implements CheckpointStore.Incoming {
     private static final long BATCH_BYTES = 1024L * 1024;
 
-    /** A record on its way into the database. */
+    /** A record waiting to be written. */
     private static final class Pair {
         private final byte[] key;
         private final byte[] value;
@@ -33,7 +33,7 @@ final class LevelIncoming implements CheckpointStore.Incoming {
     }
 
     private final Path partial;
-    private final Path lasting;
+    private final Path target;
     private final SpaceGuard space;
     private final LevelDb db;
     private final SnapshotFormat.Reader reader = new SnapshotFormat.Reader(this::record);
@@ -43,9 +43,9 @@ final class LevelIncoming implements CheckpointStore.Incoming {
     private boolean databaseClosed;
     private boolean completed;
 
-    LevelIncoming(Path partial, Path lasting, LevelSettings settings, SpaceGuard space) throws IOException {
+    LevelIncoming(Path partial, Path target, LevelSettings settings, SpaceGuard space) throws IOException {
         this.partial = partial;
-        this.lasting = lasting;
+        this.target = target;
         this.space = space;
         Directories.delete(partial);
         space.check(BATCH_BYTES); // opening a new database writes, too
@@ -56,7 +56,7 @@ final class LevelIncoming implements CheckpointStore.Incoming {
     @Override
     public synchronized void append(Bytes piece) throws IOException {
         if (databaseClosed) {
-            throw new IOException("incoming snapshot " + lasting.getFileName() + " is closed");
+            throw new IOException("incoming snapshot " + target.getFileName() + " is closed");
         }
         reader.add(piece);
     }
@@ -83,10 +83,10 @@ final class LevelIncoming implements CheckpointStore.Incoming {
     @Override
     public synchronized void complete(long index, long term) throws IOException {
         if (databaseClosed) {
-            throw new IOException("incoming snapshot " + lasting.getFileName() + " is closed");
+            throw new IOException("incoming snapshot " + target.getFileName() + " is closed");
         }
         if (!reader.isComplete()) {
-            throw new IOException("incoming snapshot " + lasting.getFileName() + " has not arrived in full");
+            throw new IOException("incoming snapshot " + target.getFileName() + " is incomplete");
         }
         StoreFormat.Meta received = meta == null ? StoreFormat.Meta.EMPTY : meta;
         if (received.index() != index || received.term() != term) {
@@ -96,8 +96,8 @@ final class LevelIncoming implements CheckpointStore.Incoming {
         flush(true);
         closeDatabase();
         Directories.syncAll(partial);
-        Directories.delete(lasting);
-        Directories.rename(partial, lasting);
+        Directories.delete(target);
+        Directories.rename(partial, target);
         completed = true;
     }
 

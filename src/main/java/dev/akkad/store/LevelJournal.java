@@ -23,19 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal in LevelDB.
+ * The Raft journal in LevelDB.
  *
- * <p>Opening reads every record that counts and verifies the chain from the mark inside the database to its end, and
- * that end against the mark file beside it. Dropping a prefix moves the mark, in the same synced batch as the append;
- * the dropped records themselves are removed later by {@link #reclaim}, on another thread, which moves them to a
- * {@link JournalHistory} before if they are to be kept.
+ * <p>Opening verifies the checksum chain of all live records, starting at the mark record in the database, and compares
+ * the end of the chain with the mark file. Dropping a prefix only moves the mark record, in the same synced batch as
+ * the append. {@link #reclaim} deletes the dropped records later, after copying them to the {@link JournalHistory} if
+ * one is kept.
  *
- * <p>One thread appends; another may reclaim; replay may run anywhere.
+ * <p>One thread appends and another may reclaim; any thread may replay.
  */
 public final class LevelJournal implements JournalLog {
     private static final Logger LOG = LoggerFactory.getLogger(LevelJournal.class);
     private static final int DELETES_PER_BATCH = 2_000;
-    /** Removed bytes after which tables are rewritten without them. */
+    /** Tables are compacted after this many bytes have been deleted. */
     private static final long COMPACT_AFTER_BYTES = 16L * 1024 * 1024;
 
     private final StoreHandle handle;
@@ -79,13 +79,13 @@ public final class LevelJournal implements JournalLog {
     }
 
     /**
-     * Opens and verifies the journal behind a handle; takes over from whoever wrote to it before.
+     * Opens and verifies the journal, and fences off its previous writer.
      *
-     * @param markPath the mark file; missing is allowed only beside a journal without records
+     * @param markPath the mark file; may be missing only if the journal has no records
      */
     static LevelJournal open(StoreHandle handle, Path markPath, SpaceGuard space, JournalHistory history)
             throws IOException {
-        // Before reading: whoever wrote until now must not change what is being verified.
+        // Fence first: the previous writer must not change what is being verified.
         Object writer = new Object();
         handle.takeOver(writer);
         JournalVerification verified = JournalVerification.of(handle, markPath);
@@ -100,7 +100,7 @@ public final class LevelJournal implements JournalLog {
             }
             markFile = JournalMark.open(markPath);
             LevelJournal journal = new LevelJournal(handle, markFile, space, history, writer, verified);
-            // What the last run dropped and did not give back.
+            // Count the space that the previous run dropped but did not reclaim.
             journal.compactedAtBytes = Math.min(0, verified.kept().bytes() - handle.read(LevelDb::tableBytes));
             journal.writeMark(true);
             return journal;
@@ -142,7 +142,7 @@ public final class LevelJournal implements JournalLog {
         });
         boolean firstEver = last == 0;
         remember(records, values, newFirst, newBefore);
-        // The first mark is forced: from then on an empty journal is known to have lost its records.
+        // Sync the first mark: from then on, an empty journal is known to have lost its records.
         writeMark(firstEver || compactedTo > 0);
     }
 
@@ -208,8 +208,8 @@ public final class LevelJournal implements JournalLog {
     }
 
     /**
-     * Visits in order every record that is still on disk: the history, as far as one was kept, then what was dropped
-     * and not removed yet, then what counts. Not while somebody appends.
+     * Visits every record still on disk, in order: the history, if kept, then dropped records that are not yet deleted,
+     * then the live ones. Must not run concurrently with an append.
      */
     public void replayHistory(Visitor visitor) throws IOException {
         synchronized (reclaiming) {
@@ -219,7 +219,7 @@ public final class LevelJournal implements JournalLog {
         }
     }
 
-    /** Receives a record as it lies in the database. */
+    /** Receives a record in its stored encoding. */
     @FunctionalInterface
     private interface Raw {
         void visit(long sequence, byte[] value) throws IOException;
@@ -240,7 +240,7 @@ public final class LevelJournal implements JournalLog {
         }
     }
 
-    /** Bytes of the records that count. */
+    /** Bytes of the live records. */
     public long keptBytes() {
         return kept.bytes();
     }
@@ -251,8 +251,8 @@ public final class LevelJournal implements JournalLog {
     }
 
     /**
-     * Removes dropped records from the disk, if there are any, and keeps them in the history if that is wanted. Slow;
-     * call it from time to time on a thread that nobody waits for.
+     * Deletes dropped records, after copying them to the history if one is kept. Slow: call it periodically on a
+     * background thread.
      */
     public void reclaim() throws IOException {
         synchronized (reclaiming) {
@@ -266,7 +266,7 @@ public final class LevelJournal implements JournalLog {
                 space.checkRewrite();
                 long from = reclaimedTo;
                 long to = Math.min(end, from + DELETES_PER_BATCH);
-                // Synced as all our writes are: a torn log can then only be the last write.
+                // Synced like every write, so that only the last write of a LevelDB log can be torn.
                 handle.write(writer, true, batch -> {
                     for (long sequence = from; sequence < to; sequence++) {
                         batch.delete(JournalFormat.key(sequence));
@@ -282,7 +282,7 @@ public final class LevelJournal implements JournalLog {
         }
     }
 
-    /** Whether the history is as it is to be, so that the records before {@code end} can go. */
+    /** Updates or deletes the history. Returns whether the records before {@code end} may now be deleted. */
     private boolean mayRemoveBefore(long end) throws IOException {
         long dropped = droppedBytes.get();
         if (history.isKept()) {
@@ -292,11 +292,11 @@ public final class LevelJournal implements JournalLog {
             keep(reclaimedTo, end);
             movedAtBytes = dropped;
         } else if (history.exists()) {
-            // A member that was started once without the flag by mistake has lost nothing yet.
+            // Keep the history until the next compaction, in case --keep-log was omitted by mistake.
             if (dropped == 0) {
                 return false;
             }
-            LOG.info("removing the history of the log, which is not to be kept any more");
+            LOG.info("deleting the log history because --keep-log is not set");
             history.delete();
         }
         return true;
@@ -304,7 +304,7 @@ public final class LevelJournal implements JournalLog {
 
     private void keep(long from, long end) throws IOException {
         try (JournalHistory.Writer file = history.write(from)) {
-            // Counted from what was checked: the question is not asked for each record.
+            // Bytes covered by the last space check, to avoid one check per record.
             long[] allowedBytes = {0};
             HistoryReplay intact = new HistoryReplay(handle.directory(), record -> {});
             walk(from, end, (sequence, value) -> {
@@ -336,7 +336,7 @@ public final class LevelJournal implements JournalLog {
         }
     }
 
-    /** Forces the mark and lets the database go; records are durable already. */
+    /** Syncs the mark file and releases the database. The records are already durable. */
     @Override
     public void close() throws IOException {
         if (closed) {

@@ -9,39 +9,39 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All records of the durable state, cut into pieces of equal length.
+ * All records of the durable state, in chunks of equal length.
  *
  * <p>Holds a cursor, which pins the files it reads: it must be closed, and until then the database stays open.
  */
 final class LevelSnapshot implements CheckpointStore.Snapshot {
-    private final LevelPicture picture;
+    private final LevelView view;
     private final SnapshotFormat.Writer writer = new SnapshotFormat.Writer();
     private boolean more = true;
     private boolean ended;
 
-    private LevelSnapshot(LevelPicture picture) {
-        this.picture = picture;
+    private LevelSnapshot(LevelView view) {
+        this.view = view;
     }
 
     static LevelSnapshot of(StoreHandle handle) throws IOException {
-        return new LevelSnapshot(LevelPicture.of(handle));
+        return new LevelSnapshot(LevelView.of(handle));
     }
 
     @Override
     public long index() {
-        return picture.meta.index();
+        return view.meta.index();
     }
 
     @Override
     public long term() {
-        return picture.meta.term();
+        return view.meta.term();
     }
 
     @Override
     public synchronized @Nullable Bytes next(int bytesMax) {
         require(bytesMax > 0, "bytesMax: %d (expected: positive)", bytesMax);
         try {
-            picture.requireOpen("snapshot");
+            view.requireOpen("snapshot");
             fill(bytesMax);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -51,9 +51,9 @@ final class LevelSnapshot implements CheckpointStore.Snapshot {
 
     private void fill(int bytes) throws IOException {
         while (more && writer.available() < bytes) {
-            more = picture.cursor.next();
+            more = view.cursor.next();
             if (more) {
-                writer.record(picture.cursor.key(), picture.cursor.value());
+                writer.record(view.cursor.key(), view.cursor.value());
             }
         }
         if (!more && !ended) {
@@ -62,11 +62,11 @@ final class LevelSnapshot implements CheckpointStore.Snapshot {
         }
     }
 
-    /** Not while another thread is in {@link #next}: the native driver would not survive it. */
+    /** Synchronized: closing the cursor during {@link #next} would crash the native driver. */
     @Override
     public synchronized void close() {
         try {
-            picture.close();
+            view.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,28 +19,31 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoint in LevelDB, with its write-behind.
+ * The state machine's store in LevelDB, with write-behind.
  *
- * <p>Three kinds of threads meet here: one stages and seals, one writes sealed batches, any number read. Revisions not
- * yet durable are in a map that readers look at first; small buckets are held in memory in full. A batch is one synced
- * write that carries the applied index, so the disk always holds an exact prefix of the log.
+ * <p>One thread stages and seals, one writes sealed batches, and any number read. Readers look first in a map of the
+ * revisions that are not yet durable; the other buckets are entirely in memory. Each batch is one synced write that
+ * includes the applied index, so the disk always reflects an exact prefix of the log.
  *
- * <p>Reads fail with {@link UncheckedIOException} when the disk does.
+ * <p>The reported size, which the quota counts, is that of the records and not of the files: the live bytes, tracked
+ * exactly with each batch, plus what compactions have removed since the tables were last rewritten.
+ *
+ * <p>Reads throw {@link UncheckedIOException} on a disk error.
  */
 public final class LevelStore implements CheckpointStore {
-    /** Bytes, or batches, written between two looks at the size of the files. */
-    private static final long BYTES_BETWEEN_LOOKS = 4L * 1024 * 1024;
+    /** The files are measured again after this many bytes or batches. */
+    private static final long BYTES_BETWEEN_MEASUREMENTS = 4L * 1024 * 1024;
 
-    private static final int BATCHES_BETWEEN_LOOKS = 256;
-    /** Bytes to be given back above which {@link #reclaim} rewrites tables; more in a large store. */
+    private static final int BATCHES_BETWEEN_MEASUREMENTS = 256;
+    /** {@link #reclaim} rewrites the tables above this much garbage; the threshold grows with the store. */
     private static final long COMPACT_AFTER_BYTES = 64L * 1024 * 1024;
 
-    /** A share of the bytes in use: rewriting costs as much as these are. */
+    /** The threshold is at least this fraction of the live bytes, because a rewrite copies all of them. */
     private static final int COMPACT_AFTER_SHARE = 4;
-    /** A share of the quota: what is removed must not fill it for long. */
+    /** The threshold is at most this fraction of the quota, so that garbage does not fill it. */
     private static final int COMPACT_AFTER_QUOTA_SHARE = 8;
 
-    /** What tables take beside their records at most: logs turned into tables, and a share for blocks and indexes. */
+    /** Upper bound on the tables' overhead: flushed logs, plus a fraction for blocks and indexes. */
     private static final long OVERHEAD_BYTES = 8L * 1024 * 1024;
 
     private static final int OVERHEAD_SHARE = 8;
@@ -48,10 +51,10 @@ public final class LevelStore implements CheckpointStore {
     /** Garbage that is worth a rewrite while the disk is nearly full. */
     static final long SCARCE_BYTES = 1024 * 1024;
 
-    /** On a nearly full disk a rewrite ends when so much of what it replaced cannot be deleted yet. */
+    /** On a nearly full disk, a rewrite stops once cursors pin this many bytes of replaced tables. */
     private static final long PINNED_BYTES_MAX = 16L * 1024 * 1024;
 
-    /** Records from this size on are not read again to learn what their removal frees. */
+    /** The size of records at least this large is remembered, so that removing them needs no read. */
     private static final int LARGE_BYTES = 16 * 1024;
 
     private final StoreHandle handle;
@@ -60,23 +63,23 @@ public final class LevelStore implements CheckpointStore {
     private final Buckets buckets;
     private final PendingRevisions revisions = new PendingRevisions();
     private final StagingArea staging = new StagingArea();
-    /** Live bytes of the large revisions on disk, as far as they were written or seen by the first scan. */
+    /** Sizes of the large revisions on disk: those written since opening, and those seen by the first scan. */
     private final Map<Revision, Long> large = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isScanned = new AtomicBoolean();
     private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicLong pendingLiveBytes = new AtomicLong();
-    /** What compactions removed and the files still hold, as far as it is known. */
+    /** Estimate of the bytes that compactions removed but the files still hold. */
     private final AtomicLong garbageBytes = new AtomicLong();
 
-    /** Held while bytes move from one count to another: at every moment they are in exactly one. */
+    /** Held while bytes move between counters, so that they are always counted exactly once. */
     private final Object counting = new Object();
 
     private volatile long appliedIndex;
     private volatile long appliedTerm;
     private volatile StoreFormat.Meta durable;
-    private long bytesSinceLook;
-    private int batchesSinceLook;
+    private long bytesSinceMeasured;
+    private int batchesSinceMeasured;
     private long nextBatch;
     private boolean closed;
 
@@ -92,11 +95,11 @@ public final class LevelStore implements CheckpointStore {
         garbageBytes.set(Math.max(0, db.tableBytes() - live - live / OVERHEAD_SHARE - OVERHEAD_BYTES));
     }
 
-    /** Opens the checkpoint behind a handle at its durable state; takes over from whoever wrote to it before. */
+    /** Opens the store at its durable state, and fences off its previous writer. */
     static LevelStore open(StoreHandle handle, SpaceGuard space) throws IOException {
         handle.join();
         try {
-            // Before reading: a batch of the former writer that arrives late would take the state back in time.
+            // Fence first: a late batch from the previous writer would roll the state back.
             Object writer = new Object();
             handle.takeOver(writer);
             return handle.read(db -> new LevelStore(handle, space, writer, db));
@@ -169,7 +172,7 @@ public final class LevelStore implements CheckpointStore {
         buckets.scan(bucket, visitor);
     }
 
-    /** What is missing because a later opening of this store removed it is told from what was compacted here. */
+    /** Throws instead of returning null if a successor of this store may have removed the revision. */
     @Override
     public @Nullable Bytes revision(Revision revision) {
         Staged pending = revisions.find(revision);
@@ -234,7 +237,7 @@ public final class LevelStore implements CheckpointStore {
     @Override
     public synchronized void write(Sealed sealed) throws IOException {
         List<StagedBatch> batches = ((StagingArea.Run) sealed).batches();
-        long done = nextBatch - batches.get(0).number(); // before space ran out
+        long done = nextBatch - batches.get(0).number(); // written by an attempt that ran out of space
         check(
                 done >= 0 && done < batches.size(),
                 "batch %d (expected: %d)",
@@ -273,10 +276,10 @@ public final class LevelStore implements CheckpointStore {
         noteSizes(batch);
         revisions.forget(batch.records());
         pendingBytes.addAndGet(-batch.bytes());
-        lookAtFiles(batch);
+        capGarbageIfDue(batch);
     }
 
-    /** Size of what compaction removes and only the disk knows; everything before this batch is there by now. */
+    /** Size of the removed records that were already on disk. All earlier batches are written by now. */
     private long bytesRemovedBy(StagedBatch batch) throws IOException {
         long removed = 0;
         for (Staged record : batch.records()) {
@@ -304,18 +307,18 @@ public final class LevelStore implements CheckpointStore {
         }
     }
 
-    private void lookAtFiles(StagedBatch batch) throws IOException {
-        bytesSinceLook += batch.bytes();
-        batchesSinceLook++;
-        if (bytesSinceLook > BYTES_BETWEEN_LOOKS || batchesSinceLook > BATCHES_BETWEEN_LOOKS) {
-            bytesSinceLook = 0;
-            batchesSinceLook = 0;
-            look();
+    private void capGarbageIfDue(StagedBatch batch) throws IOException {
+        bytesSinceMeasured += batch.bytes();
+        batchesSinceMeasured++;
+        if (bytesSinceMeasured > BYTES_BETWEEN_MEASUREMENTS || batchesSinceMeasured > BATCHES_BETWEEN_MEASUREMENTS) {
+            bytesSinceMeasured = 0;
+            batchesSinceMeasured = 0;
+            capGarbage();
         }
     }
 
-    /** LevelDB drops removed records in the background too: there cannot be more of them than the files have room. */
-    private void look() throws IOException {
+    /** Caps the garbage estimate by the file sizes, because LevelDB also drops deleted records in the background. */
+    private void capGarbage() throws IOException {
         long room = Math.max(0, handle.read(LevelDb::fileBytes) - durable.liveBytes());
         garbageBytes.updateAndGet(known -> Math.min(known, room));
     }
@@ -331,8 +334,8 @@ public final class LevelStore implements CheckpointStore {
     }
 
     /**
-     * What is in use and what of the removed the files still hold. Not the length of the files: the log of a store of
-     * some kilobytes may take megabytes, and goes by itself.
+     * Live bytes plus garbage. Not the file size: LevelDB's log can take megabytes for a store of kilobytes, and
+     * shrinks by itself.
      */
     @Override
     public long sizeBytes() {
@@ -368,12 +371,12 @@ public final class LevelStore implements CheckpointStore {
 
     @Override
     public LogOverflow overflow() throws IOException {
-        // A name that the next start removes, should this process die before the file has lost it.
+        // The next start deletes a file of this name, in case the process dies before unlinking it.
         return OverflowFile.open(handle.directory().resolveSibling("store-0.part"), space);
     }
 
     /**
-     * Rewrites tables without deleted records once there are enough of them; for a thread that nobody waits for.
+     * Rewrites tables without deleted records once there are enough of them; call it on a background thread.
      *
      * @param quotaBytes 0 = none
      */
@@ -387,11 +390,11 @@ public final class LevelStore implements CheckpointStore {
         }
     }
 
-    /** Rewrites all tables without deleted records; reads and writes go on meanwhile. */
+    /** Rewrites all tables without deleted records; reads and writes continue meanwhile. */
     public void compact() throws IOException {
         space.checkRewrite();
-        // What is about to be given back counts as given back: whoever waits for room finds it.
-        long given = garbageBytes.getAndSet(0);
+        // Count the garbage as freed already, so that the quota does not refuse writes during the rewrite.
+        long freed = garbageBytes.getAndSet(0);
         boolean done = false;
         LevelDb db = handle.retain();
         try {
@@ -406,12 +409,12 @@ public final class LevelStore implements CheckpointStore {
         } finally {
             handle.release();
             if (!done) {
-                garbageBytes.addAndGet(given);
+                garbageBytes.addAndGet(freed);
             }
         }
     }
 
-    /** Lets the database go. What is not durable is given up; readers that are at it may go on. */
+    /** Releases the database. Batches that are not durable are discarded; running reads may finish. */
     @Override
     public synchronized void close() {
         if (!closed) {

@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Entries of a leader's log that memory has no room for while a follower still needs them. Gone when it is closed, and
- * with the process: nothing that counts is here alone.
+ * Spill space for a leader's log entries that a follower still needs but that do not fit in memory. It is not durable:
+ * the entries are lost on close or exit, and are never the only copy of any state.
  */
 public interface LogOverflow extends Closeable {
-    /** @param termBefore term of the entry before {@code entries}, which go on where the last ones ended */
+    /** @param termBefore term of the entry before {@code entries}, which must directly follow those appended before */
     void append(long termBefore, List<Entry> entries) throws IOException;
 
-    /** Some of the entries after {@code index}, which was appended or is right before the first that was. */
+    /** Returns some entries after {@code index}, which is an appended entry or the one just before the first. */
     Part after(long index) throws IOException;
 
     /** @param termBefore term of the entry before; {@code entries} are empty at the end */

@@ -16,11 +16,11 @@ import java.util.Deque;
 import java.util.Objects;
 
 /**
- * The store of a member that does not run, opened without its journal and without a write to its directory: that may
- * be damaged, full or read-only. LevelDB works in a scratch directory that links to the tables.
+ * The store of a stopped member, opened without its journal and without writing to its directory, which may be damaged,
+ * full or read-only. LevelDB runs in a scratch directory that links to the tables.
  */
 public final class OfflineStore implements Closeable {
-    /** What is to be closed, last first. */
+    /** Resources to close, most recently opened first. */
     private final Deque<Closeable> opened = new ArrayDeque<>();
 
     private final LevelStore store;
@@ -53,12 +53,12 @@ public final class OfflineStore implements Closeable {
         return linked;
     }
 
-    /** What is written to it is gone with it. */
+    /** Writes to it are discarded on close. */
     public CheckpointStore store() {
         return store;
     }
 
-    /** Makes its copies those of a cluster of another version, such as {@code 3.6.0}. */
+    /** Sets the cluster version, such as {@code 3.6.0}, that snapshots of this store will carry. */
     public void clusterVersion(String version) throws IOException {
         store.put(MachineStore.Bucket.CLUSTER, EtcdRecords.CLUSTER_VERSION, Bytes.utf8(version));
         store.applied(store.appliedIndex(), store.appliedTerm());

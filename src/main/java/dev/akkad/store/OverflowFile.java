@@ -17,7 +17,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * In a file that has no name any more: its space is free when it is closed, whoever closes it.
+ * A {@link LogOverflow} in an unlinked file, whose space is freed on close or when the process dies.
  *
  * <pre>{@code
  * each entry: index 8 │ term 8 │ kind 1 │ length 4 │ data
@@ -40,7 +40,7 @@ final class OverflowFile implements LogOverflow {
         this.space = space;
     }
 
-    /** @param name nobody else's for this moment */
+    /** @param name a path that nothing else uses during this call */
     static synchronized OverflowFile open(Path name, SpaceGuard space) throws IOException {
         RandomAccessFile file = new RandomAccessFile(name.toFile(), "rw");
         try {
@@ -55,7 +55,7 @@ final class OverflowFile implements LogOverflow {
     @Override
     public void append(long termBefore, List<Entry> entries) throws IOException {
         long first = entries.get(0).index();
-        check(runs.isEmpty() || first == next, "overflow goes on at %d (expected: %d)", first, next);
+        check(runs.isEmpty() || first == next, "overflow append at index %d (expected: %d)", first, next);
         int bytes = 0;
         for (Entry entry : entries) {
             bytes += HEADER_BYTES + entry.data().length();

@@ -11,36 +11,36 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A tool that root runs must not leave files that the member's own user cannot open. */
+/** Keeps tools run by root from leaving files that the member's own user cannot open. */
 public final class Ownership {
     private static final String USER = "unix:uid";
     private static final String GROUP = "unix:gid";
 
     private Ownership() {}
 
-    /** Gives what root owns in {@code tree} to the owner of {@code model}. Only root can. */
+    /** Gives root's files in {@code tree} to the owner of {@code model}. Does nothing unless run by root. */
     static void follow(Path model, Path tree) throws IOException {
-        if (!isRoot() || !Files.exists(model) || isRoots(model.toRealPath())) {
+        if (!isRoot() || !Files.exists(model) || isOwnedByRoot(model.toRealPath())) {
             return;
         }
         Object user = Files.getAttribute(model, USER);
         Object group = Files.getAttribute(model, GROUP);
         try (Stream<Path> walk = Files.walk(tree)) {
-            // A directory after what is in it: its new owner could put links there.
+            // Children first: once a directory has a new owner, that user could plant links in it.
             for (Path path : walk.sorted(Comparator.reverseOrder()).toList()) {
-                if (isRoots(path)) {
+                if (isOwnedByRoot(path)) {
                     Files.setAttribute(path, GROUP, group, LinkOption.NOFOLLOW_LINKS);
                     Files.setAttribute(path, USER, user, LinkOption.NOFOLLOW_LINKS);
                 }
             }
         } catch (FileSystemException e) {
-            // A root that may not give files away, as in a container without capabilities: they are whole anyway.
+            // Root without the right to chown, as in a container without capabilities. The files are still intact.
         }
     }
 
-    /** What to type if a data directory is still root's on a machine that has the service's user. */
+    /** The chown command to suggest if root still owns the data directory and the service user exists. */
     public static Optional<String> advice(Path directory) throws IOException {
-        return isRoot() && hasServiceUser() && isRoots(new DataDirLayout(directory).member())
+        return isRoot() && hasServiceUser() && isOwnedByRoot(new DataDirLayout(directory).member())
                 ? Optional.of("only root can read it; for a service of the user akkad: chown -R akkad: " + directory)
                 : Optional.empty();
     }
@@ -58,7 +58,7 @@ public final class Ownership {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    private static boolean isRoots(Path path) throws IOException {
+    private static boolean isOwnedByRoot(Path path) throws IOException {
         return Files.getAttribute(path, USER, LinkOption.NOFOLLOW_LINKS).equals(0);
     }
 }

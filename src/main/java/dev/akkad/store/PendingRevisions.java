@@ -14,15 +14,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Revisions that are staged or sealed but not durable, over those that are.
+ * The revisions that are not yet durable, as an overlay on those on disk.
  *
- * <p>A record leaves this map only after it is durable. So a reader that looks here first and on disk afterwards misses
- * nothing; what it sees in both places is the same record, and the one here wins.
+ * <p>A record leaves this map only after it is durable, so a reader that looks here first and on disk second misses
+ * nothing. If a revision is in both, the record here wins.
  */
 final class PendingRevisions {
     private final ConcurrentNavigableMap<Revision, Staged> pending = new ConcurrentSkipListMap<>();
 
-    /** Stages a record; gives the one for the same revision that is not durable yet. */
+    /** Stages a record. Returns the pending record that it replaces, if any. */
     @Nullable
     Staged stage(Revision revision, Staged record) {
         return pending.put(revision, record);
@@ -49,7 +49,7 @@ final class PendingRevisions {
         if (toMain <= from.main()) {
             return;
         }
-        // First what is pending, then the picture of the disk: a record on its way is in at least one of them.
+        // Copy the pending records before opening the cursor: a record being written is then in at least one of them.
         Iterator<Staged> staged = List.copyOf(
                         pending.subMap(from, new Revision(toMain, 0)).values())
                 .iterator();
@@ -67,8 +67,8 @@ final class PendingRevisions {
         Revision disk = nextOnDisk(cursor, toMain);
         while (memory != null || disk != null) {
             int order = order(memory, disk);
-            boolean goesOn = order <= 0 && memory != null ? visit(memory, visitor) : visit(cursor, disk, visitor);
-            if (!goesOn) {
+            boolean more = order <= 0 && memory != null ? visit(memory, visitor) : visit(cursor, disk, visitor);
+            if (!more) {
                 return;
             }
             if (order <= 0) {

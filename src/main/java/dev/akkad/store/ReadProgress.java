@@ -1,19 +1,19 @@
 package dev.akkad.store;
 
-/** Hears how far the reading of a snapshot file has come: often, and on the thread that reads. */
+/** Receives progress while a snapshot file is read. Called often, on the reading thread. */
 @FunctionalInterface
 public interface ReadProgress {
-    /** Nobody wants to know. */
+    /** Ignores all progress. */
     ReadProgress NONE = (phase, doneBytes, totalBytes) -> {};
 
     /** A snapshot is read more than once. */
     enum Phase {
-        /** Its hash is made. */
+        /** Its hash is computed. */
         VERIFYING,
-        /** Its records go over. */
+        /** Its records are copied. */
         COPYING
     }
 
-    /** @param totalBytes of the file; the last call of a phase says that all is done */
+    /** @param totalBytes of the file; the last call of a phase passes it as {@code doneBytes} too */
     void at(Phase phase, long doneBytes, long totalBytes);
 }

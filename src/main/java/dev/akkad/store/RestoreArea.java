@@ -12,15 +12,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data directory that is being made from a snapshot: all of it lies under {@code DIR/restoring}, and moves to its
- * place with one rename when every byte is on disk. A process that dies before leaves a directory on which no member
- * starts, and which the next restore clears away.
+ * A data directory being restored from a snapshot. It is built under {@code DIR/restoring} and moved into place with
+ * one rename when every byte is synced. After a crash no member starts on the directory, and the next restore clears
+ * it.
  *
- * <p>What it holds in the end is what a member holds that installed a snapshot at ({@link #INDEX}, {@link #TERM}); all
- * members made from the same file are the same there.
+ * <p>The result looks like a member that installed a snapshot at ({@link #INDEX}, {@link #TERM}), so startup needs no
+ * special case for restores, and all members restored from one file begin in the same state.
  */
 public final class RestoreArea implements Closeable {
-    /** Where the log begins: nothing before it is ever asked for. */
+    /** Index at which the new log begins. */
     public static final long INDEX = 1;
 
     public static final long TERM = 1;
@@ -38,7 +38,7 @@ public final class RestoreArea implements Closeable {
         this.directory = directory;
     }
 
-    /** Begins in a directory that is new or empty, but for what an unfinished restore has left. */
+    /** Starts a restore. The target must be missing, or empty apart from the remains of an unfinished restore. */
     public static RestoreArea open(Path target, Identity identity, DataDir.Settings settings) throws IOException {
         DataDirLayout layout = new DataDirLayout(target);
         if (Files.exists(target) && !layout.isEmptyButForRestore()) {
@@ -49,7 +49,7 @@ public final class RestoreArea implements Closeable {
         Path staging = layout.restoring();
         Path member = new DataDirLayout(staging).member();
         if (Files.isDirectory(member)) {
-            // Held by a restore that is still at work: then this is refused.
+            // Throws if another restore is still running.
             DirectoryLock.take(member).close();
         }
         Directories.delete(staging);
@@ -63,7 +63,7 @@ public final class RestoreArea implements Closeable {
             }
             return new RestoreArea(target, staging, isTargetNew, directory);
         } catch (DataDirLockedException e) {
-            throw e; // what is there is another restore's
+            throw e; // the files belong to another restore
         } catch (IOException e) {
             remove(target, staging, isTargetNew);
             throw e;
@@ -71,10 +71,10 @@ public final class RestoreArea implements Closeable {
     }
 
     /**
-     * Takes over what the file holds, and writes the beginning of the journal.
+     * Copies the snapshot's contents into the store, and writes the first journal record.
      *
-     * @param bump how much to add to the revision, marking all before as compacted; 0 = nothing of the kind
-     * @param firstRecord journal record that says: the log begins with a snapshot at INDEX and TERM
+     * @param bump how much to add to the revision, marking all before as compacted; 0 = no bump
+     * @param firstRecord journal record stating that the log begins with a snapshot at INDEX and TERM
      * @return the revision of the newest record
      */
     public long fill(
@@ -98,7 +98,7 @@ public final class RestoreArea implements Closeable {
         return copy.revision();
     }
 
-    /** The store as a member will find it, to be looked at before {@link #publish}. */
+    /** The store as the member will find it, to be verified before {@link #publish}. */
     public CheckpointStore store() throws IOException {
         LevelStore open = store;
         if (open == null) {
@@ -108,7 +108,7 @@ public final class RestoreArea implements Closeable {
         return open;
     }
 
-    /** Puts the directory in its place. */
+    /** Moves the directory into place. */
     public void publish() throws IOException {
         closeAll();
         Path made = new DataDirLayout(staging).member();
@@ -135,7 +135,7 @@ public final class RestoreArea implements Closeable {
         directory.close();
     }
 
-    /** Removes what was made, unless it was published. */
+    /** Deletes the directory, unless it was published. */
     @Override
     public void close() throws IOException {
         closeAll();

@@ -25,9 +25,9 @@ import java.util.StringJoiner;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot of etcd's or akkad's in a file: a database of bbolt's, usually with a SHA-256 of it behind.
+ * A snapshot file from etcd or akkad: a bbolt database, usually followed by its SHA-256.
  *
- * <p>Its length tells whether the hash is there: a database is a multiple of 512, so 32 are left over.
+ * <p>The length shows whether the hash is there: a database is a multiple of 512 bytes, so the hash leaves 32 over.
  */
 public final class SnapshotFile implements Closeable {
     private static final int HASH_BYTES = 32;
@@ -41,7 +41,7 @@ public final class SnapshotFile implements Closeable {
      * @param revision main revision of the newest record
      * @param totalKeys live keys
      * @param totalBytes length of the database
-     * @param version storage version, empty = the file does not say
+     * @param version storage version, empty = not recorded
      */
     public record Status(int hash, long revision, long totalKeys, long totalBytes, String version) {}
 
@@ -51,7 +51,7 @@ public final class SnapshotFile implements Closeable {
         this.database = database;
     }
 
-    /** Opens a snapshot, or the database of a data directory, without looking at a hash. */
+    /** Opens a snapshot, or the database of a data directory, without verifying a hash. */
     public static SnapshotFile open(Path file) throws IOException {
         long bytes = size(file);
         try {
@@ -61,7 +61,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Opens a snapshot whose hash is right. */
+    /** Opens a snapshot after verifying its hash. */
     public static SnapshotFile openVerified(Path file, ReadProgress progress) throws IOException {
         long bytes = size(file);
         if (!hasHash(bytes)) {
@@ -129,7 +129,7 @@ public final class SnapshotFile implements Closeable {
     }
 
     static DamagedException damaged(Path file, BoltDamagedException e) {
-        return new DamagedException(file + " is no intact snapshot: " + e.getMessage(), e);
+        return new DamagedException(file + " is not an intact snapshot: " + e.getMessage(), e);
     }
 
     BoltFile database() {
@@ -137,15 +137,15 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * The machine that a restore would give, to be hashed or looked at, for as long as this is open.
+     * The state machine that a restore would produce, for hashing or inspection; valid while this file is open.
      *
-     * @param withKeys whether it has the keys too, whose index takes memory
+     * @param withKeys whether to load the keys too; their index takes memory
      */
     public Machine machine(boolean withKeys) throws IOException {
         return Machine.open(new SnapshotStore(database, withKeys), MachineSettings.DEFAULT);
     }
 
-    /** Looks at every page, as bbolt's own check does. */
+    /** Verifies every page, as bbolt's own check does. */
     public void check() throws IOException {
         try {
             database.check();
@@ -154,7 +154,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Reads everything. Memory: the live keys. */
+    /** Reads the whole file, holding the live keys in memory. */
     public Status status() throws IOException {
         check();
         Summary summary = new Summary();
@@ -166,7 +166,7 @@ public final class SnapshotFile implements Closeable {
                 (int) summary.crc.getValue(), summary.revision, summary.live.size(), database.bytes(), summary.version);
     }
 
-    /** Adds up what all records come to. */
+    /** Accumulates the status over all records. */
     private static final class Summary {
         private final CRC32C crc = new CRC32C();
         private final Set<Bytes> live = new HashSet<>();
@@ -199,7 +199,7 @@ public final class SnapshotFile implements Closeable {
                     live.add(name);
                 }
             } catch (IllegalArgumentException e) {
-                throw new DamagedException("bucket key holds what is no revision: " + e.getMessage(), e);
+                throw new DamagedException("bucket key holds an invalid revision: " + e.getMessage(), e);
             }
         }
     }

@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint as a stream of bytes that may be cut anywhere.
+ * The store as a byte stream, as sent between members. It may be split into chunks at any offset.
  *
  * <p>{magic 4}, then records {key length 4, value length 4, key, value} in key order, then {0 4, record count 8, CRC32C
  * over all before 4}. Numbers are big-endian; no key is empty.
@@ -22,7 +22,7 @@ final class SnapshotFormat {
 
     private SnapshotFormat() {}
 
-    /** Bytes waiting between one end and the other. */
+    /** A growable byte FIFO. */
     private static final class Queue {
         private byte[] bytes = new byte[8192];
         private int start;
@@ -140,7 +140,7 @@ final class SnapshotFormat {
 
         private void begin() throws IOException {
             if (queue.intAt(0) != MAGIC) {
-                throw new IOException("snapshot stream has an unknown beginning");
+                throw new IOException("snapshot stream has an unknown magic number");
             }
             take(4);
             begun = true;
@@ -149,7 +149,7 @@ final class SnapshotFormat {
         private boolean next() throws IOException {
             if (complete) {
                 if (queue.length() > 0) {
-                    throw new IOException("snapshot stream goes on after its end");
+                    throw new IOException("snapshot stream has trailing bytes");
                 }
                 return false;
             }

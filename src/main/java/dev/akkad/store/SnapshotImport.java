@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * Makes a checkpoint of the records of etcd's database: keys, leases, alarms, users and roles as they are, the members
- * new, the index at the beginning of a new log.
+ * Builds a store from an etcd database. Keys, leases, alarms, users and roles are copied unchanged; the members are
+ * replaced, and the applied index is that of a new log.
  */
 final class SnapshotImport {
     private static final int PIECE_BYTES = 1 << 20;
@@ -44,22 +44,22 @@ final class SnapshotImport {
         this.progress = progress;
     }
 
-    /** @param bump how much to add to the revision, marking all before as compacted; 0 = nothing of the kind */
+    /** @param bump how much to add to the revision, marking all before as compacted; 0 = no bump */
     void run(List<MemberRecord> members, long bump, long index, long term) throws IOException {
         try {
             database.scan(Bucket.REVISIONS_NAME, this::revision);
             if (bump > 0) {
-                // As etcd does it: a record of no key, which only says how far the revision is.
+                // As etcd does: a record without a key, which only advances the revision.
                 record(StoreFormat.revisionKey(new Revision(revision + bump, 0), false), new byte[0]);
             }
             revision += bump;
             for (Bucket bucket : KEPT) {
-                database.scan(bucket.etcdName(), (key, value) -> small(bucket, key, value));
+                database.scan(bucket.etcdName(), (key, value) -> addToBucket(bucket, key, value));
             }
             database.scan(Bucket.META.etcdName(), (key, value) -> {
                 boolean replaced = bump > 0 && SCHEDULED.equals(Bytes.wrap(key));
                 if (META_KEPT.contains(Bytes.wrap(key)) && !replaced) {
-                    small(Bucket.META, key, value);
+                    addToBucket(Bucket.META, key, value);
                 }
             });
         } catch (BoltDamagedException e) {
@@ -67,15 +67,15 @@ final class SnapshotImport {
         }
         if (bump > 0) {
             Bytes compacted = RevisionCodec.encode(new Revision(revision, 0));
-            small(Bucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
+            addToBucket(Bucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
         }
         for (MemberRecord member : members) {
             byte[] key = Bytes.utf8(Long.toHexString(member.id())).unsafeArray();
-            small(Bucket.MEMBERS, key, member.encode().unsafeArray());
+            addToBucket(Bucket.MEMBERS, key, member.encode().unsafeArray());
         }
         record(StoreFormat.META_KEY, StoreFormat.encode(new StoreFormat.Meta(index, term, liveBytes)));
         writer.end();
-        handOver(1);
+        flush(1);
         target.complete(index, term);
         progress.at(ReadProgress.Phase.COPYING, database.bytes(), database.bytes());
     }
@@ -84,12 +84,12 @@ final class SnapshotImport {
         return KEPT.contains(bucket) || bucket == Bucket.META && META_KEPT.contains(key);
     }
 
-    /** Never 0; the same for files that give the same data, whichever member they were taken from. */
+    /** A hash of the imported data, never 0. It does not depend on which member the snapshot was taken from. */
     long source() {
         return 1L << Integer.SIZE | content.getValue();
     }
 
-    /** Of the newest record. */
+    /** Revision of the newest record. */
     long revision() {
         return revision;
     }
@@ -109,11 +109,11 @@ final class SnapshotImport {
             revision = at.main();
             record(StoreFormat.revisionKey(at, tombstone), value);
         } catch (IllegalArgumentException e) {
-            throw new DamagedException(source + " is no snapshot of etcd's: bucket key: " + e.getMessage(), e);
+            throw new DamagedException(source + " is not an etcd snapshot: bucket key: " + e.getMessage(), e);
         }
     }
 
-    private void small(Bucket bucket, byte[] key, byte[] value) throws IOException {
+    private void addToBucket(Bucket bucket, byte[] key, byte[] value) throws IOException {
         try {
             if (bucket == Bucket.LEASE) {
                 Lease.decode(Bytes.wrap(value));
@@ -122,7 +122,7 @@ final class SnapshotImport {
             }
         } catch (IllegalArgumentException e) {
             throw new DamagedException(
-                    source + " is no snapshot of etcd's: bucket " + bucket.etcdName() + ": " + e.getMessage(), e);
+                    source + " is not an etcd snapshot: bucket " + bucket.etcdName() + ": " + e.getMessage(), e);
         }
         record(StoreFormat.bucketKey(bucket, key), value);
     }
@@ -136,11 +136,11 @@ final class SnapshotImport {
             content.update(value);
         }
         writer.record(key, value);
-        handOver(PIECE_BYTES);
+        flush(PIECE_BYTES);
     }
 
-    /** Hands pieces over while at least so much waits. */
-    private void handOver(int bytes) throws IOException {
+    /** Passes chunks to the target while at least {@code bytes} are buffered. */
+    private void flush(int bytes) throws IOException {
         while (writer.available() >= bytes) {
             Bytes piece = writer.take(PIECE_BYTES);
             if (piece == null) {

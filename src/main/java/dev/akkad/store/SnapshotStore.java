@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a restore takes from a snapshot file, read in place. Nothing can be written to it. */
+/** A read-only view, directly on a snapshot file, of the data that a restore would import. */
 final class SnapshotStore implements MachineStore {
     private final BoltFile database;
     private final boolean hasRevisions;
@@ -54,12 +54,12 @@ final class SnapshotStore implements MachineStore {
         if (!hasRevisions) {
             return;
         }
-        boolean[] goesOn = {true};
+        boolean[] more = {true};
         try {
             database.scan(Bucket.REVISIONS_NAME, (key, value) -> {
                 Revision at = RevisionCodec.decode(Bytes.wrap(key));
-                if (goesOn[0] && at.main() >= fromMain && at.main() < toMain) {
-                    goesOn[0] = visitor.visit(at, RevisionCodec.isTombstone(Bytes.wrap(key)), Bytes.wrap(value));
+                if (more[0] && at.main() >= fromMain && at.main() < toMain) {
+                    more[0] = visitor.visit(at, RevisionCodec.isTombstone(Bytes.wrap(key)), Bytes.wrap(value));
                 }
             });
         } catch (IOException e) {
@@ -118,6 +118,6 @@ final class SnapshotStore implements MachineStore {
     }
 
     private static UnsupportedOperationException scansOnly() {
-        return new UnsupportedOperationException("a snapshot file is only scanned");
+        return new UnsupportedOperationException("a snapshot file supports only scans");
     }
 }

@@ -5,11 +5,11 @@ import dev.akkad.mvcc.Revision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record on its way to disk: a put, or with no value the removal of a key. Compared by identity, because the same
- * key may be staged again before the first is durable.
+ * A record waiting to be written: a put, or a deletion if it has no value. Compared by identity, because the same key
+ * may be staged again before the first record is durable.
  */
 final class Staged {
-    /** What an object in the backlog costs beside its bytes, roughly. */
+    /** Approximate heap overhead of one staged record. */
     static final long OVERHEAD_BYTES = 96;
 
     private final byte[] key;

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Records between two applied indexes, in the order in which they were staged.
  *
- * @param number counts batches, to notice one out of order
+ * @param number sequence number, to detect a batch written out of order
  * @param bytes memory that the batch holds until it is durable
  * @param liveBytes change of the live bytes, without removals whose size only the disk knows
  */

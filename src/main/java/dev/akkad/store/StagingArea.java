@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where the writer gathers records until they are sealed; one thread. */
+/** Collects staged records until they are sealed. Used by one thread. */
 final class StagingArea {
-    /** One write becomes one table, and needs several times its size in free space: so a backlog is cut up. */
+    /** A backlog is split at this size: one write becomes one table, and needs several times its size in free space. */
     private static final long BATCH_BYTES = 4L << 20;
 
-    /** What was sealed at once. */
+    /** The batches sealed by one call. */
     record Run(List<StagedBatch> batches) implements CheckpointStore.Sealed {
         @Override
         public long appliedIndex() {

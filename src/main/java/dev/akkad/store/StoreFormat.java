@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the checkpoint lies in one LevelDB: the first byte of a key says what it is.
+ * The store's key layout in LevelDB. The first byte of a key gives its type.
  *
  * <ul>
  *   <li>{0} → meta {format 1, applied index 8, applied term 8, live bytes 8, CRC32C 4}
@@ -16,10 +16,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>{code of bucket, key} → value
  * </ul>
  *
- * Numbers are big-endian, so that key order is revision order.
+ * <p>Numbers are big-endian, so that key order is revision order.
  */
 public final class StoreFormat {
-    /** State of the checkpoint as a whole. @param liveBytes bytes of keys and values that are not deleted */
+    /**
+     * State of the store as a whole.
+     *
+     * @param liveBytes bytes of keys and values that are not deleted
+     */
     record Meta(long index, long term, long liveBytes) {
         static final Meta EMPTY = new Meta(0, 0, 0);
     }
@@ -87,7 +91,7 @@ public final class StoreFormat {
         throw new AssertionError("no bucket has code " + key[0]);
     }
 
-    /** On disk for ever: never renumber. */
+    /** Part of the disk format: never renumber. */
     private static byte code(Bucket bucket) {
         return switch (bucket) {
             case META -> 0x10;
@@ -110,7 +114,7 @@ public final class StoreFormat {
         return value;
     }
 
-    /** The meta record, or null when its bytes are not what was written. */
+    /** The meta record, or null if it is corrupt. */
     static @Nullable Meta decodeMeta(byte[] value) {
         if (value.length != META_BYTES || value[0] != FORMAT) {
             return null;

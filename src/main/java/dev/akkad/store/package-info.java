@@ -1,14 +1,21 @@
 /**
- * LevelDB behind the ports: the journal's records and the machine's checkpoint, and the data directory that holds both.
+ * A member's data directory: the Raft journal and the state machine's store, both in LevelDB, and snapshots of the
+ * store.
  *
- * <p>Start at {@link dev.akkad.store.DataDir}: it locks the directory, knows whose it is, and opens the two databases.
- * {@link dev.akkad.store.LevelJournal} is the truth: its records are chained, so damage is noticed and never becomes a
- * shorter journal. {@link dev.akkad.store.LevelStore} follows behind: every batch is one synced write with its applied
- * index, so what is on disk is an exact prefix of the log.
+ * <p>Start with {@link dev.akkad.store.DataDir}, which locks the directory and opens both databases; {@code
+ * DataDirLayout} lists the files. {@link dev.akkad.store.RestoreArea} builds a directory from a
+ * {@link dev.akkad.store.SnapshotFile}.
  *
- * <p>LevelDB itself is trusted with little. It replays a damaged log in silence ({@link dev.akkad.store.level.LevelFiles}
- * looks first), it dies when closed under an iterator ({@link dev.akkad.store.level.StoreHandle} counts references), and it
- * dies or spins on a full disk ({@link dev.akkad.store.level.SpaceGuard} stands in front of every write).
+ * <ul>
+ *   <li>The journal ({@link dev.akkad.store.LevelJournal}) is the source of truth. Damage is reported, and never yields
+ *       a shorter log.
+ *   <li>The store ({@link dev.akkad.store.LevelStore}) follows behind it, and on disk always reflects an exact prefix
+ *       of the log. The log must not be compacted past the store's durable index.
+ *   <li>Each installed snapshot gets its own directory, {@code store-N}. Installing and restoring take effect with one
+ *       rename, so a crash cannot leave them half done.
+ *   <li>Everything is verified before anything is written, so damaged files are left as they were found.
+ *   <li>The formats are released: every later version must read them.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.store;

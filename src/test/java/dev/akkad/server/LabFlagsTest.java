@@ -55,9 +55,9 @@ final class LabFlagsTest {
     @Test
     void anAddressThatOthersReachIsTakenWithAWarning() {
         assertThat(of(Map.of(), "--lab", "--listen-lab-url=http://0.0.0.0:7").warnings())
-                .anyMatch(warning -> warning.startsWith("--listen-lab-url: whoever reaches 0.0.0.0"));
+                .anyMatch(warning -> warning.startsWith("--listen-lab-url: anyone who can reach 0.0.0.0"));
         assertThat(of(Map.of("GOFAIL_HTTP", "0.0.0.0:7"), "--lab").warnings())
-                .anyMatch(warning -> warning.startsWith("GOFAIL_HTTP: whoever reaches 0.0.0.0"));
+                .anyMatch(warning -> warning.startsWith("GOFAIL_HTTP: anyone who can reach 0.0.0.0"));
     }
 
     @Test

@@ -75,7 +75,7 @@ final class SnapshotFileTest {
                     .isInstanceOf(DamagedException.class);
             assertThatThrownBy(() -> SnapshotFile.open(path))
                     .isInstanceOf(DamagedException.class)
-                    .hasMessageStartingWith(path + " is no intact snapshot: it ");
+                    .hasMessageStartingWith(path + " is not an intact snapshot: it ");
         }
         // Only a part of the hash is missing.
         Files.write(path, Arrays.copyOf(whole, whole.length - 1));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code --auth-token}, {@code --auth-token-ttl} and {@code --bcrypt-cost} ask for. */
+/** Reads {@code --auth-token}, {@code --auth-token-ttl} and {@code --bcrypt-cost}. */
 final class AuthFlags {
     private static final Duration JWT_TTL = Duration.ofMinutes(5);
     private static final Set<String> JWT_OPTIONS = Set.of("pub-key", "priv-key", "sign-method", "ttl");
@@ -25,7 +25,7 @@ final class AuthFlags {
 
     private AuthFlags() {}
 
-    /** @throws StartupException when tokens cannot be made as asked for */
+    /** @throws StartupException if the token options or key files are unusable */
     static AuthSettings read(FlagValues values, List<String> warnings) {
         long cost = values.number("bcrypt-cost");
         if (cost < COST_MIN || cost > COST_MAX) {
@@ -53,7 +53,8 @@ final class AuthFlags {
             int equals = parts[i].indexOf('=');
             String name = equals < 0 ? parts[i] : parts[i].substring(0, equals);
             if (equals < 0 || !JWT_OPTIONS.contains(name)) {
-                throw refused(spec, "'" + parts[i] + "' is no option (expected: sign-method, priv-key, pub-key, ttl)");
+                throw refused(
+                        spec, "'" + parts[i] + "' is not an option (expected: sign-method, priv-key, pub-key, ttl)");
             }
             if (options.put(name, parts[i].substring(equals + 1)) != null) {
                 throw refused(spec, name + " is given twice");

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The client port.
+ * Settings of the client port.
  *
  * @param listenUrls gRPC and HTTP; gRPC alone when there are httpUrls
  * @param httpUrls HTTP alone; usually none
@@ -32,8 +32,8 @@ public record ClientSettings(
         boolean reusePort) {
 
     /**
-     * @param minTime a client that pings more often is sent away with {@code too_many_pings}
-     * @param interval silence after which the client is pinged; 0 = never
+     * @param minTime a client that pings more often is disconnected with {@code too_many_pings}
+     * @param interval idle time after which the client is pinged; 0 = never
      * @param timeout wait for the answer to a ping before the connection is closed
      */
     public record Keepalive(Duration minTime, Duration interval, Duration timeout) {}

@@ -29,7 +29,10 @@ record ClusterDiscovery(FlagValues values, DiscoveryService service, String name
         return !values.given(flag).orElse("").isEmpty();
     }
 
-    /** As {@code --initial-cluster} has them. Who counts on the v2 service finds nobody, and founds nothing alone. */
+    /**
+     * Returns the members in the format of {@code --initial-cluster}. Empty for v2 discovery, which is unsupported: the
+     * start then fails instead of founding a cluster of one.
+     */
     String members() {
         if (isGiven("discovery-endpoints")) {
             if (!values.text("initial-cluster-state").equals("new")) {
@@ -42,7 +45,7 @@ record ClusterDiscovery(FlagValues values, DiscoveryService service, String name
         return isGiven("discovery-srv") ? inDns() : "";
     }
 
-    /** The others get numbers, until they publish their names. */
+    /** The other members are numbered until they publish their names. */
     private String inDns() {
         String suffix = isGiven("discovery-srv-name") ? "-" + values.text("discovery-srv-name") : "";
         String records =

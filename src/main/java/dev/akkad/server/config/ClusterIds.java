@@ -6,7 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The ids etcd derives from names and addresses, so that every member of a new cluster finds the same ones alone.
+ * The ids etcd derives from names and addresses, so that all members of a new cluster compute the same ones
+ * independently.
  *
  * <p>Unsigned 64-bit numbers kept in a {@code long}: the first eight bytes of a SHA-1, big endian; shown as lower-case
  * hexadecimal without padding. {@code default=http://localhost:2380} with token {@code etcd-cluster} is member

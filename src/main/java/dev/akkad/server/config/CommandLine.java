@@ -6,16 +6,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A command line read as Go's flag package reads it: {@code -flag} and {@code --flag}, {@code --flag value} and {@code
- * --flag=value}; a boolean only bare or with {@code =}.
+ * A command line read as Go's flag package reads it: {@code -flag} and {@code --flag}, {@code --flag value} and
+ * {@code --flag=value}; a boolean only bare or with {@code =}.
  *
- * @param values what it set
+ * @param values the flags that it sets
  * @param variables names of the environment variables that the flags stand for, in every spelling that was used
- * @param help whether it asks for help, which ends the reading
+ * @param help whether it asks for help, which ends parsing
  */
 public record CommandLine(FlagValues values, SortedSet<String> variables, boolean help) {
 
-    /** @throws StartupException for what Go's flag package refuses, and for a stray word */
+    /** @throws StartupException for what Go's flag package refuses, and for a positional argument */
     public static CommandLine parse(List<String> arguments) {
         FlagValues values = new FlagValues();
         SortedSet<String> variables = new TreeSet<>();

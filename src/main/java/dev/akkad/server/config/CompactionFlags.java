@@ -14,7 +14,7 @@ final class CompactionFlags {
 
     /**
      * @param mode periodic or revision
-     * @param retention a Go duration or a plain number: hours when periodic, revisions otherwise; 0 or empty = off
+     * @param retention a Go duration, or a number of hours (periodic) or revisions (revision); 0 or empty = off
      * @throws IllegalArgumentException with etcd's text
      */
     static AutoCompaction parse(String mode, String retention) {

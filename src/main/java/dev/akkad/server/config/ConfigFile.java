@@ -29,10 +29,10 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * etcd's configuration file, YAML or JSON: keys are names of flags in any case, TLS is nested, durations are
- * nanoseconds. It replaces every other flag and variable. An unknown key is worth a warning.
+ * nanoseconds. It replaces every other flag and variable. An unknown key causes a warning.
  */
 final class ConfigFile {
-    /** Keys that hold settings of their own, and what their keys begin with as flags. */
+    /** The nested sections, each with the prefix that turns its keys into flag names. */
     private static final Map<String, String> PREFIX_BY_SECTION = Map.of(
             "client-transport-security",
             "",
@@ -49,7 +49,7 @@ final class ConfigFile {
             "discovery-config.client.auth",
             "discovery-");
 
-    /** Keys of the sections that are spelled otherwise as flags. */
+    /** Keys whose flag has a different name. */
     private static final Map<String, String> FLAG_BY_KEY = Map.of(
             "allowed-cn", "client-cert-allowed-cn",
             "allowed-hostname", "client-cert-allowed-hostname",
@@ -115,7 +115,7 @@ final class ConfigFile {
         }
     }
 
-    /** What a key of a section is called on the command line. */
+    /** The flag that corresponds to a key of a section. */
     static String flagName(String section, String key) {
         String name = PREFIX_BY_SECTION.getOrDefault(section, "") + key;
         return FLAG_BY_KEY.getOrDefault(name, name);

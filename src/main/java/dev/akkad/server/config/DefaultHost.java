@@ -8,16 +8,16 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Addresses that need a look at this machine's network. */
+/** Address checks that depend on this machine's network. */
 final class DefaultHost {
-    /** Any public address will do: connecting a datagram socket sends nothing, it only picks the way out. */
-    private static final InetSocketAddress ELSEWHERE = new InetSocketAddress("192.0.2.1", 9);
+    /** Any public address will do: connecting a datagram socket sends nothing, it only selects a route. */
+    private static final InetSocketAddress PUBLIC_ADDRESS = new InetSocketAddress("192.0.2.1", 9);
 
     private DefaultHost() {}
 
     /**
-     * What to advertise: {@code localhost} says nothing to others when the member listens on every address, so the
-     * address of the default route takes its place, with the port listened on.
+     * Returns the URLs to advertise. If the member listens on 0.0.0.0 and the flag has its default, {@code localhost}
+     * is useless to other hosts and is replaced by the address of the default route, with the listening port.
      */
     static List<EtcdUrl> replace(List<EtcdUrl> advertised, List<EtcdUrl> listened, String flagName) {
         boolean isDefault =
@@ -51,7 +51,7 @@ final class DefaultHost {
 
     private static String outwardHost(String fallback) {
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(ELSEWHERE);
+            socket.connect(PUBLIC_ADDRESS);
             InetAddress local = socket.getLocalAddress();
             return local.isAnyLocalAddress() || local.isLoopbackAddress() ? fallback : local.getHostAddress();
         } catch (IOException | RuntimeException e) {

@@ -2,7 +2,10 @@ package dev.akkad.server.config;
 
 import java.util.function.UnaryOperator;
 
-/** etcd's v3 discovery: a running cluster at which the members of a new one meet. The client lives a floor above. */
+/**
+ * etcd's v3 discovery, in which the members of a new cluster register with a running one. {@code Main} supplies the
+ * implementation, because it uses the client in {@code ctl}.
+ */
 @FunctionalInterface
 public interface DiscoveryService {
     DiscoveryService NONE = (flags, memberId, entry) -> {
@@ -12,9 +15,9 @@ public interface DiscoveryService {
     /**
      * Registers, and waits until the cluster is full.
      *
-     * @param flags the value of each {@code --discovery-} flag by the rest of its name
+     * @param flags the value of each {@code --discovery-} flag by its name without that prefix
      * @param entry {@code name=url} of this member
-     * @return those of all members, between commas
+     * @return the entries of all members, comma-separated
      */
     String join(UnaryOperator<String> flags, long memberId, String entry);
 }

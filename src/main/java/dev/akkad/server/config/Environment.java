@@ -7,7 +7,8 @@ import java.util.TreeMap;
 /**
  * The {@code ETCD_*} variables: {@code ETCD_LISTEN_CLIENT_URLS} stands for {@code --listen-client-urls}.
  *
- * <p>An empty variable is none. A variable and its flag together are refused, an unknown one is worth a warning only.
+ * <p>An empty variable counts as unset. Setting both a variable and its flag is an error; an unknown variable only
+ * causes a warning.
  */
 final class Environment {
     private Environment() {}

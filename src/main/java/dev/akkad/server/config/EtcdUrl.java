@@ -49,7 +49,7 @@ public record EtcdUrl(String scheme, String host, int port) implements Comparabl
         return new EtcdUrl(scheme, host, Integer.parseInt(matcher.group(3)));
     }
 
-    /** A comma list, sorted and without doubles, as etcd keeps it; empty for an empty text. */
+    /** Parses a comma-separated list, sorted and without duplicates as in etcd; empty for blank text. */
     public static List<EtcdUrl> parseList(String text) {
         if (text.isBlank()) {
             return List.of();

@@ -1,6 +1,9 @@
 package dev.akkad.server.config;
 
-/** How the process ends: 0 to 2 as etcd does, the rest ours, named after {@code sysexits.h}. */
+/**
+ * The process's exit codes: 0 to 2 as in etcd, the rest from {@code sysexits.h}. The systemd unit restarts after every
+ * failure except 2.
+ */
 public final class ExitCode {
     /** Asked to stop, or removed from the cluster for good. */
     public static final int STOPPED = 0;
@@ -8,14 +11,14 @@ public final class ExitCode {
     public static final int STARTUP = 1;
     /** The command line cannot be parsed, or the settings can never work. */
     public static final int FLAGS = 2;
-    /** A broken invariant or any failure nobody caught: state that may be wrong is never served. */
+    /** A broken invariant or an uncaught exception: state that may be wrong is never served. */
     public static final int INTERNAL = 70;
-    /** The actor system ended though nobody asked it to. */
+    /** The actor system ended unexpectedly. */
     public static final int TERMINATED = 71;
     /** The disk refused a write, or its content is damaged. */
     public static final int DISK = 74;
 
-    /** An actor failed again and again. */
+    /** An actor failed too often to be restarted again. */
     public static final int FAILING = 75;
 
     private ExitCode() {}

@@ -9,7 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** etcd's switches for features that are not settled yet; beta ones are on unless switched off. */
+/** etcd's feature gates; beta gates are on by default. */
 public enum FeatureGate {
     STOP_GRPC_SERVICE_ON_DEFRAG("StopGRPCServiceOnDefrag", ALPHA),
     INITIAL_CORRUPT_CHECK("InitialCorruptCheck", ALPHA),
@@ -21,7 +21,7 @@ public enum FeatureGate {
     FAST_LEASE_KEEP_ALIVE("FastLeaseKeepAlive", BETA),
     PRIORITY_REQUEST("PriorityRequest", ALPHA);
 
-    /** How settled a feature is. */
+    /** The maturity of a feature. */
     public enum Stage {
         ALPHA,
         BETA
@@ -43,7 +43,7 @@ public enum FeatureGate {
         return stage;
     }
 
-    /** Whether anything here depends on it; the others are accepted as etcd's names. */
+    /** Whether akkad implements the gate; the others are only accepted. */
     boolean hasEffect() {
         return this == INITIAL_CORRUPT_CHECK
                 || this == COMPACT_HASH_CHECK
@@ -54,8 +54,8 @@ public enum FeatureGate {
     /**
      * Every gate with its setting after {@code Name=true,Name2=false}; AllAlpha and AllBeta set those not named.
      *
-     * @throws IllegalArgumentException for an unknown gate, a value that is no boolean, or persisted checkpoints of
-     *     leases without checkpoints
+     * @throws IllegalArgumentException for an unknown gate, a value that is not a boolean, or LeaseCheckpointPersist
+     *     without LeaseCheckpoint
      */
     static Map<FeatureGate, Boolean> parse(String assignments) {
         Map<FeatureGate, Boolean> named = new EnumMap<>(FeatureGate.class);

@@ -6,21 +6,21 @@ import java.util.Locale;
  * One flag of etcd.
  *
  * @param name without dashes, as etcd 3.6 spells it
- * @param fallback value when nothing sets it, as the command line would
- * @param support what becomes of a value
+ * @param fallback default value, in command-line syntax
+ * @param support whether the flag has an effect
  * @param experimental whether the spelling with {@code experimental-} in front is accepted too
  * @param gate feature gate that the flag sets; empty = none
  * @param usage one line for the help text
  */
 record Flag(
         String name, FlagKind kind, String fallback, Support support, boolean experimental, String gate, String usage) {
-    /** What becomes of a value. */
+    /** How akkad treats a flag. */
     enum Support {
-        /** It has its effect. */
+        /** Implemented. */
         HONOURED,
         /** Accepted, so that a command line made for etcd works; a warning says that it has no effect. */
         IGNORED,
-        /** A flag of etcd 2, accepted without a word. */
+        /** A flag of etcd 2, accepted without a warning. */
         FORGOTTEN
     }
 

@@ -5,7 +5,7 @@ import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoParse;
 import java.util.function.Function;
 
-/** What values a flag takes; {@link #checked} refuses the others with Go's words. */
+/** What values a flag takes; {@link #checked} refuses others with Go's error text. */
 enum FlagKind {
     TEXT,
     BOOL,
@@ -19,7 +19,7 @@ enum FlagKind {
     private static final String OUT_OF_RANGE = "value out of range";
 
     /**
-     * The value as it is kept: a number in decimal.
+     * Validates a value and returns its normalized form; numbers become decimal.
      *
      * @throws IllegalArgumentException saying what is wrong with it
      */

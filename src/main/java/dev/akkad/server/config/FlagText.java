@@ -7,12 +7,12 @@ import java.util.List;
  * A flag of a member, for programs that describe or complete command lines.
  *
  * @param name without dashes
- * @param isSwitch whether it stands alone
- * @param fallback what holds without it
+ * @param isSwitch whether it takes no value
+ * @param fallback its default value
  * @param usage one line
  */
 public record FlagText(String name, boolean isSwitch, String fallback, String usage) {
-    /** All that a member accepts, in the order of the help text. */
+    /** All documented flags, in the order of the help text. */
     public static List<FlagText> all() {
         return Flags.sections().stream()
                 .flatMap(section -> section.flags().stream())

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What command line, environment or configuration file set, in one place, already checked one by one. */
+/** The values from the command line, environment or configuration file, each validated on its own. */
 public final class FlagValues {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,19}(?:\\.\\d{1,9})?) ?([kmgt])(i?)b?");
 
@@ -31,7 +31,7 @@ public final class FlagValues {
         }
     }
 
-    /** {@code 2GB} counts in thousands, {@code 2GiB} in 1,024s. */
+    /** Expands a size suffix: {@code 2GB} uses powers of 1000, {@code 2GiB} powers of 1024. */
     private static String bytes(String value) {
         Matcher size = SIZE.matcher(value.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
@@ -42,7 +42,7 @@ public final class FlagValues {
         return new BigDecimal(size.group(1)).multiply(unit).toBigInteger().toString();
     }
 
-    /** Without blanks, empty parts and repetitions. */
+    /** A comma-separated value, without blanks, empty items and duplicates. */
     List<String> list(String name) {
         return Arrays.stream(text(name).split(",", -1))
                 .map(String::strip)
@@ -57,7 +57,7 @@ public final class FlagValues {
         return text(name).isEmpty() ? null : TypedPaths.of(text(name));
     }
 
-    /** Every flag that has an effect, for the log; no password. */
+    /** Every implemented flag with its value, for the startup log; credentials are left out. */
     SortedMap<String, Object> shown() {
         SortedMap<String, Object> shown = new TreeMap<>();
         Flags.sections().stream()

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Every flag of etcd 3.4 to 3.7 and those that are ours alone, in the order of the help text. */
+/** Every flag of etcd 3.4 to 3.7 and akkad's own, in the order of the help text. */
 final class Flags {
     static final String CONFIG_FILE = "config-file";
 
@@ -61,11 +61,15 @@ final class Flags {
         return List.of(
                 honoured("name", TEXT, "default", "Name of this member."),
                 honoured("data-dir", TEXT, "", "Where the member keeps its data; ${name}.etcd if empty."),
-                honoured("wal-dir", TEXT, "", "Where the journal lies, if not in the data directory."),
-                honoured("snapshot-count", INT, "10000", "Log entries after which the log is cut."),
-                honoured("snapshot-catchup-entries", INT, "5000", "Log entries kept for slow followers after a cut.")
+                honoured("wal-dir", TEXT, "", "Directory for the Raft journal, if not the data directory."),
+                honoured("snapshot-count", INT, "10000", "Log entries after which the log is compacted."),
+                honoured(
+                                "snapshot-catchup-entries",
+                                INT,
+                                "5000",
+                                "Log entries kept for slow followers after a compaction.")
                         .orExperimental(),
-                honoured("keep-log", BOOL, "false", "Keep on disk what is cut off, for akkadutl log dump."),
+                honoured("keep-log", BOOL, "false", "Keep compacted log entries on disk, for akkadutl log dump."),
                 honoured("heartbeat-interval", UINT, "100", "Milliseconds between two heartbeats of a leader."),
                 honoured("election-timeout", UINT, "1000", "Milliseconds without a leader before an election."),
                 ignored(
@@ -75,11 +79,15 @@ final class Flags {
                         "Members always wait a whole election time-out."),
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
                 honoured("listen-client-urls", URLS, "http://localhost:2379", "Where to listen for clients."),
-                honoured("listen-client-http-urls", URLS, "", "Serve HTTP and JSON here, and only gRPC there."),
+                honoured(
+                        "listen-client-http-urls",
+                        URLS,
+                        "",
+                        "Serve HTTP and JSON here; --listen-client-urls then serves only gRPC."),
                 ignored("max-snapshots", UINT, "5", "There are no snapshot files."),
                 ignored("max-wals", UINT, "5", "There are no log files to keep."),
                 ignored("memory-mlock", BOOL, "false", "Memory is not locked.").orExperimental(),
-                honoured("quota-backend-bytes", INT, "0", "Space alarm above so many bytes; 0 = 2 GiB, < 0 = never."),
+                honoured("quota-backend-bytes", INT, "0", "Raise NOSPACE above this size; 0 = 2 GiB, < 0 = never."),
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")
                         .orExperimental(),
                 ignored("backend-batch-interval", DURATION, "0s", "Every batch is written at once."),
@@ -87,12 +95,19 @@ final class Flags {
                 honoured("max-txn-ops", UINT, "128", "Operations allowed in one transaction."),
                 honoured("max-request-bytes", UINT, "1572864", "Bytes allowed in one request."),
                 honoured("max-concurrent-streams", UINT, "4294967295", "Streams allowed on one connection."),
-                honoured("grpc-keepalive-min-time", DURATION, "5s", "A client pinging faster is sent away."),
+                honoured("grpc-keepalive-min-time", DURATION, "5s", "Disconnect a client that pings more often."),
                 honoured(
-                        "grpc-keepalive-interval", DURATION, "2h", "A client silent for so long is pinged; 0 = never."),
-                honoured("grpc-keepalive-timeout", DURATION, "20s", "Wait for the answer before it is given up."),
+                        "grpc-keepalive-interval",
+                        DURATION,
+                        "2h",
+                        "Ping a client that is idle for this long; 0 = never."),
+                honoured(
+                        "grpc-keepalive-timeout",
+                        DURATION,
+                        "20s",
+                        "Disconnect a client that does not answer a ping in time."),
                 honoured("socket-reuse-port", BOOL, "false", "Let other processes listen on the client ports too."),
-                honoured("socket-reuse-address", BOOL, "false", "Addresses in TIME_WAIT are reused in any case."),
+                honoured("socket-reuse-address", BOOL, "false", "Addresses in TIME_WAIT are always reused."),
                 honoured("enable-grpc-gateway", BOOL, "true", "Serve the API as JSON under /v3/ too."),
                 ignored("raft-read-timeout", DURATION, "5s", "Members find dead connections by heartbeats."),
                 ignored("raft-write-timeout", DURATION, "5s", "Members find dead connections by heartbeats."),
@@ -101,35 +116,49 @@ final class Flags {
 
     private static List<Flag> clustering() {
         return List.of(
-                honoured("initial-advertise-peer-urls", URLS, "http://localhost:2380", "Where other members reach it."),
-                honoured("initial-cluster", TEXT, "default=http://localhost:2380", "name=url of every first member."),
+                honoured(
+                        "initial-advertise-peer-urls",
+                        URLS,
+                        "http://localhost:2380",
+                        "Where other members reach this member."),
+                honoured(
+                        "initial-cluster", TEXT, "default=http://localhost:2380", "name=url of every founding member."),
                 honoured("initial-cluster-state", CLUSTER_STATE, "new", "new: form a cluster; existing: join one."),
-                honoured("initial-cluster-token", TEXT, "etcd-cluster", "Tells clusters apart; goes into their ids."),
+                honoured(
+                        "initial-cluster-token",
+                        TEXT,
+                        "etcd-cluster",
+                        "Distinguishes clusters; hashed into their ids."),
                 honoured("advertise-client-urls", URLS, "http://localhost:2379", "Where clients reach this member."),
-                honoured("discovery-srv", TEXT, "", "Domain whose SRV records name the first members."),
+                honoured("discovery-srv", TEXT, "", "Domain whose SRV records name the founding members."),
                 honoured("discovery-srv-name", TEXT, "", "Suffix of the names of those records."),
                 honoured("discovery-token", TEXT, "", "Name of the new cluster at a discovery service."),
-                honoured("discovery-endpoints", TEXT, "", "Where that service is, comma separated."),
-                honoured("discovery-dial-timeout", DURATION, "2s", "Wait for a connection to it."),
-                honoured("discovery-request-timeout", DURATION, "5s", "Wait for an answer from it."),
-                honoured("discovery-keepalive-time", DURATION, "2s", "Silence after which it is pinged."),
-                honoured("discovery-keepalive-timeout", DURATION, "6s", "Wait for the answer to a ping."),
-                honoured("discovery-insecure-transport", BOOL, "true", "Speak to it without TLS."),
-                honoured("discovery-insecure-skip-tls-verify", BOOL, "false", "Take any certificate from it."),
-                honoured("discovery-cert", TEXT, "", "Certificate shown to it, PEM."),
+                honoured("discovery-endpoints", TEXT, "", "Endpoints of the discovery service, comma separated."),
+                honoured("discovery-dial-timeout", DURATION, "2s", "Timeout for connecting to the discovery service."),
+                honoured(
+                        "discovery-request-timeout", DURATION, "5s", "Timeout for a request to the discovery service."),
+                honoured(
+                        "discovery-keepalive-time",
+                        DURATION,
+                        "2s",
+                        "Idle time after which the discovery service is pinged."),
+                honoured("discovery-keepalive-timeout", DURATION, "6s", "Timeout for that ping."),
+                honoured("discovery-insecure-transport", BOOL, "true", "Connect to the discovery service without TLS."),
+                honoured(
+                        "discovery-insecure-skip-tls-verify",
+                        BOOL,
+                        "false",
+                        "Do not verify the discovery service's certificate."),
+                honoured("discovery-cert", TEXT, "", "Client certificate for the discovery service, PEM."),
                 honoured("discovery-key", TEXT, "", "Key of that certificate."),
-                honoured("discovery-cacert", TEXT, "", "Authority that signs its certificate, PEM."),
-                honoured("discovery-user", TEXT, "", "User to log in there as."),
+                honoured("discovery-cacert", TEXT, "", "CA of the discovery service's certificate, PEM."),
+                honoured("discovery-user", TEXT, "", "User name for the discovery service."),
                 honoured("discovery-password", TEXT, "", "Password of that user."),
                 ignored("discovery", TEXT, "", "There is no v2 discovery."),
                 ignored("discovery-proxy", TEXT, "", "There is no v2 discovery."),
                 ignored("discovery-fallback", TEXT, "proxy", "There is no v2 discovery."),
-                honoured(
-                        "strict-reconfig-check",
-                        BOOL,
-                        "true",
-                        "Refuse changes of the membership that risk the quorum."),
-                honoured("pre-vote", BOOL, "true", "Ask the others before beginning an election."),
+                honoured("strict-reconfig-check", BOOL, "true", "Refuse membership changes that risk the quorum."),
+                honoured("pre-vote", BOOL, "true", "Run a pre-vote before each election."),
                 honoured("auto-compaction-mode", TEXT, "periodic", "periodic or revision."),
                 honoured("auto-compaction-retention", TEXT, "0", "30m, 1 (hour), or revisions to keep; 0 = off."),
                 ignored("v2-deprecation", TEXT, "not-yet", "There is no v2 store."));
@@ -139,9 +168,9 @@ final class Flags {
         return List.of(
                 honoured("cert-file", TEXT, "", "Certificate for clients, PEM."),
                 honoured("key-file", TEXT, "", "Key of the certificate for clients, PEM."),
-                honoured("client-cert-auth", BOOL, "false", "Ask clients for certificates."),
-                honoured("trusted-ca-file", TEXT, "", "Authority that signs clients' certificates, PEM."),
-                honoured("auto-tls", BOOL, "false", "Make a certificate for clients."),
+                honoured("client-cert-auth", BOOL, "false", "Require client certificates."),
+                honoured("trusted-ca-file", TEXT, "", "CA of the clients' certificates, PEM."),
+                honoured("auto-tls", BOOL, "false", "Generate a self-signed certificate for the client port."),
                 honoured("client-cert-file", TEXT, "", "Read and checked; no connection needs it."),
                 honoured("client-key-file", TEXT, "", "Key of that certificate."),
                 honoured("client-crl-file", TEXT, "", "Revoked certificates of clients, PEM or DER."),
@@ -150,13 +179,13 @@ final class Flags {
                         "client-cert-allowed-cn",
                         TEXT,
                         "",
-                        "Common names allowed there; etcd has it in the file only."),
+                        "Common names allowed in clients' certificates; etcd has this only in its configuration file."),
                 honoured("peer-cert-file", TEXT, "", "Certificate for other members, PEM."),
                 honoured("peer-key-file", TEXT, "", "Key of the certificate for other members, PEM."),
-                honoured("peer-client-cert-auth", BOOL, "false", "Ask other members for certificates."),
-                honoured("peer-trusted-ca-file", TEXT, "", "Authority that signs members' certificates, PEM."),
-                honoured("peer-auto-tls", BOOL, "false", "Make a certificate for other members."),
-                honoured("peer-client-cert-file", TEXT, "", "Certificate this member shows where it connects."),
+                honoured("peer-client-cert-auth", BOOL, "false", "Require certificates from other members."),
+                honoured("peer-trusted-ca-file", TEXT, "", "CA of the members' certificates, PEM."),
+                honoured("peer-auto-tls", BOOL, "false", "Generate a self-signed certificate for the peer port."),
+                honoured("peer-client-cert-file", TEXT, "", "Certificate for outgoing peer connections."),
                 honoured("peer-client-key-file", TEXT, "", "Key of that certificate."),
                 honoured("peer-cert-allowed-cn", TEXT, "", "Common names allowed in members' certificates."),
                 honoured("peer-cert-allowed-hostname", TEXT, "", "Host names allowed in members' certificates."),
@@ -165,9 +194,9 @@ final class Flags {
                                 "peer-skip-client-san-verification",
                                 BOOL,
                                 "false",
-                                "Members' addresses are not compared in any case.")
+                                "A connecting member's address is never compared with its certificate.")
                         .orExperimental(),
-                honoured("self-signed-cert-validity", UINT, "1", "Years that a certificate made here is valid."),
+                honoured("self-signed-cert-validity", UINT, "1", "Years that a self-signed certificate is valid."),
                 honoured("cipher-suites", TEXT, "", "Cipher suites of TLS 1.2, comma separated."),
                 honoured("tls-min-version", TEXT, "TLS1.2", "Oldest TLS: TLS1.2 or TLS1.3."),
                 honoured("tls-max-version", TEXT, "", "Newest TLS: TLS1.2 or TLS1.3."),
@@ -213,41 +242,53 @@ final class Flags {
                         "default (stderr), stdout, stderr, systemd/journal, or files, comma separated."),
                 honoured("log-level", TEXT, "info", "debug, info, warn, error, panic or fatal."),
                 honoured("log-format", TEXT, "json", "json or console."),
-                honoured("enable-log-rotation", BOOL, "false", "Put a log file aside when it is long."),
+                honoured("enable-log-rotation", BOOL, "false", "Rotate the log file."),
                 honoured(
                         "log-rotation-config-json",
                         TEXT,
                         LogRotation.DEFAULT_JSON,
-                        "How long (maxsize, MB), how many (maxbackups), how old (maxage, days)."),
+                        "How large (maxsize, MB), how many (maxbackups), how old (maxage, days)."),
                 ignored("log-package-levels", TEXT, "", "There is one level for all."),
                 ignored("debug", BOOL, "false", "Use --log-level=debug."),
-                honoured("warning-apply-duration", DURATION, "100ms", "Applying that takes longer is told of.")
+                honoured("warning-apply-duration", DURATION, "100ms", "Warn when an apply takes longer.")
                         .orExperimental(),
-                honoured("warning-unary-request-duration", DURATION, "300ms", "Calls that take longer are told of.")
+                honoured("warning-unary-request-duration", DURATION, "300ms", "Warn when a unary call takes longer.")
                         .orExperimental());
     }
 
     private static List<Flag> features() {
         return List.of(
-                honoured("watch-progress-notify-interval", DURATION, "10m", "Between two progress messages of a watch.")
+                honoured(
+                                "watch-progress-notify-interval",
+                                DURATION,
+                                "10m",
+                                "Interval of a watch's progress notifications.")
                         .orExperimental(),
-                honoured("corrupt-check-time", DURATION, "0s", "Between two comparisons of all members; 0 = never.")
+                honoured("corrupt-check-time", DURATION, "0s", "Interval of the corruption check; 0 = never.")
                         .orExperimental(),
                 honoured(
                                 "compact-hash-check-time",
                                 DURATION,
                                 "1m",
-                                "The same by compactions, if CompactHashCheck is on.")
+                                "Interval of the check of compaction hashes, if CompactHashCheck is on.")
                         .orExperimental(),
-                honoured("compaction-batch-limit", INT, "1000", "Revisions that a compaction removes in one go.")
+                honoured("compaction-batch-limit", INT, "1000", "Revisions that a compaction removes per batch.")
                         .orExperimental(),
-                honoured("compaction-sleep-interval", DURATION, "0s", "Pause of a compaction in between; 0 = 10ms.")
+                honoured("compaction-sleep-interval", DURATION, "0s", "Pause between those batches; 0 = 10ms.")
                         .orExperimental(),
-                honoured("bootstrap-defrag-threshold-megabytes", UINT, "0", "Defragment at start if it frees so many.")
+                honoured(
+                                "bootstrap-defrag-threshold-megabytes",
+                                UINT,
+                                "0",
+                                "Defragment at start if that frees this much.")
                         .orExperimental(),
-                honoured("max-learners", INT, "1", "Learners that may be members at a time.")
+                honoured("max-learners", INT, "1", "Maximum number of learners.")
                         .orExperimental(),
-                ignored("downgrade-check-time", DURATION, "5s", "There is no downgrade.")
+                ignored(
+                                "downgrade-check-time",
+                                DURATION,
+                                "5s",
+                                "Downgrade requests are served, but not polled for completion.")
                         .orExperimental());
     }
 
@@ -257,10 +298,10 @@ final class Flags {
                         "force-new-cluster",
                         BOOL,
                         "false",
-                        "Go on alone with the data that is there; removes all others."),
-                honoured("unsafe-no-fsync", BOOL, "false", "Never wait for the disk: loses data with the power."),
+                        "Continue as a cluster of one with the existing data; removes all other members."),
+                honoured("unsafe-no-fsync", BOOL, "false", "Never fsync: a power loss loses data."),
                 honoured(LabFlags.LAB, BOOL, "false", "For tests only: let akkad lab and gofail inject faults."),
-                honoured(LabFlags.LISTEN, URLS, "http://127.0.0.1:0", "Where faults are asked for; 0 = a free port."));
+                honoured(LabFlags.LISTEN, URLS, "http://127.0.0.1:0", "Where the lab listens; port 0 = a free port."));
     }
 
     private static List<Flag> hidden() {

@@ -5,8 +5,8 @@ import dev.akkad.server.config.Flag.Support;
 /**
  * The text of {@code --help}, made from the table of flags.
  *
- * <p>The launcher prints the copy {@code help.txt} among the resources, which a test holds equal; after a change of the
- * flags it is written anew with {@code java -cp target/classes:target/lib/* dev.akkad.Main --help}.
+ * <p>{@code bin/akkad} prints the copy in {@code help.txt}, so that help needs no JVM. A test keeps the two equal;
+ * after changing a flag, regenerate the copy with {@code java -cp target/classes:target/lib/* dev.akkad.Main --help}.
  */
 public final class Help {
     private static final String HEAD = """

@@ -10,13 +10,13 @@ import java.util.TreeMap;
 /**
  * The members a new cluster starts with: {@code n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380}.
  *
- * <p>{@code member add} names the members of a running cluster so. Who was added and has not started yet has no name
- * there: {@code =http://10.0.0.3:2380}.
+ * <p>{@code member add} prints a running cluster in the same format. A member that was added but has not started yet
+ * has no name: {@code =http://10.0.0.3:2380}.
  *
  * @param peerUrlsByName sorted by name; a name given several times has several URLs
  */
 public record InitialCluster(SortedMap<String, List<EtcdUrl>> peerUrlsByName) {
-    /** Under which the URLs of all members without a name are. */
+    /** The key for the URLs of all unnamed members. */
     public static final String UNNAMED = "";
 
     public InitialCluster {
@@ -55,7 +55,7 @@ public record InitialCluster(SortedMap<String, List<EtcdUrl>> peerUrlsByName) {
         return peerUrlsByName.size() + Math.max(0, unnamed().size() - 1);
     }
 
-    /** Every peer URL of every member, doubles kept. */
+    /** Every peer URL of every member, including duplicates. */
     public List<EtcdUrl> peerUrls() {
         List<EtcdUrl> all = new ArrayList<>();
         peerUrlsByName.values().forEach(all::addAll);

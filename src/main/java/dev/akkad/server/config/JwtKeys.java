@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keys for signing tokens, from the files that {@code --auth-token} names: PEM, or the bytes of a shared secret. */
 final class JwtKeys {
-    /** Bits of the curve that each method prescribes. */
+    /** The curve size that each method requires. */
     private static final Map<String, Integer> CURVE_BITS = Map.of("ES256", 256, "ES384", 384, "ES512", 521);
 
     private static final String NO_SECRET = "sign-method %s needs a secret: priv-key=FILE";

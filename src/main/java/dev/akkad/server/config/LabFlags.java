@@ -8,10 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code --lab} asks for: only a command line can, no variable and no file.
+ * The settings of {@code --lab}, which only the command line can turn on, not a variable or a file.
  *
- * @param listenUrl where faults are asked for; port 0 = any that is free
- * @param gofailHttp {@code GOFAIL_HTTP}, host:port where gofail's protocol alone is spoken; empty = nowhere
+ * @param listenUrl where the lab's API listens; port 0 = any free port
+ * @param gofailHttp {@code GOFAIL_HTTP}, host:port that serves only gofail's protocol; empty = none
  * @param failpoints {@code GOFAIL_FAILPOINTS}, {@code name=terms;name=terms}
  */
 public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) {
@@ -51,8 +51,8 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
 
     private static void warnIfReachable(String where, InetSocketAddress address, List<String> warnings) {
         if (!address.getAddress().isLoopbackAddress()) {
-            warnings.add(where + ": whoever reaches " + address.getAddress().getHostAddress()
-                    + " can crash this member; nobody is asked for a password");
+            warnings.add(where + ": anyone who can reach "
+                    + address.getAddress().getHostAddress() + " can crash this member; there is no authentication");
         }
     }
 
@@ -60,7 +60,7 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
         return resolved("--listen-lab-url", listenUrl.host(), listenUrl.port());
     }
 
-    /** Null = nowhere. */
+    /** Null if {@code GOFAIL_HTTP} is not set. */
     public @Nullable InetSocketAddress gofailAddress() {
         if (gofailHttp.isEmpty()) {
             return null;
@@ -76,7 +76,7 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
 
     private static InetSocketAddress resolved(String where, String host, int port) {
         try {
-            // Without a host, Go would listen everywhere: not for this.
+            // Without a host Go would listen on all interfaces; that is too dangerous for fault injection.
             InetAddress address = host.isEmpty() ? InetAddress.getLoopbackAddress() : InetAddress.getByName(host);
             return new InetSocketAddress(address, port);
         } catch (UnknownHostException e) {

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * When a log file gives way to a new one, and what becomes of the old ones: {@code --log-rotation-config-json}.
+ * When the log file is rotated, and what happens to the backups: {@code --log-rotation-config-json}.
  *
- * @param maxBytes a file that would grow longer is put aside
- * @param maxAgeDays files put aside longer ago are removed; 0 = never
- * @param maxBackups files put aside that are kept at most; 0 = all
- * @param localTime whether their names tell local time, not UTC
+ * @param maxBytes a file that would grow longer is rotated
+ * @param maxAgeDays older backups are deleted; 0 = never
+ * @param maxBackups number of backups to keep; 0 = all
+ * @param localTime whether their names use local time, not UTC
  * @param compress whether they are compressed with gzip
  */
 public record LogRotation(long maxBytes, int maxAgeDays, int maxBackups, boolean localTime, boolean compress) {
@@ -61,7 +61,7 @@ public record LogRotation(long maxBytes, int maxAgeDays, int maxBackups, boolean
             case "maxbackups" -> new LogRotation(maxBytes, maxAgeDays, number(key, value), localTime, compress);
             case "localtime" -> new LogRotation(maxBytes, maxAgeDays, maxBackups, bool(key, value), compress);
             case "compress" -> new LogRotation(maxBytes, maxAgeDays, maxBackups, localTime, bool(key, value));
-            default -> this; // as Go does with what a struct has no field for
+            default -> this; // Go ignores unknown fields too
         };
     }
 

@@ -3,18 +3,18 @@ package dev.akkad.server.config;
 import java.util.List;
 
 /**
- * How the member meets the others.
+ * Settings for peer traffic and bootstrapping.
  *
  * @param listenUrl bind address of the peer port
  * @param advertiseUrl canonical address, as written in the initial cluster
- * @param initialCluster first members of a new cluster, this one among them; of an existing one, those to ask
+ * @param initialCluster the founding members, including this one; when joining, the members to ask
  * @param existing whether a member without data joins a running cluster instead of forming one
- * @param token goes into the ids of a new cluster
+ * @param token hashed into the ids of a new cluster
  */
 public record PeerSettings(
         EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster initialCluster, boolean existing, String token) {
 
-    /** Whether the settings say where others reach this member; the default says nothing. */
+    /** Whether the advertised peer URL differs from the default, and so was chosen by the operator. */
     public boolean isAddressNamed() {
         return !List.of(advertiseUrl)
                 .equals(EtcdUrl.parseList(

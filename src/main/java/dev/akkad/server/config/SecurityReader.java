@@ -75,7 +75,8 @@ final class SecurityReader {
         }
         boolean asks = isGiven("peer-trusted-ca-file") || hasFiles(PEER) && values.bool("peer-client-cert-auth");
         if (!asks && values.bool("peer-client-cert-auth")) {
-            warnings.add("ignoring --peer-client-cert-auth: no authority knows the certificates of --peer-auto-tls");
+            warnings.add(
+                    "ignoring --peer-client-cert-auth: the self-signed certificates of --peer-auto-tls have no CA");
         }
         return side(PEER, listen, asks, false, protocols);
     }

@@ -9,18 +9,18 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything a member is told at start, checked as far as that is possible without touching disk or network.
+ * All settings of a member, validated as far as that is possible without touching disk or network.
  *
  * @param name published in MemberList
  * @param dataDir made by the member, mode 0700
- * @param walDir where the journal is to lie, null = where it does
- * @param unsafeNoFsync whether nothing waits for the disk
- * @param keepLog whether log entries that are cut off stay on disk
- * @param auth how users prove who they are
+ * @param walDir where to keep the journal; null = leave it where it is
+ * @param unsafeNoFsync whether fsync is skipped
+ * @param keepLog whether compacted log entries stay on disk
+ * @param auth token and password settings
  * @param gates every feature gate with its setting
- * @param lab how faults are injected, null = they are not
- * @param flags all of them by name, for the log
- * @param warnings for the log once it is set up
+ * @param lab fault injection; null = off
+ * @param flags every flag's value by name, for the startup log
+ * @param warnings to be logged once logging is set up
  */
 public record ServerSettings(
         String name,
@@ -44,9 +44,9 @@ public record ServerSettings(
         List<String> warnings) {
 
     /**
-     * The settings that a command line and an environment ask for.
+     * Reads the settings from a command line and an environment.
      *
-     * @throws StartupException saying in one line why not
+     * @throws StartupException with a one-line reason
      */
     public static ServerSettings of(List<String> arguments, Map<String, String> environment) {
         return SettingsReader.read(CommandLine.parse(arguments), environment, DiscoveryService.NONE);

@@ -49,15 +49,15 @@ public final class SettingsReader {
         this.warnings = warnings;
     }
 
-    /** @throws StartupException saying in one line why not */
+    /** @throws StartupException with a one-line reason */
     public static ServerSettings read(
             CommandLine commandLine, Map<String, String> environment, DiscoveryService service) {
         List<String> warnings = new ArrayList<>();
-        boolean isLab = commandLine.values().bool(LabFlags.LAB); // before variables join in
+        boolean isLab = commandLine.values().bool(LabFlags.LAB); // before variables are merged in
         FlagValues values = sources(commandLine, environment, warnings);
         boolean isFile = values != commandLine.values();
         try {
-            if (values.isSet("discovery-endpoints")) { // who is refused must not take a founder's place first
+            if (values.isSet("discovery-endpoints")) { // dry run: invalid settings must not use up a discovery slot
                 new SettingsReader(values, isFile, (flags, id, alone) -> alone, new ArrayList<>()).read(null);
             }
             return new SettingsReader(values, isFile, service, warnings)
@@ -83,7 +83,7 @@ public final class SettingsReader {
 
     private ServerSettings read(@Nullable LabFlags lab) {
         warnOfIgnored();
-        mendAsEtcdDoes();
+        applyEtcdDefaults();
         String name = Typed.name(values.text("name"));
         Timing timing = timing();
         List<EtcdUrl> listenPeer = bindable("listen-peer-urls");
@@ -131,7 +131,7 @@ public final class SettingsReader {
         }
     }
 
-    private void mendAsEtcdDoes() {
+    private void applyEtcdDefaults() {
         Flag count = Flags.named("snapshot-count");
         if (values.number(count.name()) == 0) {
             values.set(count, count.fallback());
@@ -146,8 +146,8 @@ public final class SettingsReader {
     }
 
     private void warnOfGate(FeatureGate gate, boolean isOn) {
-        boolean isOnByItself = gate.stage() == FeatureGate.Stage.BETA;
-        if (isOn != isOnByItself && !gate.hasEffect()) {
+        boolean isOnByDefault = gate.stage() == FeatureGate.Stage.BETA;
+        if (isOn != isOnByDefault && !gate.hasEffect()) {
             warnings.add("feature gate " + gate.text() + " is accepted and has no effect");
         }
     }
@@ -155,9 +155,8 @@ public final class SettingsReader {
     private boolean unsafeNoFsync() {
         boolean isUnsafe = values.bool("unsafe-no-fsync");
         if (isUnsafe) {
-            warnings.add(
-                    "--unsafe-no-fsync: what was acknowledged is lost when the machine loses its power, and the member"
-                            + " may not start again then");
+            warnings.add("--unsafe-no-fsync: a power loss can lose acknowledged writes and leave the member"
+                    + " unable to start");
         }
         return isUnsafe;
     }
@@ -223,7 +222,7 @@ public final class SettingsReader {
         return urls;
     }
 
-    /** As in etcd the flags that found a cluster, or join one, are not looked at once there is data. */
+    /** As in etcd, errors in the bootstrap flags are ignored once the member has data. */
     private PeerSettings peer(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
         EtcdUrl listenUrl = onlyPeer("--listen-peer-urls", listen);
         try {
@@ -232,10 +231,10 @@ public final class SettingsReader {
             if (!hasData(name) || hasDiscovered) {
                 throw e;
             }
-            warnings.add("without effect, for there is data: " + e.getMessage());
-            EtcdUrl unsaid =
+            warnings.add("ignored because the member already has data: " + e.getMessage());
+            EtcdUrl defaultUrl =
                     EtcdUrl.parse(Flags.named("initial-advertise-peer-urls").fallback());
-            return peer(listenUrl, unsaid, InitialCluster.parse(""));
+            return peer(listenUrl, defaultUrl, InitialCluster.parse(""));
         }
     }
 
@@ -250,7 +249,7 @@ public final class SettingsReader {
             }
         });
         requireOneScheme(listenUrl, advertiseUrl, cluster);
-        // Other members know this one by the address in the initial cluster: a different spelling of it must give way.
+        // Peers know this member by its URL in the initial cluster, so that spelling of the address wins.
         List<EtcdUrl> own = cluster.peerUrlsByName().getOrDefault(name, List.of());
         boolean same = own.size() == 1 && DefaultHost.isSame(own.get(0), advertiseUrl);
         return peer(listenUrl, same ? own.get(0) : advertiseUrl, cluster);
@@ -274,7 +273,7 @@ public final class SettingsReader {
         return values.text("initial-cluster-state").equals("existing");
     }
 
-    /** Remoting speaks TLS to all peers or to none. */
+    /** Akka remoting uses TLS with all peers or with none. */
     private static void requireOneScheme(EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster cluster) {
         for (EtcdUrl url : Stream.concat(Stream.of(advertiseUrl), cluster.peerUrls().stream())
                 .toList()) {
@@ -295,7 +294,7 @@ public final class SettingsReader {
         return InitialCluster.parse(onlyNamed ? name + "=" + advertiseUrl : values.text("initial-cluster"));
     }
 
-    /** A member is one node at one address, so that peers can tell it by that. It must be one that can be used. */
+    /** Requires exactly one usable TCP URL, because Akka identifies a node by a single address. */
     private static EtcdUrl onlyPeer(String where, List<EtcdUrl> urls) {
         String text = where + "=" + String.join(",", EtcdUrl.texts(urls));
         if (urls.size() != 1) {

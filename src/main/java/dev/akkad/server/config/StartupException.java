@@ -5,7 +5,7 @@ import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A start that is refused: one line for the operator and the exit code of the process. */
+/** A refused start, with one line for the operator and the exit code. */
 public final class StartupException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1;
@@ -19,29 +19,29 @@ public final class StartupException extends RuntimeException {
         this.exitCode = exitCode;
     }
 
-    /** The command line cannot be parsed, as Go's flag package would say. */
+    /** The command line cannot be parsed, in the words of Go's flag package. */
     public static StartupException flags(String text) {
         return new StartupException(ExitCode.FLAGS, true, text);
     }
 
-    /** The settings can never work: trying again is of no use. */
+    /** The settings can never work: a restart will not help. */
     static StartupException settings(String text) {
         return new StartupException(ExitCode.FLAGS, false, text);
     }
 
-    /** The machine does not allow it now: a port is in use, a file is missing. */
+    /** A condition that may pass, such as a port in use or a missing file. */
     public static StartupException refused(String text) {
         return new StartupException(ExitCode.STARTUP, false, text);
     }
 
-    /** The data directory is damaged, or it cannot be used for a simpler reason. */
+    /** The data directory is damaged or otherwise unusable. */
     public static StartupException directory(IOException failure) {
         boolean damaged = failure instanceof DamagedException;
         String text = FileText.of(failure);
         return new StartupException(damaged ? ExitCode.DISK : ExitCode.STARTUP, false, text);
     }
 
-    /** Whether it is printed as it is, and not as a line of the log. */
+    /** Whether it is printed as plain text instead of as a log line. */
     public boolean isPlain() {
         return isPlain;
     }
@@ -50,7 +50,7 @@ public final class StartupException extends RuntimeException {
         return exitCode;
     }
 
-    /** Always there, unlike {@link #getMessage()} for a checker of nulls. */
+    /** The message; unlike {@link #getMessage()}, never null. */
     public String text() {
         return String.valueOf(getMessage());
     }

@@ -3,14 +3,14 @@ package dev.akkad.server.config;
 import java.time.Duration;
 
 /**
- * How fast a member finds out and what it calls slow.
+ * Raft's intervals and the thresholds for slow-request warnings, in the units of their flags.
  *
  * @param heartbeatMillis between two heartbeats of a leader
  * @param electionMillis without a leader before an election, 5 × heartbeatMillis..50000
- * @param preVote ask before campaigning
+ * @param preVote whether elections begin with a pre-vote
  * @param watchProgressNotify between two progress messages of an idle watch that wants them
- * @param slowApply applying an entry longer is worth a warning
- * @param slowRequest a unary request longer is worth a warning
+ * @param slowApply an apply that takes longer is logged as a warning
+ * @param slowRequest a unary request that takes longer is logged as a warning
  */
 public record Timing(
         int heartbeatMillis,

@@ -10,22 +10,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param client of the client and metrics listeners; null = none of them has TLS
  * @param peer between members; null = none
- * @param selfSignedYears how long a certificate made here is valid
+ * @param selfSignedYears how long a self-signed certificate is valid
  */
 public record TransportSecurity(
         @Nullable Side client, @Nullable Side peer, long selfSignedYears) {
     static final TransportSecurity NONE = new TransportSecurity(null, null, 1);
 
-    /**
-     * @param made null = the files are the operator's
-     */
+    /** @param made the self-signed certificate to generate; null = the operator supplies the files */
     public record Side(TlsSettings settings, @Nullable Made made) {}
 
     /**
-     * Certificate and key are made where they are missing.
+     * A self-signed certificate and key, generated if they are missing.
      *
-     * @param directory where they lie, {@code fixtures/client} or {@code fixtures/peer} of the data directory
-     * @param hosts what they are for
+     * @param directory where they are stored: {@code fixtures/client} or {@code fixtures/peer} of the data directory
+     * @param hosts the hosts that the certificate names
      */
     public record Made(Path directory, List<String> hosts) {
         public Made {

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** The versions that programs show. */
 public final class Version {
-    /** The release of etcd whose behaviour this is. */
+    /** The etcd release that akkad is compatible with. */
     public static final String ETCD = EtcdVersion.RELEASE;
 
     /** Tests keep {@code pom.xml}, {@code bin/akkad} and the files in {@code deploy} equal to this. */

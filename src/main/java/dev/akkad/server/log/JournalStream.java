@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * the priority of its level.
  */
 final class JournalStream extends OutputStream {
-    /** What goes before the lines: who speaks, no unit, priority 6 for lines without one, one stands before each. */
+    /** journald's stream header: identifier, no unit, default priority 6, and a priority prefix on each line. */
     private static final String HEADER = "akkad\n\n6\n1\n0\n0\n0\n";
 
     private final Path socket;
@@ -25,7 +25,7 @@ final class JournalStream extends OutputStream {
         this.channel = open(socket);
     }
 
-    /** @throws IOException when nobody listens there */
+    /** @throws IOException if journald is not listening */
     static JournalStream connect(Path socket) throws IOException {
         return new JournalStream(socket);
     }
@@ -47,7 +47,7 @@ final class JournalStream extends OutputStream {
         write(new byte[] {(byte) oneByte}, 0, 1);
     }
 
-    /** One whole line. After one that could not be sent it connects again: an interrupt of the writer closes it too. */
+    /** Writes one whole line. Reconnects after a failed write, or after an interrupt has closed the channel. */
     @Override
     public synchronized void write(byte[] line, int offset, int count) throws IOException {
         if (!channel.isOpen()) {
@@ -69,7 +69,7 @@ final class JournalStream extends OutputStream {
         }
     }
 
-    /** Of syslog, by the level that stands at the beginning of a line. */
+    /** The syslog priority for the level at the start of a line. */
     static int priority(String line) {
         String level = line.startsWith("{\"level\":\"")
                 ? line.substring("{\"level\":\"".length())

@@ -9,10 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One log line in etcd's form: {@code {"level":"info","ts":"2024-01-01T00:00:00.000000Z","caller":"…","msg":"…"}}, more
- * fields behind.
+ * One log line in etcd's form: {@code {"level":"info","ts":"2024-01-01T00:00:00.000000Z","caller":"…","msg":"…"}},
+ * followed by further fields.
  *
- * <p>Numbers and booleans stay bare, durations read as Go's, lists become arrays, everything else text.
+ * <p>Numbers and booleans are unquoted, durations use Go's format, lists become arrays, and everything else becomes a
+ * string.
  */
 public final class JsonLine {
     private static final String HEX = "0123456789abcdef";
@@ -49,7 +50,7 @@ public final class JsonLine {
         return outer.substring(packageName + 1).replace('.', '/') + ".java";
     }
 
-    /** {@code 2024-01-01T00:00:00.000000Z}; written by hand because loading a formatter costs a part of the start. */
+    /** {@code 2024-01-01T00:00:00.000000Z}; written by hand because loading a formatter slows startup. */
     static void appendTime(StringBuilder out, Instant time) {
         LocalDateTime utc = LocalDateTime.ofEpochSecond(time.getEpochSecond(), time.getNano(), ZoneOffset.UTC);
         appendDigits(out, utc.getYear(), 4);
@@ -87,7 +88,7 @@ public final class JsonLine {
         }
     }
 
-    /** JSON has no word for infinity. */
+    /** JSON cannot represent infinity or NaN. */
     private static boolean isFinite(Object value) {
         return value instanceof Number number && Double.isFinite(number.doubleValue());
     }

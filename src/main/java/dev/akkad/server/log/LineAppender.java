@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Writes each event as one line, and counts those that repeat too often.
+ * Writes each event as one line, and rate-limits repeated ones.
  *
  * <p>A line that cannot be written is lost, and the next is tried again: Logback's own appender would stop for good
  * when the disk is full once.
@@ -40,7 +40,7 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
         }
     }
 
-    /** Without what differs from one to the next. */
+    /** The key for rate limiting: logger, message template and exception class. */
     private static String kind(ILoggingEvent event) {
         IThrowableProxy failure = event.getThrowableProxy();
         return event.getLoggerName()
@@ -74,7 +74,7 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
             out.write(line);
             isCut = false;
         } catch (IOException e) {
-            // There is no other place to say it.
+            // There is nowhere to report this.
         }
     }
 
@@ -84,7 +84,7 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
         try {
             out.close();
         } catch (IOException e) {
-            // What was written is written.
+            // Nothing is buffered, so nothing is lost.
         }
     }
 }

@@ -63,7 +63,7 @@ final class LogEncoder extends EncoderBase<ILoggingEvent> {
         return line.toString();
     }
 
-    /** Takes one field after the other. */
+    /** Receives the fields of a line. */
     @FunctionalInterface
     private interface Fields {
         void add(String name, Object value);

@@ -24,8 +24,8 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log file, rotated if so wished: before a line that would make it too long it is renamed to {@code
- * name-2024-01-01T00-00-00.000.ext}, as etcd's logger does, and a new one begins.
+ * A log file, optionally rotated: before a line that would make it too long it is renamed to
+ * {@code name-2024-01-01T00-00-00.000.ext}, as etcd's logger does, and a new one begins.
  *
  * <p>A line that cannot be written is dropped: a member must not stop because the disk of its log is full. The next one
  * is tried again.
@@ -37,13 +37,13 @@ final class LogFile extends OutputStream {
     private final Path file;
     private final @Nullable LogRotation rotation;
     private final Clock clock;
-    private final Object tidying = new Object();
+    private final Object cleanUpLock = new Object();
     private @Nullable OutputStream out;
     private long length;
     /** Whether a part of the last line may be missing. */
     private boolean isCut;
 
-    /** A file put aside, as its name tells. */
+    /** A rotated file, with the time from its name. */
     private record Backup(Path path, LocalDateTime time) {}
 
     private LogFile(Path file, @Nullable LogRotation rotation, Clock clock) {
@@ -99,14 +99,14 @@ final class LogFile extends OutputStream {
         try {
             Files.move(file, backup(LocalDateTime.now(clock.withZone(zone(by)))), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            // Somebody has removed it, or it cannot be renamed: the log goes on in any case.
+            // The file was deleted or cannot be renamed; keep logging anyway.
             reopen();
             return;
         }
         reopen();
-        Thread tidy = new Thread(() -> tidy(by), "akkad-log-rotation");
-        tidy.setDaemon(true);
-        tidy.start();
+        Thread cleanUp = new Thread(() -> cleanUp(by), "akkad-log-rotation");
+        cleanUp.setDaemon(true);
+        cleanUp.start();
     }
 
     private static ZoneId zone(LogRotation by) {
@@ -128,9 +128,9 @@ final class LogFile extends OutputStream {
         return dot < 0 ? "" : name.substring(dot);
     }
 
-    /** Removes what is too old or too many, compresses the rest if so wished. */
-    private void tidy(LogRotation by) {
-        synchronized (tidying) {
+    /** Deletes backups beyond the age or count limit, and compresses the rest if configured. */
+    private void cleanUp(LogRotation by) {
+        synchronized (cleanUpLock) {
             try {
                 List<Backup> backups = backups();
                 LocalDateTime oldest =
@@ -146,7 +146,7 @@ final class LogFile extends OutputStream {
                     }
                 }
             } catch (IOException e) {
-                // The next rotation tries again; there is no log to say it in.
+                // The next rotation tries again; there is nowhere to report this.
             }
         }
     }
@@ -204,7 +204,7 @@ final class LogFile extends OutputStream {
             try {
                 open.close();
             } catch (IOException e) {
-                // What was written is written.
+                // Nothing is buffered, so nothing is lost.
             }
         }
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;
 
-/** Apart from {@link Logging}: making a marker sets SLF4J up, which in turn calls that class. */
+/** Separate from {@link Logging}, because creating a marker initializes SLF4J, which calls that class. */
 public final class LogMarkers {
-    /** Marks the last line of a process that cannot go on. */
+    /** Marks the last line of a process that is about to exit with an error. */
     public static final Marker FATAL = MarkerFactory.getMarker("FATAL");
 
     private LogMarkers() {}

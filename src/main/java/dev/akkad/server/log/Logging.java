@@ -23,16 +23,17 @@ import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets Logback up by hand: reading an XML file would cost a part of the start.
+ * Configures Logback in code, because parsing an XML file would slow startup.
  *
- * <p>Found by Logback as a service. It steps back when the class path has a {@code logback-test.xml}, as tests do.
+ * <p>Found by Logback as a service. It defers to Logback's own configuration when the class path has a
+ * {@code logback-test.xml}, as tests do.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class Logging extends ContextAwareBase implements Configurator {
     /** Libraries that are too talkative at info. */
     private static final List<String> QUIET = List.of("akka", "io.netty", "io.vertx", "org.iq80");
 
-    /** Warns about every attempt to reach a peer that is away; Raft says so once. */
+    /** Warns on every attempt to reach an unreachable peer; the member already logs that once. */
     private static final String PER_CONNECTION = "akka.stream.Materializer";
 
     private static final Path JOURNAL_SOCKET = Path.of("/run/systemd/journal/stdout");
@@ -50,7 +51,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** Replaces what was set up before. @throws StartupException when a file cannot be opened */
+    /**
+     * Replaces the current configuration.
+     *
+     * @throws StartupException if a log file cannot be opened
+     */
     public static void apply(LogSettings settings) {
         ILoggerFactory factory = LoggerFactory.getILoggerFactory();
         if (factory instanceof LoggerContext context) {
@@ -104,7 +109,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
             case "debug" -> Level.DEBUG;
             case "info" -> Level.INFO;
             case "warn" -> Level.WARN;
-            // Beyond error SLF4J has nothing; the line that says why the process ends must always come out.
+            // SLF4J has no level above error, and the reason for an exit must always be logged.
             default -> Level.ERROR;
         };
     }

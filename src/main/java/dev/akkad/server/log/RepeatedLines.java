@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which lines are written when many are alike: of each kind the first {@value #WRITTEN_MAX} within {@value
- * #PERIOD_MILLIS} ms. The rest is counted, and the count is told when that time is over and there is anything to say.
+ * Rate-limits similar log lines: of each kind, the first {@value #WRITTEN_MAX} in {@value #PERIOD_MILLIS} ms are
+ * written. The rest are counted, and the count is logged with the first event after the period.
  */
 final class RepeatedLines<T> {
     static final int WRITTEN_MAX = 20;
     static final long PERIOD_MILLIS = 10_000;
 
-    /** Kinds of lines within one period; whatever else there is to say is written. */
+    /** Number of kinds tracked at once; lines of further kinds are not limited. */
     private static final int KINDS_MAX = 1_000;
 
     /** @param last the last one that was not written */
@@ -49,13 +49,13 @@ final class RepeatedLines<T> {
         return known.lines <= WRITTEN_MAX;
     }
 
-    /** What is to be told now of lines that were not written. */
+    /** Returns the counts of suppressed lines whose period has ended. */
     List<Repeated<T>> due(long nowMillis) {
         List<Repeated<T>> due = new ArrayList<>();
         Iterator<Kind<T>> oldest = kinds.values().iterator();
         while (oldest.hasNext()) {
             Kind<T> kind = oldest.next();
-            // A clock that was set back must not keep lines away for as long.
+            // The absolute value, so that setting the clock back does not prolong the period.
             if (Math.abs(nowMillis - kind.sinceMillis) < PERIOD_MILLIS) {
                 break;
             }

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a database file, whoever wrote it, and believes nothing that it says: what does not fit together is a {@link
- * BoltDamagedException} that names the place. Memory holds one page a level, and a bit for every page.
+ * Reads a bbolt file as untrusted input: any inconsistency is a {@link BoltDamagedException} that names the place.
+ * Memory holds one page per tree level and one bit per page.
  *
- * <p>The format has no checksums but those of the metas, so a changed value goes unnoticed here.
+ * <p>Only the meta pages have checksums, so a changed value is not detected here.
  */
 public final class BoltFile implements Closeable {
-    /** Receives the records of a bucket in the order of their keys; both arrays are the receiver's own. */
+    /** Receives a bucket's records in key order, and may keep both arrays. */
     @FunctionalInterface
     public interface Visitor {
         void visit(byte[] key, byte[] value) throws IOException;
@@ -41,14 +41,14 @@ public final class BoltFile implements Closeable {
     /**
      * Opens a database and reads the names of its buckets.
      *
-     * @param bytes how much of the file is database
+     * @param bytes length of the database, without a trailing hash
      */
     public static BoltFile open(Path file, long bytes) throws IOException {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
         try {
             BoltMeta meta = newestMeta(channel, Math.min(bytes, channel.size()));
             if (meta == null) {
-                throw new BoltDamagedException("it has no intact meta page: it is no database of bbolt's, or damaged");
+                throw new BoltDamagedException("it has no intact meta page: it is damaged or not a bbolt database");
             }
             long whole = meta.pages() * meta.pageBytes();
             boolean possible = meta.pages() >= 3 && meta.pages() <= Long.MAX_VALUE / meta.pageBytes();
@@ -65,7 +65,7 @@ public final class BoltFile implements Closeable {
         }
     }
 
-    /** The second meta lies a page behind the first: where, only an intact first one tells. */
+    /** The second meta is one page after the first. If the first is damaged, every possible page size is tried. */
     private static @Nullable BoltMeta newestMeta(FileChannel channel, long bytes) throws IOException {
         BoltMeta first = meta(channel, 0, bytes);
         if (first != null) {
@@ -128,8 +128,8 @@ public final class BoltFile implements Closeable {
     }
 
     /**
-     * Looks at every page that counts: that all are what they should be, that none is used twice, and, where the file
-     * lists its free pages, that none is lost.
+     * Verifies every reachable page: each is well-formed, none is used twice and, if the file has a freelist, none is
+     * leaked.
      */
     public void check() throws IOException {
         PageSet used = new PageSet(meta.pages());

@@ -1,10 +1,10 @@
 package dev.akkad.store.bolt;
 
 /**
- * Where a walk over all records ended: what the first pages of the file must say before the others are written.
+ * The result of the measuring pass: what the meta pages, which are written first, must contain.
  *
  * @param root page of the root bucket
- * @param pages of the whole file
+ * @param pages number of pages in the file
  */
 public record BoltLayout(long root, long pages) {
     /** Length of the file. */

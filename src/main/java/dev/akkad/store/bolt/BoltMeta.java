@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a meta page says.
+ * The contents of a meta page.
  *
  * @param pageBytes size of a page
  * @param root page of the root bucket
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record BoltMeta(int pageBytes, long root, long freelist, long pages, long transaction) {
     static final long NO_FREELIST = -1;
 
-    /** Bytes from the beginning of a meta page that count. */
+    /** Bytes from the beginning of a meta page that are used. */
     static final int BYTES = PageFormat.HEADER_BYTES + 64;
 
     private static final int MAGIC = 0xed0cdaed;
@@ -26,7 +26,7 @@ record BoltMeta(int pageBytes, long root, long freelist, long pages, long transa
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    /** The whole page number {@code id}, 0 or 1. */
+    /** Encodes meta page {@code id}, which is 0 or 1. */
     byte[] encode(long id) {
         byte[] page = new byte[pageBytes];
         ByteBuffer buffer = PageFormat.buffer(page);
@@ -38,7 +38,7 @@ record BoltMeta(int pageBytes, long root, long freelist, long pages, long transa
         return page;
     }
 
-    /** Null when these bytes are no meta page, or not whole. */
+    /** Returns null if the bytes are not an intact meta page. */
     static @Nullable BoltMeta decode(byte[] page) {
         ByteBuffer buffer = PageFormat.buffer(page);
         int at = PageFormat.HEADER_BYTES;

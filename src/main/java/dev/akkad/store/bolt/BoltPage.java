@@ -3,7 +3,7 @@ package dev.akkad.store.bolt;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A leaf or branch page whose elements have been looked at: all lie within it, their keys ascend. */
+/** A verified leaf or branch page: all elements lie within it, and their keys ascend. */
 final class BoltPage {
     private final byte[] raw;
     private final ByteBuffer bytes;
@@ -17,7 +17,7 @@ final class BoltPage {
         this.count = count;
     }
 
-    /** How many bytes the elements at the beginning of a page lay claim to, the page's header included. */
+    /** The length that the page's element table implies, including the page header. */
     static long claimed(byte[] table, boolean branch, int count, String where) throws BoltDamagedException {
         ByteBuffer buffer = PageFormat.buffer(table);
         long end = PageFormat.HEADER_BYTES + (long) count * PageFormat.ELEMENT_BYTES;

@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Walks over trees of pages and looks at each page on the way. */
+/** Traverses page trees, verifying each page. */
 final class BoltWalk {
-    /** A tree of full pages that deep would have more of them than there are numbers. */
+    /** A deeper tree would need more pages than there are page ids. */
     private static final int DEPTH_MAX = 40;
 
-    /** What one page with its overflow may hold: a record of etcd's is at most a request. */
+    /** Limit for a page with its overflow pages; an etcd record is no larger than a request. */
     private static final long PAGE_CONTENT_MAX = 1L << 30;
 
     private final BoltFile file;
@@ -24,7 +24,7 @@ final class BoltWalk {
         this.pageBytes = file.meta().pageBytes();
     }
 
-    /** @param value what the root bucket keeps for it */
+    /** @param value the bucket's entry in the root bucket */
     void bucket(String name, byte[] value, BoltFile.Visitor visitor) throws IOException {
         String where = "bucket " + name;
         long root = PageFormat.buffer(value).getLong(0);
@@ -53,10 +53,10 @@ final class BoltWalk {
     }
 
     /**
-     * Where in a tree a page hangs.
+     * A page's position in its tree.
      *
-     * @param from its keys are not below this one, null = any
-     * @param to they are below this one, null = any
+     * @param from inclusive lower bound of its keys, null = none
+     * @param to exclusive upper bound, null = none
      */
     private record Place(
             String where,
@@ -107,14 +107,16 @@ final class BoltWalk {
             boolean isBucket = page.flags(i) == PageFormat.IS_BUCKET;
             boolean expected = ofBuckets ? isBucket && value.length >= PageFormat.BUCKET_BYTES : page.flags(i) == 0;
             if (!expected) {
-                throw new BoltDamagedException(
-                        where + (ofBuckets ? " holds something that is no bucket" : " holds a bucket or worse"));
+                throw new BoltDamagedException(where
+                        + (ofBuckets
+                                ? " holds a record that is not a bucket"
+                                : " holds a nested bucket or unknown flags"));
             }
             visitor.visit(page.key(i), value);
         }
     }
 
-    /** Reads a page; what it claims is looked at before memory is given to it. */
+    /** Reads a page, validating its sizes before allocating memory for it. */
     private BoltPage page(long id, String where) throws IOException {
         used.add(id, 1, where);
         ByteBuffer header = PageFormat.buffer(file.bytes(id, 0, PageFormat.HEADER_BYTES));
@@ -138,14 +140,14 @@ final class BoltWalk {
         }
         boolean branch = flags == PageFormat.BRANCH;
         long claimed = BoltPage.claimed(file.bytes(id, 0, table), branch, count, at);
-        // bbolt takes one page more than is needed when the content ends with a page.
+        // bbolt allocates one extra page when the content ends exactly at a page boundary.
         if (claimed > extent || claimed > PAGE_CONTENT_MAX || overflow > claimed / pageBytes) {
             throw new BoltDamagedException(at + " holds " + claimed + " bytes in " + (overflow + 1) + " pages");
         }
         return BoltPage.of(file.bytes(id, 0, Math.toIntExact(claimed)), branch, count, at);
     }
 
-    /** Looks at the list of free pages: none of them is used. */
+    /** Verifies that no page on the freelist is in use. */
     void freelist(long id) throws IOException {
         String where = "the list of free pages";
         used.add(id, 1, where);

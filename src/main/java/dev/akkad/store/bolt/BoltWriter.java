@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a database from its first byte to its last, whatever its size: memory holds a page for each level of a tree.
+ * Writes a bbolt file of any size sequentially, holding one page per tree level in memory.
  *
- * <p>The first pages say how many there are, so the records are walked over twice: {@link #measuring} counts, {@link
- * #writing} writes what was counted. Both take the same records in the same order: buckets one after another in any
- * order, the keys of a bucket ascending.
+ * <p>The first pages state the page count, so the records are passed twice: to {@link #measuring}, then to
+ * {@link #writing}. Both passes need the same records in the same order: buckets in any order, each bucket's keys
+ * ascending.
  */
 public final class BoltWriter {
     /** Size of a page: that of the operating systems etcd mostly runs on. */
@@ -35,7 +35,7 @@ public final class BoltWriter {
         this.pages = new PageAllocator(sink, FIRST);
     }
 
-    /** Finds out how the records will lie; nothing is written. */
+    /** The first pass: computes the layout and writes nothing. */
     public static BoltWriter measuring() {
         return new BoltWriter(null, null);
     }
@@ -43,7 +43,7 @@ public final class BoltWriter {
     /** @param transaction id of the last transaction, at least 1 */
     public static BoltWriter writing(BoltLayout layout, long transaction, PageSink sink) {
         for (int meta = 0; meta < 2; meta++) {
-            // The second is the one before, as in a copy that bbolt itself makes: the first counts.
+            // The second meta gets the previous transaction id, as in bbolt's own copies, so the first one wins.
             sink.pages(
                     new BoltMeta(PAGE_BYTES, layout.root(), FREELIST, layout.pages(), transaction - meta).encode(meta));
         }
@@ -55,7 +55,7 @@ public final class BoltWriter {
 
     /** Begins a bucket; names are ASCII. */
     public void beginBucket(String bucketName) {
-        check(bucket == null, "bucket %s inside another", bucketName);
+        check(bucket == null, "bucket %s begun inside bucket %s", bucketName, name);
         check(!buckets.containsKey(bucketName), "bucket %s comes twice", bucketName);
         name = bucketName;
         bucket = new TreeWriter(pages);
@@ -65,7 +65,7 @@ public final class BoltWriter {
     public void put(byte[] key, byte[] value) {
         TreeWriter open = bucket;
         if (open == null) {
-            throw new AssertionError("a record outside of a bucket");
+            throw new AssertionError("record outside a bucket, after bucket " + name);
         }
         byte[] before = lastKey;
         check(before == null || Arrays.compareUnsigned(before, key) < 0, "keys of bucket %s do not ascend", name);
@@ -76,13 +76,13 @@ public final class BoltWriter {
     public void endBucket() {
         TreeWriter open = bucket;
         if (open == null) {
-            throw new AssertionError("no bucket to end");
+            throw new AssertionError("bucket " + name + " is already ended");
         }
         buckets.put(name, open.endBucket());
         bucket = null;
     }
 
-    /** Ends the file; what was measured must have been written. */
+    /** Ends the file, and checks that it matches the measured layout. */
     public BoltLayout finish() {
         check(bucket == null, "bucket %s was not ended", name);
         TreeWriter root = new TreeWriter(pages);

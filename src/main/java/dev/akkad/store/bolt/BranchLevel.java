@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One level of branch pages while it grows: the children that no page holds yet.
+ * One level of branch pages under construction: the children not yet written to a page.
  *
  * <p>Two children beyond a full page are held back, so that the last page never has a single one.
  */
@@ -18,7 +18,7 @@ final class BranchLevel {
 
     private final List<Child> children = new ArrayList<>();
     private long bytes = PageFormat.HEADER_BYTES;
-    /** Children that fill a page, 0 = there are not so many yet. */
+    /** Number of children that fill a page; 0 = not enough yet. */
     private int full;
 
     private long written;
@@ -36,7 +36,7 @@ final class BranchLevel {
         return full > 0 && children.size() >= full + HELD_BACK;
     }
 
-    /** The only child of the level, so that the level is not needed. */
+    /** Whether the level has only one child, which is then the root. */
     boolean isNeedless() {
         return written == 0 && children.size() == 1;
     }
@@ -54,7 +54,7 @@ final class BranchLevel {
         return write(pages, full);
     }
 
-    /** Writes the next of the last pages, when nothing more comes. */
+    /** Writes the next of the last pages, once all children have been added. */
     Child writeLast(PageAllocator pages) {
         int count = children.size();
         return write(pages, full > 0 && count > HELD_BACK + 1 ? count - HELD_BACK : count);

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The records that will be the next leaf page. */
 final class LeafLevel {
-    /** Few records share a page and its overflow, as bbolt leaves them: less is lost behind each of them. */
+    /** Up to this many records share a page and its overflow, as in bbolt, which wastes less padding. */
     private static final int FEW = 4;
 
     private static final int OVERFLOW_BYTES_MAX = 64 * 1024;
@@ -50,7 +50,7 @@ final class LeafLevel {
         return bytes;
     }
 
-    /** As a page of its own, or with {@code padded} false as it stands inside its parent. */
+    /** Encodes the records as a whole page or, if not {@code padded}, as an inline bucket. */
     byte[] encode(long id, boolean padded) {
         int overflow = padded ? PageFormat.pages(bytes, BoltWriter.PAGE_BYTES) - 1 : 0;
         int length = padded ? (overflow + 1) * BoltWriter.PAGE_BYTES : Math.toIntExact(bytes);

@@ -3,7 +3,7 @@ package dev.akkad.store.bolt;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers pages in the order in which they are finished, and hands them on unless they are only counted. */
+/** Numbers pages in the order they are finished, and passes them to the sink if there is one. */
 final class PageAllocator {
     private final @Nullable PageSink sink;
     private long next;
@@ -13,7 +13,11 @@ final class PageAllocator {
         this.next = first;
     }
 
-    /** @param encoded gives {@code bytes} for the page's number @return that number */
+    /**
+     * Allocates pages for {@code bytes} and returns the id of the first.
+     *
+     * @param encoded encodes the page, given its id
+     */
     long write(long bytes, LongFunction<byte[]> encoded) {
         long id = next;
         next += PageFormat.pages(bytes, BoltWriter.PAGE_BYTES);

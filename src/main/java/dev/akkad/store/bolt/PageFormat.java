@@ -3,7 +3,7 @@ package dev.akkad.store.bolt;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Numbers of the format that reader and writer share. */
+/** Format constants shared by the reader and the writer. */
 final class PageFormat {
     static final int HEADER_BYTES = 16;
     static final int ELEMENT_BYTES = 16;
@@ -14,7 +14,7 @@ final class PageFormat {
     static final int FREELIST = 0x10;
     /** Flag of a leaf element whose value is a bucket. */
     static final int IS_BUCKET = 0x01;
-    /** Elements of one page, which has 16 bits for their number and gives the highest another meaning. */
+    /** The element count has 16 bits, and 0xffff is reserved. */
     static final int ELEMENTS_MAX = 0xfffe;
 
     private PageFormat() {}
@@ -27,7 +27,7 @@ final class PageFormat {
         page.putLong(id).putShort((short) flags).putShort((short) count).putInt(overflow);
     }
 
-    /** Pages that so many bytes take. */
+    /** Number of pages needed for {@code bytes}. */
     static int pages(long bytes, int pageBytes) {
         return Math.toIntExact((bytes + pageBytes - 1) / pageBytes);
     }

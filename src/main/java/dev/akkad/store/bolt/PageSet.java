@@ -1,6 +1,6 @@
 package dev.akkad.store.bolt;
 
-/** Which pages were met, each once at most: so that no walk goes in circles. The metas count as met. */
+/** The pages visited so far. A second visit is an error, so a walk cannot loop. The meta pages start out visited. */
 final class PageSet {
     private final long pages;
     private final long[] words;
@@ -29,7 +29,7 @@ final class PageSet {
         }
     }
 
-    /** The first page that was never met, −1 = all were. */
+    /** The first page never visited, or −1 if there is none. */
     long firstMissing() {
         for (long id = 0; id < pages; id++) {
             if ((words[(int) (id >>> 6)] >>> id & 1) == 0) {

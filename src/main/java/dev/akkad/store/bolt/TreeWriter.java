@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One bucket on its way to the file: pages leave as soon as they are full, so memory holds one page a level. */
+/** Writes one bucket's tree. Pages are written as soon as they are full, so memory holds one page per level. */
 final class TreeWriter {
     private static final int INLINE_BYTES_MAX = BoltWriter.PAGE_BYTES / 4;
 
@@ -46,7 +46,7 @@ final class TreeWriter {
         return branches.get(height);
     }
 
-    /** Ends the bucket. @return what its parent keeps as its value */
+    /** Ends the bucket and returns its entry for the root bucket. */
     byte[] endBucket() {
         if (branches.isEmpty() && leaf.bytes() <= INLINE_BYTES_MAX) {
             byte[] inline = leaf.encode(0, false);
@@ -60,7 +60,7 @@ final class TreeWriter {
         return value;
     }
 
-    /** Ends the tree. @return the page of its root */
+    /** Ends the tree and returns its root page. */
     long endTree() {
         if (branches.isEmpty()) {
             return pages.write(leaf.bytes(), page -> leaf.encode(page, true));

@@ -2,7 +2,7 @@ package dev.akkad.store.journal;
 
 import java.nio.file.Path;
 
-/** Hands records of a journal on from wherever they are kept: in order, each once, and none missing in between. */
+/** Passes stored journal records to a visitor in order, skipping duplicates and refusing gaps. */
 public final class HistoryReplay {
     private final Path journal;
     private final JournalLog.Visitor visitor;
@@ -15,7 +15,7 @@ public final class HistoryReplay {
         this.visitor = visitor;
     }
 
-    /** @param value as it lies in the journal */
+    /** @param value the record in its stored encoding */
     public void record(long sequence, byte[] value) throws JournalDamagedException {
         boolean isFirst = next == 0;
         if (!isFirst && sequence < next) {

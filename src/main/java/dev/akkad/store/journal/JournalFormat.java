@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the journal's records and its mark lie in LevelDB.
+ * The encoding of the journal's records and of its mark record in LevelDB.
  *
  * <ul>
  *   <li>record: key {1, sequence 8} → {checksum of the record before 4, raft index 8, payload, checksum 4}; the
@@ -16,10 +16,14 @@ import org.jspecify.annotations.Nullable;
  *       over these 4}
  * </ul>
  *
- * Numbers are big-endian, so that key order is sequence order.
+ * <p>Numbers are big-endian, so that key order is sequence order.
  */
 public final class JournalFormat {
-    /** The mark inside the database: which records count. @param before checksum before the first of them */
+    /**
+     * The mark record: the range of live records.
+     *
+     * @param before checksum of the record before the first
+     */
     public record Mark(long first, int before, long last, int checksum) {
         static final Mark EMPTY = new Mark(1, 0, 0, 0);
     }
@@ -62,7 +66,7 @@ public final class JournalFormat {
         return value;
     }
 
-    /** The record, or null when its bytes are not what was written. */
+    /** The record, or null if it is corrupt. */
     public JournalLog.@Nullable Record decode(long sequence, byte[] value) {
         if (value.length < OVERHEAD_BYTES || checksumOf(value) != checksum(sequence, value)) {
             return null;
@@ -71,7 +75,7 @@ public final class JournalFormat {
         return new JournalLog.Record(sequence, ByteBuffer.wrap(value).getLong(4), payload);
     }
 
-    /** Whether a record's bytes are what was written, without copying its payload. */
+    /** Verifies a record's checksum without copying its payload. */
     boolean isIntact(long sequence, byte[] value) {
         return value.length >= OVERHEAD_BYTES && checksumOf(value) == checksum(sequence, value);
     }

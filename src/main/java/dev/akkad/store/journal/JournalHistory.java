@@ -17,15 +17,16 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Records that compactions dropped from the journal, for whoever wants to read the log from its beginning: a file for
- * each run of them, named after the first. The member itself never reads them, and holds nothing of them in memory.
+ * The records that log compactions dropped from the journal, kept with {@code --keep-log} for
+ * {@code akkadutl log dump}. Each file holds a run of records and is named after the first. The member never reads
+ * them.
  *
  * <p>A file holds {magic 4}, then each record as {length 4, sequence 8, value as in the journal}, numbers big-endian.
- * It is written aside and renamed when it is on disk, so it is whole or not there. The records leave the journal only
- * then: after a crash some may be in both places, and the next file may begin within the last one.
+ * It is synced under a temporary name and then renamed, so it is complete or absent. Only then are the records deleted
+ * from the journal: after a crash some may be in both places, and the next file may begin within the last one.
  */
 public final class JournalHistory {
-    /** Dropped bytes that are worth a file. */
+    /** A file is written once this many bytes have been dropped. */
     public static final long FILE_BYTES = 4L << 20;
 
     private static final int MAGIC = 0x414b4a48;
@@ -57,12 +58,12 @@ public final class JournalHistory {
         return fileBytes;
     }
 
-    /** Whether anything is kept, or was when a member ran on this directory before. */
+    /** Whether a history exists, from this run or an earlier one. */
     public boolean exists() {
         return Files.isDirectory(directory);
     }
 
-    /** From now on there is a history, be it empty. */
+    /** Creates an empty history unless one exists. */
     public void begin() throws IOException {
         Directories.createPrivate(directory);
     }
@@ -71,12 +72,12 @@ public final class JournalHistory {
         Directories.delete(directory);
     }
 
-    /** Begins a file for the records from {@code first} on, in the place of one that began there. */
+    /** Begins a file for the records from {@code first} on, replacing any that starts at the same record. */
     public Writer write(long first) throws IOException {
         return new Writer(directory.resolve(String.format(Locale.ROOT, "%019d", first)));
     }
 
-    /** Reads every record of every file, in the order of their sequences; some twice. */
+    /** Reads all files in sequence order. Files may overlap, so a record may be read twice. */
     public void replay(HistoryReplay replay) throws IOException {
         if (!exists()) {
             return;
@@ -109,12 +110,12 @@ public final class JournalHistory {
                 }
             }
         } catch (EOFException e) {
-            // Below: a file that was cut off is damaged too.
+            // A truncated file is damaged too; thrown below.
         }
         throw new JournalDamagedException("history of the journal: " + file + " is damaged");
     }
 
-    /** A file in the making. */
+    /** A history file being written. */
     public static final class Writer implements Closeable {
         private final Path file;
         private final Path part;
@@ -133,7 +134,7 @@ public final class JournalHistory {
             out.write(value);
         }
 
-        /** Puts it on disk under its name. */
+        /** Syncs the file and gives it its final name. */
         public void publish() throws IOException {
             out.close();
             Directories.sync(part);

@@ -20,10 +20,11 @@ public interface JournalLog extends Closeable {
     record Record(long sequence, long raftIndex, Bytes payload) {}
 
     /**
-     * Makes records durable with one synced write, and with it drops every leading record that {@code compactedTo}
-     * makes needless: those before the first record with an index above it. Returns when all is on disk.
+     * Makes records durable with one synced write, which also drops all records before the first one with an index
+     * above {@code compactedTo}. Returns when the write is on disk.
      *
-     * @param compactedTo log index up to which a record of this batch carries the whole base, 0 = no compaction
+     * @param compactedTo index of the compaction point, whose term, hard state and membership are in a record of this
+     *     batch; 0 = no compaction
      */
     void append(List<Record> records, long compactedTo) throws IOException;
 

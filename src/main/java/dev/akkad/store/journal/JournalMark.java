@@ -12,15 +12,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The high-water mark beside the journal: 32 bytes {magic 4, first sequence 8, last sequence 8, last checksum 4,
- * zero 4, own checksum 4}, all big-endian, written in place after each synced batch.
+ * The high-water mark beside the journal: 32 bytes {magic 4, first sequence 8, last sequence 8, last checksum 4, zero
+ * 4, own checksum 4}, all big-endian, written in place after each synced batch.
  *
- * <p>Usually not forced: a power loss may bring back an older mark or tear this one, and both are harmless beside a
- * whole journal. It is there for the other fault: a journal that lost its end, or all of itself, while the mark did
- * not.
+ * <p>Usually not synced: a power loss may bring back an older mark or tear this one, and both are harmless if the
+ * journal is intact. The mark detects the opposite fault: a journal that lost its tail, or all its records.
  */
 public final class JournalMark implements Closeable {
-    /** What the mark says. @param last last sequence written, 0 = none */
+    /**
+     * The contents of the mark file.
+     *
+     * @param last last sequence written, 0 = none
+     */
     public record Content(long first, long last, int checksum) {
         static final Content EMPTY = new Content(1, 0, 0);
     }
@@ -38,7 +41,7 @@ public final class JournalMark implements Closeable {
         this.file = file;
     }
 
-    /** Makes a mark for a journal without records, and forces it and its directory to disk. */
+    /** Creates the mark of an empty journal, and syncs it and its directory. */
     public static void create(Path path) throws IOException {
         Files.write(path, new byte[BYTES]);
         try (JournalMark mark = open(path)) {
@@ -55,7 +58,7 @@ public final class JournalMark implements Closeable {
         return new JournalMark(new RandomAccessFile(path.toFile(), "rw"));
     }
 
-    /** What a mark file says; null when it is torn. */
+    /** Reads a mark file. Returns null if it is torn. */
     public static @Nullable Content read(Path path) throws IOException {
         byte[] bytes = Files.readAllBytes(path);
         if (bytes.length != BYTES) {

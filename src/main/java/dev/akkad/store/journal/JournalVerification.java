@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was found when a journal was opened, once all of it agreed.
+ * The result of verifying a journal when it is opened.
  *
  * @param mark the mark inside the database
- * @param kept every record that counts
+ * @param kept the live records
  * @param physicalFirst lowest sequence still on disk, dropped records included
  */
 public record JournalVerification(JournalFormat.Mark mark, KeptRecords kept, long physicalFirst) {
@@ -103,7 +103,8 @@ public record JournalVerification(JournalFormat.Mark mark, KeptRecords kept, lon
             }
             JournalMark.Content file = JournalMark.read(markPath);
             if (file == null) {
-                // Torn by a power loss, which leaves the journal whole; but an empty journal needs a witness.
+                // A power loss can tear the mark and leave the journal intact. But only the mark can prove that an
+                // empty journal never had records.
                 if (last == 0) {
                     throw damaged("it is empty and its mark file is torn");
                 }

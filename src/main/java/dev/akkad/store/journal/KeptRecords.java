@@ -60,7 +60,7 @@ public final class KeptRecords {
         return sequence;
     }
 
-    /** Forgets what is before {@code newFirst}. */
+    /** Forgets the records before {@code newFirst}. */
     public void dropBefore(long newFirst) {
         check(newFirst >= first && newFirst <= last() + 1, "drop before %d of %d..%d", newFirst, first, last());
         while (first < newFirst) {

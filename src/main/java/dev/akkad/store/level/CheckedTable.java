@@ -48,7 +48,7 @@ public final class CheckedTable implements Closeable {
             throw corruption(offset);
         }
         byte[] bytes = new byte[length];
-        // An iterator may go on after the cache has closed its table to make room for another.
+        // An iterator may still be reading after the cache has evicted and closed its table.
         try (RandomAccessFile again = isClosed ? new RandomAccessFile(path, "r") : null) {
             RandomAccessFile open = again == null ? file : again;
             open.seek(offset);
@@ -83,7 +83,7 @@ public final class CheckedTable implements Closeable {
             Slice block = Slices.wrappedBuffer(read(place.getOffset(), length + TRAILER_BYTES));
             CRC32C crc = new CRC32C();
             crc.update(block.getRawArray(), 0, length + 1);
-            boolean isCompressed = block.getByte(length) != 0; // we write none that is
+            boolean isCompressed = block.getByte(length) != 0; // akkad never compresses blocks
             if (LogScan.masked(crc) != block.getInt(length + 1) || isCompressed) {
                 throw corruption(place.getOffset());
             }

@@ -2,7 +2,7 @@ package dev.akkad.store.level;
 
 import java.io.IOException;
 
-/** What lies in the data directory is not what was written there: the member must not start on it. */
+/** The data on disk is corrupt: the member must not start on it. */
 public class DamagedException extends IOException {
     private static final long serialVersionUID = 1L;
 

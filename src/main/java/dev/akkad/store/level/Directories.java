@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the store does to directories: private, synced, swept. */
+/** File operations with the permissions and syncs that the store needs. */
 public final class Directories {
     private Directories() {}
 
@@ -58,7 +58,7 @@ public final class Directories {
         sync(directory);
     }
 
-    /** Renames within one directory such that after a crash either name holds all of it. */
+    /** Renames atomically, and syncs the target's directory. */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         Path parent = to.toAbsolutePath().getParent();

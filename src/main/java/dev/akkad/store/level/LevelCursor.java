@@ -6,9 +6,9 @@ import java.util.Map;
 import org.iq80.leveldb.DBIterator;
 
 /**
- * Walks forward over a consistent picture of a database: {@link #next}, then {@link #key} and {@link #value}.
+ * Iterates forward over a point-in-time view of a database: {@link #next}, then {@link #key} and {@link #value}.
  *
- * <p>A block that cannot be read is an {@link IOException}, never a shorter walk.
+ * <p>A block that cannot be read is an {@link IOException}, never an early end.
  */
 public final class LevelCursor implements Closeable {
     private static final byte[] NONE = {};
@@ -29,7 +29,7 @@ public final class LevelCursor implements Closeable {
         }
     }
 
-    /** Goes to {@code from} in the same picture: {@link #next} comes to the first record at or after it. */
+    /** Repositions within the same view: {@link #next} moves to the first record at or after {@code from}. */
     public void seek(byte[] from) throws IOException {
         try {
             // Not seekToFirst: the native driver reports errors of seek only.

@@ -2,7 +2,7 @@ package dev.akkad.store.level;
 
 import java.nio.file.Path;
 
-/** The files of a LevelDB database are not what was written. */
+/** The files of a LevelDB database are corrupt. */
 public final class LevelDamagedException extends DamagedException {
     private static final long serialVersionUID = 1L;
 

@@ -60,7 +60,7 @@ public final class LevelDb implements Closeable {
         this.nativeLog = new NativeLog(directory);
     }
 
-    /** Opens a directory where space is never low. */
+    /** Opens a directory without monitoring free space. */
     public static LevelDb open(Path directory, LevelSettings settings) throws IOException {
         return open(directory, settings, () -> false);
     }
@@ -68,7 +68,7 @@ public final class LevelDb implements Closeable {
     /**
      * Opens a directory, creating the database if the directory is empty or missing.
      *
-     * @param low whether space is low, so that the driver must not begin work on its own
+     * @param low whether space is low, so that the driver must not start background compactions
      */
     static LevelDb open(Path directory, LevelSettings settings, BooleanSupplier low) throws IOException {
         return open(LevelFiles.verify(directory), settings, low);
@@ -81,7 +81,7 @@ public final class LevelDb implements Closeable {
         Path claim = claim(directory);
         try {
             files.prepare();
-            LevelDb opened = NativeWork.PROCESS.letting(() -> openDriver(factory, directory, settings));
+            LevelDb opened = NativeWork.PROCESS.whileResumed(() -> openDriver(factory, directory, settings));
             if (!(opened.db instanceof DbImpl)) {
                 NativeWork.PROCESS.opened(opened.db, low);
             }
@@ -92,7 +92,7 @@ public final class LevelDb implements Closeable {
         }
     }
 
-    /** The driver would refuse a second opening too, but only after its files were changed under the first. */
+    /** The driver refuses a second open too, but by then {@link LevelFiles#prepare} would have changed files in use. */
     private static Path claim(Path directory) throws IOException {
         Path claim = directory.toAbsolutePath();
         if (!OPEN.add(claim)) {
@@ -156,14 +156,14 @@ public final class LevelDb implements Closeable {
         }
     }
 
-    /** This driver's own get looks for its table after it has let go of the lock: a compaction may have removed it. */
+    /** Reads by cursor: the Java driver's get opens its table after releasing the lock, racing with compactions. */
     private byte @Nullable [] getJava(byte[] key) throws IOException {
         try (LevelCursor cursor = cursor(key)) {
             return cursor.next() && Arrays.equals(cursor.key(), key) ? cursor.value() : null;
         }
     }
 
-    /** A consistent picture of the database from {@code from} on, as of this moment. */
+    /** A point-in-time view of the database, starting at {@code from}. */
     public LevelCursor cursor(byte[] from) throws IOException {
         try {
             return new LevelCursor(this, db.iterator(bulk), from);
@@ -172,7 +172,7 @@ public final class LevelDb implements Closeable {
         }
     }
 
-    /** Writes one batch; when synced, it is on disk when this returns, unless the settings forbid to wait for that. */
+    /** Writes one batch. If {@code synced}, it is on disk on return, unless the settings disable syncing. */
     public void write(boolean synced, Fill fill) throws IOException {
         try (WriteBatch batch = db.createWriteBatch()) {
             fill.into(batch);
@@ -180,14 +180,14 @@ public final class LevelDb implements Closeable {
             if (db instanceof DbImpl) {
                 db.write(batch, options);
             } else {
-                NativeWork.PROCESS.letting(() -> db.write(batch, options));
+                NativeWork.PROCESS.whileResumed(() -> db.write(batch, options));
             }
         } catch (RuntimeException e) {
             throw failed("write", e);
         }
     }
 
-    /** Rewrites the tables of a key range without what was deleted. Slow: never on a thread that writes. */
+    /** Rewrites the tables of a key range without deleted records. Slow: never call it on a writing thread. */
     public void compact(byte[] from, byte[] to, Rewrite.Room room) throws IOException {
         Rewrite rewrite = new Rewrite(manifest, from, to, room);
         try {
@@ -202,7 +202,7 @@ public final class LevelDb implements Closeable {
         requireHealthy();
     }
 
-    /** What the driver may write by itself before it deletes anything: two memory tables, and a compaction. */
+    /** Bytes that the driver may write in the background before it frees any: two memtables and one compaction. */
     long workBytes() {
         try {
             manifest.follow();
@@ -212,7 +212,7 @@ public final class LevelDb implements Closeable {
         return 2L * settings.writeBufferBytes() + manifest.compactionBytes();
     }
 
-    /** Throws when a write of the driver's own thread has failed; neither driver tells that to a write that waits. */
+    /** Throws if a background write has failed. Neither driver reports that to a write that is already blocked. */
     public void requireHealthy() throws IOException {
         String failure = null;
         try {
@@ -224,7 +224,7 @@ public final class LevelDb implements Closeable {
             manifest.follow();
         } catch (DbImpl.BackgroundProcessingException e) {
             failure = reason(e);
-            db.close(); // it would try again without a pause, and leave another table behind each time
+            db.close(); // it would retry in a tight loop, leaving a table behind each time
 
         } catch (IOException e) {
             LOG.debug("the files in {} are read next time", directory, e);
@@ -238,7 +238,7 @@ public final class LevelDb implements Closeable {
         return isClosed;
     }
 
-    /** Bytes of replaced tables that a cursor still reads, or read when the driver last deleted any. */
+    /** Bytes of replaced tables that are still on disk because a cursor pins them, or did at the last cleanup. */
     public long pinnedBytes() throws IOException {
         return tableBytes() - manifest.follow().bytes();
     }
@@ -257,7 +257,9 @@ public final class LevelDb implements Closeable {
         return failed(what, directory, e);
     }
 
-    /** Damage is only what a checksum says. Too many open files, for one, are no reason to replace a member. */
+    /**
+     * Only a reported corruption counts as damage. Too many open files, for example, are no reason to replace a member.
+     */
     private static IOException failed(String what, Path directory, Exception e) {
         String text = "cannot " + what + " LevelDB in " + directory + ": " + reason(e);
         return reason(e).contains("Corruption: ") ? new LevelDamagedException(text, e) : new IOException(text, e);
@@ -267,7 +269,7 @@ public final class LevelDb implements Closeable {
     public void close() throws IOException {
         isClosed = true;
         try {
-            NativeWork.PROCESS.letting(() -> {
+            NativeWork.PROCESS.whileResumed(() -> {
                 NativeWork.PROCESS.closing(db);
                 db.close();
                 return this;

@@ -27,13 +27,13 @@ public enum LevelDriver {
         throw new IllegalArgumentException(PROPERTY + ": " + chosen + " (expected: auto, native or java)");
     }
 
-    /** Whether this choice ends at the native driver. */
+    /** Whether this choice resolves to the native driver. */
     boolean usesNative(Path directory) {
-        return this == NATIVE || (this == AUTO && isSpelled(directory) && NativeLibrary.isLoaded());
+        return this == NATIVE || (this == AUTO && isSafeForNative(directory) && NativeLibrary.isLoaded());
     }
 
-    /** The native driver follows links, and garbles characters beyond U+FFFF and bytes that are no text. */
-    private static boolean isSpelled(Path directory) {
+    /** The native driver resolves links, and garbles characters beyond U+FFFF and bytes that are not valid text. */
+    private static boolean isSafeForNative(Path directory) {
         try {
             return directory.toFile().getCanonicalPath().codePoints().allMatch(c -> c < 0xfffd);
         } catch (IOException e) {

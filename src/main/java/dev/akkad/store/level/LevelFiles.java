@@ -20,11 +20,12 @@ import org.iq80.leveldb.impl.Filename.FileInfo;
 import org.iq80.leveldb.impl.Filename.FileType;
 
 /**
- * The files of a closed LevelDB directory, verified. A driver changes a directory before it finds damage, or does not
- * find it at all, and refuses some of what a power cut leaves. So it is only given what {@link #prepare} has made.
+ * The verified files of a closed LevelDB directory. The drivers modify a directory before they detect damage, miss some
+ * damage entirely, and reject some harmless results of a power cut. So a driver only ever opens a directory that was
+ * verified here and then normalized by {@link #prepare}.
  */
 public final class LevelFiles {
-    /** A table or a log in use: its proper name, and how much of it counts. */
+    /** A live table or log, with its canonical name and its valid length. */
     private record Part(Path path, String name, long bytes) {}
 
     private final Path directory;
@@ -40,7 +41,7 @@ public final class LevelFiles {
         this.manifest = Manifest.empty(directory);
     }
 
-    /** Reads every byte that counts, and writes nothing. A directory without any record is no database yet. */
+    /** Reads every live byte and writes nothing. A directory without records counts as a new database. */
     public static LevelFiles verify(Path directory) throws IOException {
         LevelFiles files = new LevelFiles(directory);
         if (!Files.isDirectory(directory)) {
@@ -75,8 +76,8 @@ public final class LevelFiles {
     }
 
     /**
-     * Nothing may follow a log that is torn or missing. This also tells a torn last edit of the manifest from one that
-     * rotted: once an edit is on disk, the driver deletes the log or the tables that it replaced.
+     * No write may follow a torn or missing log. This also distinguishes a torn last manifest edit from a corrupted
+     * one: once an edit is on disk, the driver deletes the log or tables that it replaced.
      */
     private void verifyLogs() throws IOException {
         boolean hasEnded = manifest.firstLog() > 0 && !logFiles.containsKey(manifest.firstLog());
@@ -102,7 +103,7 @@ public final class LevelFiles {
         for (Manifest.Table table : manifest.tables()) {
             Path path = tableFiles.get(table.number());
             String name = Filename.tableFileName(table.number());
-            // The native driver trims a table only after syncing it. The Java driver notes four bytes too many.
+            // The native driver trims a table only after syncing it. The Java driver records four bytes too many.
             long bytes = path == null ? 0 : Math.min(table.bytes(), Files.size(path));
             if (path == null || !TableCheck.isIntact(path, bytes)) {
                 throw new LevelDamagedException("damaged LevelDB table " + name + " in " + directory);
@@ -116,7 +117,7 @@ public final class LevelFiles {
         return directory;
     }
 
-    /** What opening may write before it deletes anything: the logs as tables, and a compaction. */
+    /** Bytes that opening may write before it frees any: the logs flushed to tables, and one compaction. */
     public long openingBytes() {
         return logs.stream().mapToLong(Part::bytes).sum() + manifest.compactionBytes();
     }
@@ -127,7 +128,7 @@ public final class LevelFiles {
         leftovers.addAll(logFiles.values());
         parts().forEach(part -> leftovers.remove(part.path()));
         if (!leftovers.isEmpty()) {
-            manifest.sync(); // the edit that made them leftovers may be in the page cache alone
+            manifest.sync(); // the edit that made them leftovers may not be synced yet
         }
         for (Path path : leftovers) {
             Files.deleteIfExists(path);
@@ -135,21 +136,22 @@ public final class LevelFiles {
     }
 
     /**
-     * Cuts each file to what counts, and writes a fresh manifest: without a torn edit, without the history for which a
-     * driver needs memory, and with numbers that no file has. A crash at any point leaves the same database.
+     * Truncates each file to its valid length and writes a fresh manifest. That manifest has no torn edit, no history
+     * for the driver to load into memory, and a next file number above every existing file. A crash at any point leaves
+     * an equivalent database.
      */
     void prepare() throws IOException {
         Files.createDirectories(directory);
         for (Part part : parts()) {
             truncate(part.path(), part.bytes());
-            if (!part.path().endsWith(part.name())) { // the Java driver once wrote the digits of the locale
+            if (!part.path().endsWith(part.name())) { // the first release used the locale's digits
                 Directories.rename(part.path(), directory.resolve(part.name()));
             }
         }
         manifest.writeTo(directory, lastNumber);
     }
 
-    /** Makes the same database in an empty directory, with links in place of the tables. Nothing here is changed. */
+    /** Recreates the database in an empty directory, with links to the tables. The original is not changed. */
     public void linkInto(Path other) throws IOException {
         for (Part table : tables) {
             if (Files.size(table.path()) == table.bytes()) {

@@ -7,10 +7,10 @@ import static dev.akkad.base.Checks.require;
  *
  * <p>Files are the same for both drivers. Nothing is compressed: the Java driver would need another library for it.
  *
- * @param writeBufferBytes size of the memory table; twice this much memory may be held, and replayed at start
+ * @param writeBufferBytes size of the memtable; twice this much memory may be held, and replayed at start
  * @param cacheBytes size of the native driver's block cache
  * @param openFilesMax table files kept open
- * @param sync whether a write that is to be on disk waits for it; false = unsafe, for tests of others
+ * @param sync whether synced writes really call fsync; false = {@code --unsafe-no-fsync}
  */
 public record LevelSettings(LevelDriver driver, int writeBufferBytes, long cacheBytes, int openFilesMax, boolean sync) {
     private static final int MIB = 1024 * 1024;
@@ -26,7 +26,7 @@ public record LevelSettings(LevelDriver driver, int writeBufferBytes, long cache
         return new LevelSettings(LevelDriver.configured(), 4 * MIB, MIB, 128, true);
     }
 
-    /** For the checkpoint: large values, read at random. */
+    /** For the store: large values, read at random. */
     public static LevelSettings store() {
         return new LevelSettings(LevelDriver.configured(), 4 * MIB, 32L * MIB, 512, true);
     }

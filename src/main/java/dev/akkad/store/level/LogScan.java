@@ -11,21 +11,21 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * Reads a file in LevelDB's log format block by block: a write-ahead log, or a manifest. LevelDB itself skips what it
- * cannot read without a word.
+ * Reads a file in LevelDB's log format block by block: a write-ahead log, or a manifest. leveldbjni cannot replace this
+ * check: LevelDB silently skips what it cannot read.
  *
  * <p>The file is cut into blocks of 32 KiB; a block holds records {checksum 4, length 2, type 1, bytes}, and a write
  * that does not fit is a FIRST, some MIDDLE and a LAST record. Writes are synced one after the other, so a power cut
  * can tear only the last one.
  */
 public final class LogScan implements Closeable {
-    /** What lies behind the last whole write. */
+    /** What follows the last complete write. */
     enum Rest {
         /** Nothing, or zeros: space that the driver had reserved. */
         CLEAN,
         /** Parts of one more write. */
         TORN,
-        /** Unreadable bytes with another write behind them: they were synced once. */
+        /** Unreadable bytes followed by another write: they had been synced, so this is corruption. */
         DAMAGED
     }
 
@@ -54,12 +54,12 @@ public final class LogScan implements Closeable {
         this.wholeBytes = offset;
     }
 
-    /** Where the last whole write ends. */
+    /** Offset at which the last complete write ends. */
     public long wholeBytes() {
         return wholeBytes;
     }
 
-    /** @return whether there was one more whole write; if not, {@code out} may have been given a part of one */
+    /** @return whether another complete write was read; if not, {@code out} may have received part of one */
     public boolean next(OutputStream out) throws IOException {
         while (block.length - position >= HEADER_BYTES || isAtPadding() && nextBlock()) {
             if (isAtPadding()) {
@@ -99,7 +99,7 @@ public final class LogScan implements Closeable {
         return isZero && !isInsideWrite ? Rest.CLEAN : Rest.TORN;
     }
 
-    /** Whether nothing more is to be read in this block: no header fits into its last six bytes. */
+    /** Whether the block is exhausted: a header does not fit into its last six bytes. */
     private boolean isAtPadding() {
         return position == block.length || BLOCK_BYTES - (blockOffset + position) % BLOCK_BYTES < HEADER_BYTES;
     }
@@ -119,7 +119,7 @@ public final class LogScan implements Closeable {
         return block[position + 4] & 0xff | (block[position + 5] & 0xff) << 8;
     }
 
-    /** Of the record that begins here, 0 = none does. */
+    /** Type of the valid record at the current position; 0 = there is none. */
     private int type() {
         int left = block.length - position - HEADER_BYTES;
         int type = left < 0 ? 0 : block[position + 6];

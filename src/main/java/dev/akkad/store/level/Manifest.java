@@ -19,10 +19,10 @@ import org.iq80.leveldb.util.Slices;
 
 /**
  * Which files a LevelDB directory consists of, read without the driver. The manifest is a log of edits that grows for
- * as long as the database is open; memory holds only what they add up to.
+ * as long as the database is open; it is streamed, and only the resulting set of tables is kept in memory.
  */
 final class Manifest {
-    /** A table in use. Keys are the user's. */
+    /** A live table. Its keys are user keys, without LevelDB's sequence numbers. */
     record Table(int level, FileMetaData file) {
         long number() {
             return file.getNumber();
@@ -61,12 +61,12 @@ final class Manifest {
         this.file = file;
     }
 
-    /** Of a new database. The native driver would make its own first one current without syncing it. */
+    /** The manifest of a new database. The native driver would switch to its own first one without syncing it. */
     static Manifest empty(Path directory) {
         return new Manifest(directory);
     }
 
-    /** The one that {@code CURRENT} names, of a database that is open; nothing of it is read before {@link #follow}. */
+    /** The manifest that {@code CURRENT} names. Its edits are not read until {@link #follow}. */
     static Manifest current(Path directory) throws IOException {
         // Zeros may follow: the native driver trims this file too only after syncing it.
         String name = new String(Files.readAllBytes(directory.resolve("CURRENT")), UTF_8).trim();
@@ -79,7 +79,7 @@ final class Manifest {
         return new Manifest(directory.resolve(name));
     }
 
-    /** Reads that of a closed database to its end. A last edit that cannot be read does not count. */
+    /** Reads the whole manifest of a closed database, ignoring a torn last edit. */
     static Manifest read(Path directory) throws IOException {
         Manifest manifest = current(directory);
         try (LogScan scan = new LogScan(manifest.file, 0)) {
@@ -107,7 +107,7 @@ final class Manifest {
             try {
                 apply(new VersionEdit(Slices.wrappedBuffer(edit.toByteArray())));
             } catch (RuntimeException e) {
-                throw new LevelDamagedException(file + " holds what is no edit", e);
+                throw new LevelDamagedException(file + " holds an invalid edit", e);
             }
             readBytes = scan.wholeBytes();
         }
@@ -155,7 +155,7 @@ final class Manifest {
         return table.equals(tables.get(table.number()));
     }
 
-    /** What the next compaction may write before it deletes anything. */
+    /** Bytes that the next compaction may write before it frees any. */
     synchronized long compactionBytes() {
         return compactionBytes;
     }
@@ -169,7 +169,7 @@ final class Manifest {
         return isTorn;
     }
 
-    /** Makes a manifest of one edit the current one of {@code directory}; no number up to {@code lastUsed} is free. */
+    /** Writes a manifest of one edit and makes it current. File numbers up to {@code lastUsed} are never reused. */
     void writeTo(Path directory, long lastUsed) throws IOException {
         long number = Math.max(nextFile, lastUsed + 1);
         VersionEdit edit = new VersionEdit();

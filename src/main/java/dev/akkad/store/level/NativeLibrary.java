@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Left alone, leveldbjni unpacks its library into the temporary directory at each start, leaves it there after a
  * crash, and fails where that is mounted noexec. So the library is unpacked once into a directory of akkad's own, named
- * after its version, and leveldbjni is pointed at it: {@code library.leveldbjni.path} if the launcher set it, else a
- * directory below {@code akkad.native.dir}, else below the user's cache directory. Where none of these can be written,
+ * after its version, and leveldbjni is pointed at it: {@code library.leveldbjni.path} if it is set, else a directory
+ * below {@code akkad.native.dir}, else below the user's cache directory. Where none of these can be written,
  * leveldbjni's own way is the last resort.
  */
 final class NativeLibrary {
@@ -32,7 +32,7 @@ final class NativeLibrary {
 
     private NativeLibrary() {}
 
-    /** Loaded on first use; class initialization makes it once and for all threads. */
+    /** Class initialization loads the library once, on first use. */
     private static final class Holder {
         static final boolean LOADED = load();
     }
@@ -50,7 +50,7 @@ final class NativeLibrary {
             }
             return JniDBFactory.factory != null;
         } catch (LinkageError e) {
-            LOG.info("the native LevelDB library does not load here, the Java one is used: {}", e.getMessage());
+            LOG.info("cannot load the native LevelDB library, using the Java driver: {}", e.getMessage());
             return false;
         } finally {
             if (directory != null) {

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file in which the native driver says what it does. It is the only place where it admits a failed write in the
- * background: it tries again for ever, or deletes a log although the manifest that replaces it was not synced.
+ * Follows the native driver's {@code LOG} file, the only place where it reports a failed background write. After one it
+ * retries forever, or deletes a log although the manifest that replaces it was not synced.
  */
 final class NativeLog {
     private static final List<String> FAILURES =
@@ -26,7 +26,7 @@ final class NativeLog {
         this.file = directory.resolve("LOG").toFile();
     }
 
-    /** Reads the lines that are new. @return the first that told of a failure, null = none did */
+    /** Reads the new lines. Returns the first line that reported a failure, or null. */
     synchronized @Nullable String failure() throws IOException {
         while (failure == null && file.length() > readBytes) {
             String text;

@@ -8,16 +8,15 @@ import org.iq80.leveldb.DB;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back what the native driver does on its own while space is low.
+ * Suspends the native driver's background compactions while disk space is exhausted.
  *
- * <p>Not only writes make it rewrite tables: a few hundred reads of keys that it finds in their second table do, too,
- * and a table written to a full disk kills the JVM. The driver has one thread for this, for all databases of the
- * process. {@link #look} holds it while every open database says that space is low; so of members in one JVM whose
- * disks differ, one alone is not protected from its reads, and none is from a disk that somebody else fills while a
- * table is being written.
+ * <p>Writing a table to a full disk kills the JVM, and reads trigger compactions too: a few hundred lookups that reach
+ * a second table are enough. The driver has one background thread per process, which {@link #update} suspends while
+ * every open database is out of space. Two cases stay unprotected: members in one JVM of which only some have a full
+ * disk, and a disk that another program fills while a table is being written.
  *
- * <p>What may have to wait for that thread (a write, opening, closing, a compaction that was asked for) runs as
- * {@link #letting}: it lets the thread go, and the next look holds it again.
+ * <p>Operations that may wait for that thread (writes, open, close, manual compactions) run through
+ * {@link #whileResumed}. That resumes the thread; the next update suspends it again.
  */
 final class NativeWork {
     /** Reads or writes something. */
@@ -28,81 +27,81 @@ final class NativeWork {
 
     static final NativeWork PROCESS = new NativeWork();
 
-    /** Open databases; whether space is low for them. */
+    /** The open databases, each with its test for exhausted space. */
     private final IdentityHashMap<DB, BooleanSupplier> open = new IdentityHashMap<>();
 
-    /** How many are at work that may need the thread. */
-    private final AtomicInteger letting = new AtomicInteger();
-    /** The database in whose name the thread is held, or about to be; changed under the lock. */
-    private volatile @Nullable DB held;
+    /** Number of running operations that may need the background thread. */
+    private final AtomicInteger running = new AtomicInteger();
+    /** The database through which the thread is, or is about to be, suspended; written under the lock. */
+    private volatile @Nullable DB suspendedThrough;
 
     private NativeWork() {}
 
     synchronized void opened(DB db, BooleanSupplier low) {
         open.put(db, low);
-        look();
+        update();
     }
 
-    /** Must be called before the database closes, which waits for the thread, and as part of what is let. */
+    /** Call inside {@link #whileResumed}, before closing the database: closing waits for the background thread. */
     synchronized void closing(DB db) {
         open.remove(db);
-        if (held == db) {
-            letGo();
+        if (suspendedThrough == db) {
+            resume();
         }
     }
 
-    /** Does what may need the driver's thread. */
-    <T> T letting(Io<T> work) throws IOException {
-        letting.incrementAndGet();
+    /** Runs an operation that may need the background thread. */
+    <T> T whileResumed(Io<T> work) throws IOException {
+        running.incrementAndGet();
         try {
-            if (held != null) {
-                look();
+            if (suspendedThrough != null) {
+                update();
             }
             return work.run();
         } finally {
-            letting.decrementAndGet();
+            running.decrementAndGet();
         }
     }
 
-    /** Holds the thread, or lets it go, as is right now. May wait for the table that is being written. */
-    synchronized void look() {
+    /** Suspends or resumes the thread as the current state requires. May wait for a table being written. */
+    synchronized void update() {
         boolean isLow = !open.isEmpty() && open.values().stream().allMatch(BooleanSupplier::getAsBoolean);
-        boolean hold = isLow && letting.get() == 0;
-        if (hold && held == null) {
-            hold(open.keySet().iterator().next());
-        } else if (!hold && held != null) {
-            letGo();
+        boolean shouldSuspend = isLow && running.get() == 0;
+        if (shouldSuspend && suspendedThrough == null) {
+            suspend(open.keySet().iterator().next());
+        } else if (!shouldSuspend && suspendedThrough != null) {
+            resume();
         }
     }
 
-    /** What was opened so far, and never closed by tests of crashes, counts no more. */
+    /** For tests: forgets the databases that simulated crashes left open. */
     synchronized void forgetAll() {
         open.clear();
-        look();
+        update();
     }
 
-    boolean isHeld() {
-        return held != null;
+    boolean isSuspended() {
+        return suspendedThrough != null;
     }
 
-    /** The driver's thread takes its pieces of work in turn; this is one of them, and returns once it has begun. */
-    private void hold(DB db) {
-        // First this: whoever begins from here on sees it, and whoever began before is seen.
-        held = db;
+    /** Suspension is a task in the background thread's queue; this returns once that task has started. */
+    private void suspend(DB db) {
+        // Set before reading the counter: a later operation sees this field, and an earlier one shows in the counter.
+        suspendedThrough = db;
         try {
-            if (letting.get() == 0) {
+            if (running.get() == 0) {
                 db.suspendCompactions();
                 return;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        held = null;
+        suspendedThrough = null;
     }
 
-    private void letGo() {
-        DB db = held;
-        held = null;
+    private void resume() {
+        DB db = suspendedThrough;
+        suspendedThrough = null;
         if (db != null) {
             db.resumeCompactions();
         }

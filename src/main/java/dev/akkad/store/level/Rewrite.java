@@ -8,18 +8,18 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.impl.DbImpl;
 import org.iq80.leveldb.util.Slices;
 
-/** Rewrites the tables of a range of keys in small steps, each of which gives its space back before the next begins. */
+/** Rewrites the tables of a range of keys in small steps, each of which frees its space before the next begins. */
 final class Rewrite {
-    /** Asked before each step. */
+    /** Checked before each step; throws if there is too little space. */
     @FunctionalInterface
     public interface Room {
         void require() throws IOException;
     }
 
     private static final long SLICE_BYTES = 16L << 20;
-    /** A memory table is written to level 2 at most, with all its garbage; only a compaction drops that. */
+    /** A memtable is flushed to level 2 at most, with all its garbage; only a compaction drops that. */
     private static final int FIRST_COMPACTED_LEVEL = 3;
-    /** The Java driver forgets a request that comes while a compaction of its own runs. */
+    /** The Java driver drops a request that arrives during one of its own compactions. */
     private static final int ATTEMPTS_MAX = 8;
 
     private final Manifest manifest;
@@ -34,7 +34,7 @@ final class Rewrite {
         this.room = room;
     }
 
-    /** The native driver takes a slice of keys through all levels, a table at a time. */
+    /** For the native driver, which compacts a key range through all levels, one table at a time. */
     void inSlices(DB db) throws IOException {
         byte[] begin = from;
         long bytes = 0;
@@ -51,13 +51,13 @@ final class Rewrite {
 
     private void slice(DB db, byte[] begin, byte[] end) throws IOException {
         room.require();
-        NativeWork.PROCESS.letting(() -> {
+        NativeWork.PROCESS.whileResumed(() -> {
             db.compactRange(begin, end);
             return db;
         });
     }
 
-    /** The Java driver rewrites all that it is asked for at once, and moves it by one level. */
+    /** For the Java driver, which rewrites the whole requested range at once and moves it down one level. */
     void byTables(DbImpl db) throws IOException {
         room.require();
         db.flushMemTable();
@@ -72,7 +72,7 @@ final class Rewrite {
     }
 
     private void moveDown(DbImpl db, Manifest.Table table) throws IOException {
-        // Tables of level 0 overlap each other: none may pass an older one.
+        // Tables of level 0 overlap each other: none may move below an older one.
         byte[] begin = table.level() == 0 ? new byte[0] : table.smallest();
         byte[] end = table.level() == 0 ? LevelDb.endKey() : table.largest();
         for (int attempt = 0; attempt < ATTEMPTS_MAX && manifest.follow().holds(table); attempt++) {

@@ -13,21 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands in front of every write, because LevelDB must never meet a full disk: the native driver kills the JVM, the
- * Java one never returns.
+ * Checks free space before every write, because LevelDB must never hit a full disk: the native driver kills the JVM,
+ * and the Java driver hangs. leveldbjni has no such check.
  *
- * <p>Room is always kept for what the drivers may write by themselves ({@link LevelDb#workBytes}). As the rest
- * shrinks, first {@link #low} says so: the member raises NOSPACE, while deletes and Raft's own records still pass. Then
- * {@link #check} refuses every write. What gives space back is refused last ({@link #checkRewrite}), so a volume that
- * akkad filled itself can be emptied again.
+ * <p>Room is always reserved for the drivers' background writes ({@link LevelDb#workBytes}). As the rest shrinks,
+ * {@link #low} turns true first: the member raises NOSPACE, but deletes and Raft's own records still pass. Next,
+ * {@link #check} refuses every write. Rewrites, which free space, are refused last ({@link #checkRewrite}), so a volume
+ * that akkad itself filled can be emptied again.
  *
- * <p>The usable space is asked for before every write: the disk may be shared, and the question costs microseconds
- * where a synced write costs hundreds of them.
+ * <p>Free space is read again for every write: the disk may be shared, and the call costs microseconds where a synced
+ * write costs hundreds.
  */
 public final class SpaceGuard {
     /**
-     * @param lowBytes usable space below which the member takes no more puts, however little the drivers need
-     * @param stopBytes what every write leaves free beside what the drivers need
+     * @param lowBytes usable space below which the member refuses puts, even if the drivers need less
+     * @param stopBytes space that every write must leave free, on top of what the drivers need
      * @param reserveBytes size of the reserve file, 0 = none
      */
     public record Marks(long lowBytes, long stopBytes, int reserveBytes) {
@@ -46,8 +46,8 @@ public final class SpaceGuard {
     /** A byte is written to the log, then to a table; compactions come on top. */
     private static final int AMPLIFICATION = 3;
 
-    /** With so many times the low mark free, the tables are not looked at. */
-    private static final int PLENTY = 16;
+    /** With this multiple of the low mark free, the manifests are not read. */
+    private static final int PLENTY_FACTOR = 16;
 
     private final Set<LevelDb> databases = ConcurrentHashMap.newKeySet();
     private final LongSupplier usableBytes;
@@ -56,7 +56,7 @@ public final class SpaceGuard {
     private long lastBytes;
     private long workBytes;
     private LongSupplier owedBytes = () -> 0;
-    /** What the largest refused write needs on top, until there is that much. */
+    /** Extra space needed by the largest refused write; reset once it is available. */
     private long wantedBytes;
 
     private volatile boolean low;
@@ -76,29 +76,29 @@ public final class SpaceGuard {
         return db;
     }
 
-    /** @param owed what the member has taken from clients and not written yet: deletes would have to wait behind it */
+    /** @param owed bytes accepted from clients but not yet written; a delete would have to wait behind them */
     public synchronized void keepRoomFor(LongSupplier owed) {
         owedBytes = owed;
     }
 
-    /** Those opened here that are open still. */
+    /** The databases opened through this guard that are still open. */
     public Set<LevelDb> databases() {
         databases.removeIf(LevelDb::isClosed);
         return databases;
     }
 
-    /** Refuses, with a clear line, when there is too little space for a new member; else sets the reserve aside. */
+    /** Throws if there is too little space for a new member; otherwise creates the reserve file. */
     public synchronized void start() throws IOException {
         read();
         requireUsable(marks.lowBytes);
-        restore();
+        createReserve();
     }
 
-    /** The same for a member that has data. It starts while space is low too, so that some can be deleted. */
+    /** Like {@link #start}, for a member with data. It may start while space is low, so that data can be deleted. */
     public synchronized void restart(long openingBytes) throws IOException {
         read();
         requireUsable(openingBytes + marks.stopBytes / 4);
-        restore();
+        createReserve();
     }
 
     /** Throws when there is no room even for one step of a compaction. */
@@ -121,7 +121,7 @@ public final class SpaceGuard {
     /**
      * Throws when writing {@code bytes} could bring the disk near its end.
      *
-     * @throws NoSpaceException then; any other exception: the directory itself was taken away
+     * @throws NoSpaceException then; any other exception means that the directory was removed
      */
     public synchronized void check(long bytes) throws IOException {
         read();
@@ -139,10 +139,10 @@ public final class SpaceGuard {
     }
 
     /**
-     * The same for a file that the member can do without. It leaves free as much as it takes, and twice the mark for
-     * low space: the databases go on growing beside it, and all clients are refused their writes when space is low.
+     * Like {@link #check}, for an optional file. It must leave as much free as it occupies, plus twice the low mark:
+     * the databases keep growing meanwhile, and low space blocks the writes of all clients.
      *
-     * @param heldBytes what the file takes already
+     * @param heldBytes current size of the file
      */
     public synchronized void checkSpare(long heldBytes, long bytes) throws IOException {
         check(bytes);
@@ -159,26 +159,26 @@ public final class SpaceGuard {
     }
 
     /**
-     * Reads the usable space now, for a member that waits for it; sets the reserve aside again when there is room, and
-     * while there is little keeps the driver from work of its own.
+     * Reads the usable space again and returns whether it is low. Recreates the reserve file if there is room, and
+     * suspends or resumes the native driver's compactions.
      */
     public boolean refresh() throws IOException {
         synchronized (this) {
             read();
-            restore();
+            createReserve();
         }
-        // Without the lock: it may wait for a table, and writes must not.
-        NativeWork.PROCESS.look();
+        // Outside the lock: this may wait for a table to be written, and must not block writes.
+        NativeWork.PROCESS.update();
         return low;
     }
 
     private void read() {
         lastBytes = usableBytes.getAsLong();
         if (isGone()) {
-            return; // no lack of space: the next write says what it is
+            return; // not a lack of space: the next write reports the real cause
         }
-        // The native driver does one piece of work at a time; the Java driver survives a lack of space.
-        workBytes = lastBytes > PLENTY * marks.lowBytes
+        // The maximum, not the sum: the native driver runs one task at a time, and the Java one survives a full disk.
+        workBytes = lastBytes > PLENTY_FACTOR * marks.lowBytes
                 ? 0
                 : databases().stream().mapToLong(LevelDb::workBytes).max().orElse(0);
         isExhausted = lastBytes < workBytes + marks.stopBytes;
@@ -188,18 +188,18 @@ public final class SpaceGuard {
         boolean nowLow = low ? !isRoomy() : lastBytes < lowBytes();
         if (nowLow && !low) {
             LOG.warn("disk space is low: {} bytes usable (mark: {})", lastBytes, lowBytes());
-            giveUpReserve();
+            deleteReserve();
         }
         low = nowLow;
     }
 
-    /** A directory that is not there has no usable space either. */
+    /** A missing directory also reports zero usable space. */
     private boolean isGone() {
         Path directory = reserve.getParent();
         return lastBytes == 0 && directory != null && !Files.isDirectory(directory);
     }
 
-    /** Well above the mark: the reserve that was given up just now must not count as space that came back. */
+    /** Requires a margin above the mark, so that deleting the reserve file does not count as recovered space. */
     private boolean isRoomy() {
         return lastBytes >= lowBytes() + 2L * marks.reserveBytes;
     }
@@ -210,15 +210,15 @@ public final class SpaceGuard {
                 workBytes + marks.stopBytes + Math.max(marks.stopBytes + owedBytes.getAsLong(), wantedBytes));
     }
 
-    private void giveUpReserve() {
+    private void deleteReserve() {
         try {
             Files.deleteIfExists(reserve);
         } catch (IOException e) {
-            LOG.warn("cannot give up the reserve {}", reserve, e);
+            LOG.warn("cannot delete the reserve file {}", reserve, e);
         }
     }
 
-    private void restore() throws IOException {
+    private void createReserve() throws IOException {
         if (marks.reserveBytes == 0 || !isRoomy() || Files.exists(reserve)) {
             return;
         }

@@ -9,12 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A LevelDB that closes when its last user lets go.
+ * A reference-counted LevelDB, with a fence against stale writers.
  *
- * <p>Closing the native driver while another thread reads kills the JVM, and in a cluster inside one JVM that is every
- * member. So there are two kinds of references: the owner and the stores and journals over the database {@link #join}
- * and {@link #leave}; a single read or cursor {@link #retain}s and {@link #release}s. After the last one has left, no
- * new read begins, and the end of the last running one closes the database.
+ * <p>leveldbjni does not guard against a close during a read: it kills the JVM, and with it every member in that JVM.
+ * So there are two kinds of references. Holders (the owner, and the stores and journals on the database) {@link #join}
+ * and {@link #leave}; a single read or cursor calls {@link #retain} and {@link #release}. After the last holder has
+ * left no new read begins, and the last running read closes the database.
  */
 public final class StoreHandle implements Closeable {
     /** Reads something from the database. */
@@ -23,15 +23,15 @@ public final class StoreHandle implements Closeable {
         T from(LevelDb db) throws IOException;
     }
 
-    private static final long MEMBER = 1L << 32;
+    private static final long HOLDER = 1L << 32;
     private static final Logger LOG = LoggerFactory.getLogger(StoreHandle.class);
 
     private final LevelDb db;
     private final Runnable whenClosed;
-    /** Members in the upper half, reads in the lower; 0 = closed. The owner is the first member. */
-    private final AtomicLong references = new AtomicLong(MEMBER);
+    /** Holders in the upper 32 bits, reads in the lower; 0 = closed. The owner is the first holder. */
+    private final AtomicLong references = new AtomicLong(HOLDER);
 
-    private boolean ownerLetGo;
+    private boolean isOwnerGone;
     private volatile boolean failed;
     private volatile Object writer = this;
     /** The last writer that removed anything. */
@@ -51,23 +51,23 @@ public final class StoreHandle implements Closeable {
         return db.directory();
     }
 
-    /** Makes the caller a member, until it calls {@link #leave}; refused once the owner has closed. */
+    /** Makes the caller a holder, until it calls {@link #leave}; refused once the owner has closed. */
     public synchronized void join() throws IOException {
-        if (ownerLetGo) {
+        if (isOwnerGone) {
             throw closed();
         }
-        references.addAndGet(MEMBER);
+        references.addAndGet(HOLDER);
     }
 
     public void leave() {
-        letGo(MEMBER);
+        drop(HOLDER);
     }
 
-    /** Begins a read, to be ended with {@link #release}; refused once the last member has left. */
+    /** Begins a read, to be ended with {@link #release}; refused once the last holder has left. */
     public LevelDb retain() throws IOException {
         while (true) {
             long seen = references.get();
-            if (seen < MEMBER) {
+            if (seen < HOLDER) {
                 throw closed();
             }
             if (references.compareAndSet(seen, seen + 1)) {
@@ -77,14 +77,14 @@ public final class StoreHandle implements Closeable {
     }
 
     public void release() {
-        letGo(1);
+        drop(1);
     }
 
     private IOException closed() {
         return new IOException("LevelDB in " + db.directory() + " is closed");
     }
 
-    private void letGo(long reference) {
+    private void drop(long reference) {
         if (references.addAndGet(-reference) > 0) {
             return;
         }
@@ -115,7 +115,7 @@ public final class StoreHandle implements Closeable {
         }
     }
 
-    /** Makes {@code writer} the only one that may write; whoever wrote before is refused from now on. */
+    /** Makes {@code newWriter} the only writer; writes by the previous one fail from now on. */
     public synchronized void takeOver(Object newWriter) {
         writer = newWriter;
     }
@@ -125,7 +125,7 @@ public final class StoreHandle implements Closeable {
         remover = by;
     }
 
-    /** Refuses what {@code by} has read, if whoever took over from it may have removed some of it before. */
+    /** Call after a read by {@code by}. Throws if a later writer has removed records, so the read may be incomplete. */
     public void requireWhole(Object by) throws IOException {
         Object last = remover;
         if (writer != by && last != null && last != by) {
@@ -137,7 +137,7 @@ public final class StoreHandle implements Closeable {
         return new IOException("LevelDB in " + db.directory() + " has a new writer");
     }
 
-    /** Writes in the name of {@code by}; refused when another has taken over. */
+    /** Writes as {@code by}; throws if another writer has taken over. */
     public void write(Object by, boolean synced, LevelDb.Fill fill) throws IOException {
         LevelDb open = retain();
         try {
@@ -160,7 +160,7 @@ public final class StoreHandle implements Closeable {
             open.write(synced, fill);
             written = true;
         } finally {
-            // What of a failed write reached the disk is unknown: only a fresh open tells.
+            // How much of a failed write reached the disk is unknown until the database is reopened.
             failed = !written;
         }
     }
@@ -174,14 +174,14 @@ public final class StoreHandle implements Closeable {
         return references.get() == 0;
     }
 
-    /** The owner leaves; members go on until they leave too. */
+    /** Releases the owner's reference; other holders may continue until they leave. */
     @Override
     public void close() {
         synchronized (this) {
-            if (ownerLetGo) {
+            if (isOwnerGone) {
                 return;
             }
-            ownerLetGo = true;
+            isOwnerGone = true;
         }
         leave();
     }

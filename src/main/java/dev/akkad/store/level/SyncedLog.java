@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a file in the format that {@link LogScan} reads: the Java driver's logs and manifests, and the manifest that
- * both drivers start from. After one failure it refuses everything, for nobody knows what reached the disk.
+ * both drivers start from. After one failure it refuses all writes, because what reached the disk is unknown.
  */
 public final class SyncedLog implements LogWriter, Closeable {
     private final File file;
@@ -39,8 +39,8 @@ public final class SyncedLog implements LogWriter, Closeable {
     }
 
     /**
-     * @throws UncheckedIOException never a checked one: at that the driver deletes the tables of an edit that may be on
-     *     disk all the same, and goes on
+     * @throws UncheckedIOException never a checked exception: after one, the driver would delete the tables of an edit
+     *     that may have reached the disk, and continue
      */
     @Override
     public synchronized void addRecord(Slice write, boolean force) {
@@ -89,7 +89,7 @@ public final class SyncedLog implements LogWriter, Closeable {
         return ends ? LogScan.LAST : LogScan.MIDDLE;
     }
 
-    /** Of one record. */
+    /** The masked checksum of one record. */
     public static int checksum(int type, byte[] bytes, int from, int length) {
         CRC32C crc = new CRC32C();
         crc.update(type);
@@ -98,7 +98,7 @@ public final class SyncedLog implements LogWriter, Closeable {
     }
 
     private void sync() throws IOException {
-        // An edit of the manifest names tables, whose own names must be there after a power cut.
+        // A manifest edit refers to tables, whose directory entries must survive a power cut too.
         if (!isNameDurable || file.getName().startsWith("MANIFEST")) {
             Directories.sync(file.toPath().resolveSibling("."));
             isNameDurable = true;

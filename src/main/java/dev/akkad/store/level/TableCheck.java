@@ -9,13 +9,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * Reads every LevelDB table before LevelDB does, because LevelDB believes an index unread: a wrong length there makes
- * the native driver end the JVM, a wrong key hides records. And a data block found damaged only when it is needed would
- * end a member that has already begun to serve.
+ * Verifies a table before LevelDB opens it, because LevelDB trusts the index block: a wrong length there crashes the
+ * native driver, and a wrong key hides records. Data blocks are verified too, so that damage does not first appear when
+ * the member is already serving.
  *
- * <p>A table ends with 48 bytes: place of the meta index and of the index (each two variable-length numbers, offset and
- * length), zeros, magic 8. A block is followed by its type 1 and checksum 4. The index block holds, in order, the
- * place of every data block: entries {shared 1-5, unshared 1-5, value length 1-5, unshared key bytes, value}, then 4
+ * <p>A table ends with 48 bytes: position of the meta index and of the index (each two variable-length numbers, offset
+ * and length), zeros, magic 8. A block is followed by its type 1 and checksum 4. The index block holds, in order, the
+ * position of every data block: entries {shared 1-5, unshared 1-5, value length 1-5, unshared key bytes, value}, then 4
  * bytes for each restart and 4 for their number.
  */
 final class TableCheck {
@@ -108,7 +108,7 @@ final class TableCheck {
             return false;
         }
         CRC32C crc = new CRC32C();
-        long end = offset + length + 1; // the type counts too
+        long end = offset + length + 1; // the checksum covers the type byte
         long at = offset;
         for (; end - at > PIECE_BYTES; at += PIECE_BYTES) {
             crc.update(read(at, PIECE_BYTES));
@@ -129,7 +129,7 @@ final class TableCheck {
         return buffer.flip();
     }
 
-    /** A variable-length number as LevelDB writes them, -1 when there is none. */
+    /** Reads a LevelDB varint; -1 if it is malformed. */
     private static long number(ByteBuffer from) {
         long value = 0;
         for (int shift = 0; shift < 63 && from.hasRemaining(); shift += 7) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * cannot list for an empty one, and does not sync the switch to another manifest.
  */
 public final class Filename {
-    /** The driver asks for each of these, though only numbered files are told to it. */
+    /** The driver refers to all of these, though {@link #parseFileName} recognizes only numbered files. */
     public enum FileType {
         CURRENT,
         DB_LOCK,
@@ -30,7 +30,7 @@ public final class Filename {
         TEMP
     }
 
-    /** What a name says; the components are called as the driver calls them. */
+    /** A parsed file name. The components are named after the getters that the driver calls. */
     public record FileInfo(FileType getFileType, long getFileNumber) {}
 
     private static final Pattern NUMBER = Pattern.compile("\\p{Nd}{1,18}");
@@ -72,7 +72,7 @@ public final class Filename {
         return String.format(Locale.ROOT, "%06d", number);
     }
 
-    /** Null for a file that is none of the numbered ones: the driver leaves it alone. */
+    /** Returns null for a file that is not numbered; the driver then leaves it alone. */
     public static @Nullable FileInfo parseFileName(File file) {
         Matcher digits = NUMBER.matcher(file.getName());
         if (!digits.find()) {

@@ -5,7 +5,10 @@ import java.io.File;
 import java.io.IOException;
 import org.iq80.leveldb.util.Slice;
 
-/** Gives the driver our writer. Its own drops a mapping unsynced at each MiB, so a power cut loses synced writes. */
+/**
+ * Makes the driver use {@link SyncedLog}. Its own writer drops a mapping unsynced at each MiB, so a power cut loses
+ * acknowledged writes.
+ */
 public final class Logs {
     private Logs() {}
 
@@ -17,6 +20,6 @@ public final class Logs {
         return SyncedLog.checksum(type, bytes.getRawArray(), bytes.getRawOffset(), bytes.length());
     }
 
-    /** Missing in the driver's own class: calling it tells which of the two was loaded. */
+    /** Absent from the driver's own class, so a call fails if that class was loaded instead of this one. */
     public static void requireReplaced() {}
 }

@@ -13,16 +13,16 @@ import org.iq80.leveldb.util.Slice;
 
 /**
  * The tables that the driver has open. Its own class verifies no checksum, and keeps deleted tables mapped until they
- * are collected as garbage.
+ * are garbage-collected.
  */
 public final class TableCache {
     private final File directory;
     private final int openMax;
     private final UserComparator order;
-    /** By number; the one that was used longest ago comes first. */
+    /** By file number, least recently used first. */
     private final Map<Long, CheckedTable> open = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** @param unusedVerifyChecksums they always are */
+    /** @param unusedVerifyChecksums ignored: checksums are always verified */
     public TableCache(File directory, int openMax, UserComparator order, boolean unusedVerifyChecksums) {
         this.directory = directory;
         this.openMax = openMax;

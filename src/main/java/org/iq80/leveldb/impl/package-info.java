@@ -1,6 +1,8 @@
 /**
- * Three classes of our own that take the place of the Java LevelDB driver's: akkad's jar comes first on the class path.
- * They offer what version 0.12 of the driver calls, and each says what it mends.
+ * Replacements for three classes of the Java LevelDB driver; akkad's jar must precede the driver's on the class path.
+ *
+ * <p>They provide what version 0.12 of the driver calls, and each names the fault that it fixes. {@code LevelDb}
+ * refuses to open a database if the driver's own classes were loaded.
  */
 @NullMarked
 package org.iq80.leveldb.impl;

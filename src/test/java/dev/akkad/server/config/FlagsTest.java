@@ -265,7 +265,7 @@ class FlagsTest {
         Files.createFile(Files.createDirectory(directory.resolve("member")).resolve("identity"));
 
         assertThat(of(slip).warnings())
-                .containsExactly("without effect, for there is data: empty URL given for \"http://a:1\"");
+                .containsExactly("ignored because the member already has data: empty URL given for \"http://a:1\"");
         assertThat(of("--peer-auto-tls --listen-peer-urls https://10.0.0.1:2380 --data-dir " + directory)
                         .peer()
                         .isAddressNamed())
@@ -332,5 +332,13 @@ class FlagsTest {
     @Test
     void anEmptyRetentionTurnsAutoCompactionOff() {
         assertThat(of("--auto-compaction-retention=").autoCompaction()).isEqualTo(of("").autoCompaction());
+    }
+
+    @Test
+    void theStartupLogShowsNoCredentials() {
+        assertThat(of("--discovery-user=alice --discovery-password=secret").flags())
+                .containsKey("discovery-token")
+                .doesNotContainValue("alice")
+                .doesNotContainValue("secret");
     }
 }

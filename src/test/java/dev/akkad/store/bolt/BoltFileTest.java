@@ -192,7 +192,7 @@ final class BoltFileTest {
         assertThat(readAll(path, Files.size(path) - HASH_BYTES)).isEqualTo(real.records());
         overwrite(path, PAGE + 16, new byte[4]);
         assertThatThrownBy(() -> readAll(path, Files.size(path) - HASH_BYTES))
-                .hasMessage("it has no intact meta page: it is no database of bbolt's, or damaged");
+                .hasMessage("it has no intact meta page: it is damaged or not a bbolt database");
     }
 
     @Test

@@ -74,20 +74,20 @@ final class NativeWorkTest {
             }
             assertThat(tables(db)).as("so they did ask for it").isNotEqualTo(tables);
         }
-        assertThat(NativeWork.PROCESS.isHeld()).isFalse();
+        assertThat(NativeWork.PROCESS.isSuspended()).isFalse();
     }
 
     @Test
     void theFewWritesThatStillPassDoNotWaitForTheDriver() throws IOException {
         SpaceGuard space = guardOfLittleSpace();
         try (LevelDb db = open("db", space)) {
-            assertThat(NativeWork.PROCESS.isHeld()).isTrue();
+            assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
             for (int round = 0; round < 100; round++) {
                 // All of a memory table.
                 space.check(2L * WRITES * VALUE_BYTES);
                 write(db, round % 2, 2 * VALUE_BYTES);
                 space.refresh();
-                assertThat(NativeWork.PROCESS.isHeld()).isTrue();
+                assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
             }
             assertThat(db.get(key(0))).isNotNull();
         }
@@ -105,10 +105,10 @@ final class NativeWorkTest {
                 space.refresh();
                 second.compact(key(0), key(WRITES), () -> {});
                 space.refresh();
-                assertThat(NativeWork.PROCESS.isHeld()).isTrue();
+                assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
             }
             space.refresh();
-            assertThat(NativeWork.PROCESS.isHeld()).isTrue();
+            assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
             first.compact(key(0), key(WRITES), () -> {});
             assertThat(first.get(key(0))).isNotNull();
         }
@@ -118,16 +118,16 @@ final class NativeWorkTest {
     void oneWhoseSpaceIsNotLowKeepsTheDriverAtWork() throws IOException {
         SpaceGuard space = guardOfLittleSpace();
         try (LevelDb full = open("full", space)) {
-            assertThat(NativeWork.PROCESS.isHeld()).isTrue();
+            assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
             try (LevelDb roomy = LevelDb.open(root.resolve("roomy"), Fixtures.small(LevelDriver.NATIVE))) {
-                assertThat(NativeWork.PROCESS.isHeld()).isFalse();
+                assertThat(NativeWork.PROCESS.isSuspended()).isFalse();
                 write(roomy, 0, VALUE_BYTES);
             }
             space.refresh();
-            assertThat(NativeWork.PROCESS.isHeld()).isTrue();
+            assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
             usableBytes = 1000 * MIB;
             space.refresh();
-            assertThat(NativeWork.PROCESS.isHeld()).isFalse();
+            assertThat(NativeWork.PROCESS.isSuspended()).isFalse();
             assertThat(full.get(key(0))).isNull();
         }
     }

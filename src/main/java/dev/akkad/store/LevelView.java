@@ -9,17 +9,18 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * A store as it was at one moment, for one reader, however much is written meanwhile; the database stays open for it.
+ * A point-in-time view of a store for one reader; it keeps the database open.
  *
- * <p>The meta record has the lowest key, so the picture itself says which state it shows. The cursor stands before it.
+ * <p>The meta record has the lowest key, so the view itself tells its applied index. The cursor starts before that
+ * record.
  */
-final class LevelPicture implements Closeable {
+final class LevelView implements Closeable {
     final LevelCursor cursor;
     final StoreFormat.Meta meta;
     private final StoreHandle handle;
     private boolean closed;
 
-    private LevelPicture(StoreHandle handle, LevelCursor cursor) throws IOException {
+    private LevelView(StoreHandle handle, LevelCursor cursor) throws IOException {
         this.handle = handle;
         this.cursor = cursor;
         boolean hasMeta = cursor.next() && Arrays.equals(cursor.key(), StoreFormat.META_KEY);
@@ -32,12 +33,12 @@ final class LevelPicture implements Closeable {
         rewind();
     }
 
-    static LevelPicture of(StoreHandle handle) throws IOException {
+    static LevelView of(StoreHandle handle) throws IOException {
         LevelDb db = handle.retain();
         LevelCursor cursor = null;
         try {
             cursor = db.cursor(StoreFormat.META_KEY);
-            return new LevelPicture(handle, cursor);
+            return new LevelView(handle, cursor);
         } catch (IOException | RuntimeException e) {
             if (cursor != null) {
                 cursor.close();
@@ -51,14 +52,14 @@ final class LevelPicture implements Closeable {
         cursor.seek(StoreFormat.META_KEY);
     }
 
-    /** @param what is read, to be named in the message */
+    /** @param what names the reader in the error message */
     void requireOpen(String what) throws IOException {
         if (closed) {
             throw new IOException(what + " of " + handle.directory() + " is closed");
         }
     }
 
-    /** Not while another thread reads: the native driver would not survive it. */
+    /** Must not run during a read: that would crash the native driver. */
     @Override
     public void close() throws IOException {
         if (closed) {
