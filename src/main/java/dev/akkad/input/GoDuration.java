@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses Go's durations, which {@link GoText#duration} formats: {@code 5s}, {@code 1h30m}, {@code 100ms}, {@code 1.5h}, {@code 0}.
+ * Parses Go's durations: {@code 5s}, {@code 1h30m}, {@code 100ms}, {@code 1.5h}, {@code 0}.
  *
- * <p>Bounds: a signed 64-bit number of nanoseconds, about 292 years.
+ * <p>Bounds: a signed 64-bit number of nanoseconds, about 292 years. {@link GoText#duration} formats them.
  */
 public final class GoDuration {
     private static final Map<String, Long> NANOS_OF_UNIT = Map.of(

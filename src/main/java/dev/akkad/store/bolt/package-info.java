@@ -3,10 +3,10 @@
  * the first page to the last ({@link dev.akkad.store.bolt.BoltWriter}), read and checked ({@link
  * dev.akkad.store.bolt.BoltFile}).
  *
- * <p>A file consists of pages of equal size, all numbers little-endian. Pages 0 and 1 are metas, of which the one with
- * the higher transaction id is current; it names the page of the root bucket and how many pages there are. A bucket is a
- * tree of branch and leaf pages; a small one lies inside the value that its parent keeps for it. A page whose content
- * is longer than a page continues in the pages after it (overflow).
+ * <p>A file consists of pages of equal size; all numbers are little-endian. Pages 0 and 1 are metas. The one with the
+ * higher transaction id is current, and gives the root bucket's page and the page count. A bucket is a tree of branch
+ * and leaf pages; a small one is stored inline, in its parent's value. Content longer than a page continues in the
+ * following pages (overflow).
  *
  * <pre>{@code
  * page    id 8, flags 2, count 2, overflow 4, then count elements, then their bytes
