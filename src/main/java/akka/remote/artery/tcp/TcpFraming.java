@@ -47,6 +47,9 @@ public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeB
         this.recorder = recorder;
     }
 
+    /** Akka's own class lacks this method, so calling it shows which of the two was loaded. */
+    public static void requireReplaced() {}
+
     @Override
     public FlowShape<ByteString, EnvelopeBuffer> shape() {
         return FlowShape.of(in, out);

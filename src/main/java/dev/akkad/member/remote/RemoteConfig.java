@@ -3,9 +3,12 @@ package dev.akkad.member.remote;
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
+import akka.remote.artery.tcp.TcpFraming;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.tls.TlsContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
@@ -34,12 +37,28 @@ public final class RemoteConfig {
                 .resolve();
     }
 
-    /** The same, with the certificates of the peer port where there are any. */
+    /**
+     * The configuration and, if there is any, the TLS of the peer port. Every ActorSystem with a peer port is created
+     * from this.
+     *
+     * @throws UncheckedIOException if Akka's own {@link TcpFraming} was loaded instead of ours
+     */
     public static ActorSystemSetup setup(RemoteSettings settings) {
+        requireOwnFraming();
         ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(of(settings)));
         TlsContext tls = settings.tls();
         return tls == null
                 ? setup
                 : setup.withSetup(SSLEngineProviderSetup.create(system -> new PeerTls(tls, system::uptime)));
+    }
+
+    /** With Akka's framing, four bytes from anyone who can reach the peer port would stop the member. */
+    private static void requireOwnFraming() {
+        try {
+            TcpFraming.requireReplaced();
+        } catch (NoSuchMethodError e) {
+            throw new UncheckedIOException(
+                    new IOException("akkad's jar must come before akka-remote on the class path", e));
+        }
     }
 }
