@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
 
 /** Whom a certificate names: by Go's rules, where a host is never looked for in the common name. */
 final class HostNames {
@@ -90,7 +91,9 @@ final class HostNames {
     static String commonName(X509Certificate certificate) {
         String found = "";
         try {
-            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
+            for (Rdn part : new LdapName(
+                            flattened(certificate.getSubjectX500Principal()).getName())
+                    .getRdns()) {
                 if (part.getType().equalsIgnoreCase("CN") && part.getValue() instanceof String name) {
                     found = name;
                 }
@@ -99,5 +102,13 @@ final class HostNames {
             return "";
         }
         return found;
+    }
+
+    /** One attribute per RDN, because {@link Rdn#getType} shows only the first of {@code C=DE+CN=alice}. */
+    private static X500Principal flattened(X500Principal name) {
+        return new X500Principal(Der.sequence(Der.inside(name.getEncoded()).stream()
+                .flatMap(rdn -> Der.inside(rdn).stream())
+                .map(attribute -> Der.tagged(Der.SET, attribute))
+                .toArray(byte[][]::new)));
     }
 }

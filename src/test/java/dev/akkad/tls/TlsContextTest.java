@@ -302,6 +302,17 @@ final class TlsContextTest {
                 .hasMessageContaining("valid for etcd_1, not etcd_2");
     }
 
+    /** openssl and RFC 4514 write such a name with a plus sign. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/C=DE+CN=alice", "/CN=alice+O=x", "/CN=bob/C=DE+CN=alice"})
+    void theCommonNameIsFoundInAMultiValuedName(String subject) throws Exception {
+        Pki.Pair pair = authority.issueAs("multi", subject, "sha256", "basicConstraints=CA:FALSE");
+
+        assertThat(HostNames.commonName(
+                        Material.certificates(pair.certificate()).get(0)))
+                .isEqualTo("alice");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"/", "/CN=a"})
     void anAuthorityOfTheSameNameIsAnother(String subject) throws Exception {
