@@ -14,7 +14,7 @@ final class Addresses {
         return IPV4.matcher(text).matches() || text.indexOf(':') >= 0;
     }
 
-    /** Empty if it is none; nobody is asked for a name. */
+    /** The address's bytes; empty if the text is not a literal address. */
     static byte[] bytes(String text) {
         if (!isLiteral(text)) {
             return new byte[0];

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Those whom one side trusts, and the check that a chain leads to one of them: PKIX, without a rule for its use. */
+/** The trusted authorities of one endpoint, and PKIX path building towards them. Checks no key usage of the leaf. */
 final class Authorities {
-    /** Steps of the search for a path, as in Go: a stranger chooses the chain. */
+    /** Bounds the search for a path, as in Go, because an unauthenticated peer chooses the chain. */
     private static final int STEPS_MAX = 100;
 
     private static final int SIGNS_CERTIFICATES = 5;
@@ -29,7 +29,7 @@ final class Authorities {
     private final List<X509Certificate> trusted;
     private final List<TrustAnchor> anchors;
 
-    /** @param given none = those of the JDK */
+    /** @param given empty = the JDK's trust store */
     Authorities(List<X509Certificate> given) throws GeneralSecurityException {
         this.trusted = given.isEmpty() ? ofTheJdk() : List.copyOf(given);
         this.anchors = trusted.stream()
@@ -38,7 +38,7 @@ final class Authorities {
                 .toList();
     }
 
-    /** Who is trusted without being an authority stands for itself alone. */
+    /** A trusted certificate that is not a CA vouches only for itself. */
     private static boolean mayIssue(X509Certificate certificate) {
         boolean[] uses = certificate.getKeyUsage();
         return certificate.getVersion() < 3
@@ -56,8 +56,8 @@ final class Authorities {
     }
 
     /**
-     * @param chain as it was shown: the first one's issuers may stand in any order, among others
-     * @return every way in which its signatures lead to somebody trusted, at least one
+     * @param chain as presented: the leaf first, then its issuers in any order, possibly among unrelated ones
+     * @return every valid path to a trusted certificate; at least one
      */
     List<TrustPath> paths(X509Certificate[] chain) throws CertificateException {
         if (trusted.contains(chain[0])) {

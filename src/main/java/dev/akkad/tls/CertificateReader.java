@@ -18,8 +18,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The JDK's reader of certificates, which here also takes a {@link SubjectlessCertificate}. The JDK's TLS reads what
- * the other side shows with the first provider that it finds, so this is one.
+ * The JDK's certificate parser, extended to accept a {@link SubjectlessCertificate}. It is a security provider, because
+ * the JDK's TLS parses the peer's certificates with the first provider that it finds.
  */
 public final class CertificateReader extends CertificateFactorySpi {
     private static final String TYPE = "X.509";
@@ -30,7 +30,7 @@ public final class CertificateReader extends CertificateFactorySpi {
         jdk = CertificateFactory.getInstance(TYPE, "SUN");
     }
 
-    /** For the whole process; a second time changes nothing. */
+    /** Installs it for the whole process; idempotent. */
     static void install() {
         Provider provider = new Provider("akkad", "1", "certificates without a subject") {};
         provider.put("CertificateFactory." + TYPE, CertificateReader.class.getName());

@@ -10,14 +10,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of a client that reads its files once: the command line's. */
+/** TLS for the command-line client, which reads its files only once. */
 public final class ClientTls {
     private ClientTls() {}
 
     /**
-     * @param authority who signs the servers' certificates; absent = whom the JDK trusts
-     * @param certificate shown to the server, with its key; absent = none
-     * @param trustsAnyServer whether no certificate is looked at
+     * @param authority the CA of the servers' certificates; null = the JDK's trust store
+     * @param certificate the client certificate, used together with {@code key}; null = none
+     * @param trustsAnyServer whether to skip verification of the server's certificate
      * @throws TlsException when a file cannot be used
      */
     public static SSLContext context(

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The few shapes of ASN.1's distinguished encoding that keys and a self-signed certificate need. */
+/** The small part of ASN.1 DER that keys and a self-signed certificate need. The JDK has no public API for it. */
 final class Der {
     static final int INTEGER = 0x02;
     static final int BIT_STRING = 0x03;
@@ -21,7 +21,7 @@ final class Der {
     static final int GENERALIZED_TIME = 0x18;
     static final int SEQUENCE = 0x30;
     static final int SET = 0x31;
-    /** Plus the number of a field that is known by it. */
+    /** Base of the context-specific constructed tags; add the field's number. */
     static final int FIELD = 0xa0;
 
     private static final int LONG_FORM = 0x80;
@@ -58,7 +58,7 @@ final class Der {
         return tagged(OCTET_STRING, value);
     }
 
-    /** @param unused bits of the last byte that do not count */
+    /** @param unused the number of padding bits in the last byte */
     static byte[] bits(int unused, byte[] value) {
         return tagged(BIT_STRING, new byte[] {(byte) unused}, value);
     }
@@ -85,9 +85,9 @@ final class Der {
     }
 
     /**
-     * The elements inside the one that {@code encoded} is, each with its tag and length.
+     * The children of the element {@code encoded}, each with its tag and length.
      *
-     * @throws IllegalArgumentException when a length does not fit
+     * @throws IllegalArgumentException when a length exceeds the input
      */
     static List<byte[]> inside(byte[] encoded) {
         byte[] content = content(encoded);
@@ -105,7 +105,7 @@ final class Der {
                 .findFirst();
     }
 
-    /** Without tag and length. */
+    /** The element's value, without tag and length. */
     static byte[] content(byte[] encoded) {
         int end = end(encoded, 0);
         return Arrays.copyOfRange(encoded, contentStart(encoded, 0), end);

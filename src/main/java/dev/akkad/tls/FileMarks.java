@@ -7,7 +7,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** By what a file is known to have changed: its time, its length and which file it is. Links are followed. */
+/** Detects changes of files by modification time, size and inode. Follows symbolic links. */
 record FileMarks(List<String> marks) {
     static FileMarks of(List<Path> files) {
         List<String> marks = new ArrayList<>();

@@ -13,14 +13,14 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
-/** Whom a certificate names: by Go's rules, where a host is never looked for in the common name. */
+/** Matches certificates against host names by Go's rules, which never use the common name as a host. */
 final class HostNames {
     static final int DNS_NAME = 2;
     static final int IP_ADDRESS = 7;
 
     private HostNames() {}
 
-    /** Whether the certificate may stand for a host: a name, or an address with or without brackets. */
+    /** Whether the certificate is valid for a host: a name, or an address with or without brackets. */
     static boolean matches(X509Certificate certificate, String host) {
         String wanted = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
         return Addresses.isLiteral(wanted)
@@ -28,14 +28,14 @@ final class HostNames {
                 : alternatives(certificate, DNS_NAME).stream().anyMatch(name -> covers(name, wanted));
     }
 
-    /** As clients did before there were alternative names. */
+    /** The legacy rule from before subject alternative names. */
     static boolean matchesByCommonName(X509Certificate certificate, String host) {
         return !Addresses.isLiteral(host)
                 && alternatives(certificate, DNS_NAME).isEmpty()
                 && covers(commonName(certificate), host);
     }
 
-    /** By a wildcard for a part of the first label, {@code etcd-*.example.com}: the JDK takes it, Go does not. */
+    /** Matches a partial wildcard such as {@code etcd-*.example.com}, which the JDK accepts and Go does not. */
     static boolean matchesInPart(X509Certificate certificate, String host) {
         return alternatives(certificate, DNS_NAME).stream()
                 .map(name -> trimmed(name).split("\\*", 2))
@@ -43,7 +43,7 @@ final class HostNames {
                 .anyMatch(parts -> trimmed(host).matches(Pattern.quote(parts[0]) + "[^.]*" + Pattern.quote(parts[1])));
     }
 
-    /** For people. */
+    /** The certificate's hosts, for error messages. */
     static String all(X509Certificate certificate) {
         List<String> names = new ArrayList<>(alternatives(certificate, DNS_NAME));
         names.addAll(alternatives(certificate, IP_ADDRESS));
@@ -60,18 +60,18 @@ final class HostNames {
                 }
             }
         } catch (CertificateParsingException e) {
-            return List.of(); // names nobody
+            return List.of(); // matches no host
         }
         return names;
     }
 
-    /** The JDK writes an IPv6 address with all its groups: their texts may differ. */
+    /** Compares bytes, because one IPv6 address has several spellings. */
     private static boolean sameAddress(String certified, String wanted) {
         byte[] address = Addresses.bytes(wanted);
         return address.length > 0 && Arrays.equals(address, Addresses.bytes(certified));
     }
 
-    /** {@code *.example.com} stands for one label. */
+    /** The wildcard in {@code *.example.com} matches exactly one label. */
     private static boolean covers(String certified, String wanted) {
         String pattern = trimmed(certified);
         String host = trimmed(wanted);

@@ -29,7 +29,7 @@ public final class KeyFiles {
 
     private KeyFiles() {}
 
-    /** The key in {@code file} that belongs to {@code certified}, the key of a certificate. */
+    /** Reads the private key in {@code file} and checks that it matches a certificate's public key. */
     static PrivateKey certified(Path path, byte[] file, PublicKey certified) throws TlsException {
         if (block(file, "PRIVATE KEY").isEmpty()) {
             throw new TlsException(
@@ -48,7 +48,7 @@ public final class KeyFiles {
         }
     }
 
-    /** @param algorithm by the JDK's name */
+    /** @param algorithm the JDK's name for it */
     public static PrivateKey privateKey(byte[] file, String algorithm) throws GeneralSecurityException {
         Pem.Block block = block(file, "PRIVATE KEY").orElseThrow(() -> new KeyException("holds no private key in PEM"));
         if (block.encrypted()) {
@@ -61,7 +61,7 @@ public final class KeyFiles {
         }
     }
 
-    /** The old forms are the new one without the name of the algorithm around. */
+    /** PKCS #8 is the PKCS #1 or SEC 1 key wrapped with its algorithm identifier. */
     private static byte[] pkcs8(Pem.Block block) {
         if (block.label().equals("PRIVATE KEY")) {
             return block.content();
@@ -72,7 +72,7 @@ public final class KeyFiles {
         return Der.sequence(Der.integer(BigInteger.ZERO), algorithm, Der.octets(block.content()));
     }
 
-    /** Of a file that holds a public key, a certificate, or a private key. */
+    /** The public key from a file that holds a public key, a certificate, or a private key. */
     public static PublicKey publicKey(byte[] file, String algorithm) throws GeneralSecurityException {
         Optional<Pem.Block> certificate = block(file, "CERTIFICATE");
         if (certificate.isPresent()) {
@@ -98,7 +98,7 @@ public final class KeyFiles {
             return new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent());
         }
         if (key instanceof EdECPrivateKey edwards) {
-            // The JDK derives the public key only for a new pair, whose private key is the chance that it is given.
+            // The JDK derives a public key only when it generates a pair, so feed it the private key as randomness.
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EdDSA");
             generator.initialize(
                     edwards.getParams(), new GivenBytes(edwards.getBytes().orElseThrow()));
@@ -130,7 +130,7 @@ public final class KeyFiles {
             signature.update(PROBE);
             return signature.verify(signed);
         } catch (RuntimeException e) {
-            return false; // numbers that are no key
+            return false; // not a valid key
         }
     }
 

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** What the files of one side held at one moment, ready for handshakes. */
+/** The keys and trust of one endpoint, as read from its files at one moment. */
 final class Material {
     private final OwnKey serverKey;
     private final OwnKey clientKey;
@@ -51,8 +51,8 @@ final class Material {
     }
 
     /**
-     * For one connection. Of its own, so that no connection resumes the session of another: whoever resumes shows no
-     * certificate, and would get around a list of revoked ones or an authority that has changed since.
+     * A new context for each connection, so that no session is ever resumed. A resuming peer presents no certificate,
+     * and would bypass a revocation list or authority that has changed since.
      */
     SSLContext context(boolean isClient) {
         try {

@@ -10,7 +10,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** The one key and chain that this side shows, whoever asks: as in Go, a client's wish for an issuer is not heard. */
+/** Presents this endpoint's one key and chain. As in Go's servers, the issuers that the peer asks for are ignored. */
 final class OwnKey extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";
 

@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges the certificate of the other side by Go's rules, not the JDK's. It leads to an authority, its extended key
- * usage allows this use, it is not revoked, and it names the host that was dialled and somebody who is allowed.
+ * Verifies the peer's certificate by Go's rules instead of the JDK's. It must chain to a trusted authority, allow this
+ * extended key usage, not be revoked, match the dialled host, and carry an allowed name.
  *
- * <p>A certificate counts as revoked by its serial number, whoever issued it, and so does each of the chain it comes
- * with: as in etcd.
+ * <p>As in etcd, revocation goes by serial number alone, whatever the issuer, and covers every certificate in the
+ * chain.
  */
 final class PeerCheck extends X509ExtendedTrustManager {
-    /** What becomes of certificates that the JDK takes and Go does not. */
+    /** How to treat certificates that the JDK accepts and Go rejects. */
     enum Legacy {
         REFUSED,
-        /** Between members: an upgraded cluster must not lose its majority. */
+        /** Accepted with a warning. Used between members, so that an upgrade cannot cost a cluster its quorum. */
         LOGGED
     }
 
@@ -44,7 +44,7 @@ final class PeerCheck extends X509ExtendedTrustManager {
         this.revoked = revoked;
     }
 
-    /** @param authorities none = what the JDK trusts */
+    /** @param authorities empty = the JDK's trust store */
     static PeerCheck of(TlsSettings settings, Legacy legacy, List<X509Certificate> authorities, Set<BigInteger> revoked)
             throws TlsException {
         CertificateReader.install();
@@ -58,7 +58,7 @@ final class PeerCheck extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        requireGood(chain, CLIENT_USE);
+        requireValid(chain, CLIENT_USE);
     }
 
     @Override
@@ -71,7 +71,7 @@ final class PeerCheck extends X509ExtendedTrustManager {
         if (settings.trustsAnyServer()) {
             return;
         }
-        requireGood(chain, SERVER_USE);
+        requireValid(chain, SERVER_USE);
 
         if (HostNames.matchesByCommonName(chain[0], host)) {
             tolerate(chain[0], "x509: certificate relies on legacy Common Name field, use SANs instead");
@@ -84,7 +84,7 @@ final class PeerCheck extends X509ExtendedTrustManager {
         }
     }
 
-    private void requireGood(X509Certificate[] chain, String use) throws CertificateException {
+    private void requireValid(X509Certificate[] chain, String use) throws CertificateException {
         List<TrustPath> paths = authorities.paths(chain);
         if (!paths.get(0).signed().isEmpty() && !TrustPath.allows(chain[0], use)) {
             throw new CertificateException(TrustPath.WRONG_USE);
@@ -104,7 +104,7 @@ final class PeerCheck extends X509ExtendedTrustManager {
         if (legacy == Legacy.REFUSED) {
             throw new CertificateException(flaw);
         }
-        // No field: akkadctl runs without a logging framework.
+        // Not a static field, because akkadctl runs without a logging framework.
         LoggerFactory.getLogger(PeerCheck.class)
                 .warn(
                         "replace the certificate {}, which etcd refuses: {}",

@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks between {@code -----BEGIN X-----} and {@code -----END X-----}; whatever stands around them is no matter. */
+/** PEM blocks between {@code -----BEGIN X-----} and {@code -----END X-----}. Text around them is ignored. */
 final class Pem {
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
@@ -14,7 +14,6 @@ final class Pem {
 
     private Pem() {}
 
-    /** One of them. */
     static final class Block {
         private final String label;
         private final boolean encrypted;
@@ -41,7 +40,7 @@ final class Pem {
         }
     }
 
-    /** In the order of the text; a block that is not closed or is not base64 is left out, as in Go. */
+    /** The blocks in file order. As in Go, one that is unterminated or not base64 is skipped. */
     static List<Block> blocks(byte[] file) {
         List<Block> blocks = new ArrayList<>();
         String label = null;
@@ -75,7 +74,7 @@ final class Pem {
         }
     }
 
-    /** One block as a file holds it. */
+    /** Encodes one block. */
     static String text(String label, byte[] content) {
         String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
         return BEGIN + label + DASHES + "\n" + body + "\n" + END + label + DASHES + "\n";

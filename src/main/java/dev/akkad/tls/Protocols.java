@@ -9,10 +9,10 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /**
- * Versions and cipher suites, by the JDK's names.
+ * TLS versions and cipher suites, by the JDK's names.
  *
  * @param versions newest first
- * @param suites most wanted first; those of TLS 1.3 are not to be chosen, as in Go
+ * @param suites in order of preference; as in Go, those of TLS 1.3 are not configurable
  */
 public record Protocols(List<String> versions, List<String> suites) {
     private static final String TLS12 = "TLSv1.2";
@@ -29,12 +29,12 @@ public record Protocols(List<String> versions, List<String> suites) {
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
-    /** Names of Go that are not IANA's. */
+    /** Go's aliases for IANA names. */
     private static final Map<String, String> BY_OLD_NAME = Map.of(
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256");
 
-    /** Known to Go and to the JDK, and chosen by nobody who is not asked to. */
+    /** Supported by both Go and the JDK, but enabled only on request. */
     private static final Set<String> WEAKER_12 = Set.of(
             "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",
             "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA",

@@ -20,10 +20,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A certificate that vouches for itself, as {@code --auto-tls} makes it: it keeps what is said secret from those who
- * only listen, and nothing more.
- */
+/** The self-signed certificate of {@code --auto-tls}. It protects against eavesdropping but authenticates nobody. */
 public final class SelfSigned {
     private static final String CERTIFICATE = "cert.pem";
     private static final String KEY = "key.pem";
@@ -45,10 +42,10 @@ public final class SelfSigned {
     }
 
     /**
-     * What {@code cert.pem} and {@code key.pem} in a directory are; makes both first if one is missing.
+     * Returns {@code cert.pem} and {@code key.pem} in a directory, generating both if either is missing.
      *
-     * @param hosts names and addresses that the certificate is for
-     * @param years how long it is valid, more than 0
+     * @param hosts the names and addresses that the certificate is for
+     * @param years its validity, more than 0
      */
     public static TlsFiles files(Path directory, List<String> hosts, Instant now, long years, SecureRandom random)
             throws IOException {
@@ -123,7 +120,7 @@ public final class SelfSigned {
         return Der.sequence(names.toArray(byte[][]::new));
     }
 
-    /** The two-digit year ends in 2049. */
+    /** UTCTime has a two-digit year, which ends in 2049. */
     private static byte[] time(ZonedDateTime time) {
         boolean isShort = time.getYear() < 2050;
         String text = time.format(DateTimeFormatter.ofPattern(isShort ? "yyMMddHHmmss'Z'" : "yyyyMMddHHmmss'Z'"));

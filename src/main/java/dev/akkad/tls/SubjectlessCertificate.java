@@ -26,10 +26,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certificate with an empty subject whose alternative names are not marked critical. Go takes it, and the JDK refuses
- * to read it. So all fields come from a copy with that mark; the signature is verified over the bytes as they are.
+ * A certificate with an empty subject whose alternative names are not marked critical. Go accepts it, but the JDK
+ * refuses to parse it. So all fields come from a copy with the critical flag set, while the signature is verified over
+ * the original bytes.
  */
-@SuppressWarnings({"deprecation", "JavaUtilDate"}) // the JDK's class asks for them
+@SuppressWarnings({"deprecation", "JavaUtilDate"}) // required by X509Certificate's abstract methods
 final class SubjectlessCertificate extends X509Certificate {
     private static final byte[] ALTERNATIVE_NAMES = Der.oid("2.5.29.17");
     private static final byte[] CRITICAL = {1, 1, (byte) 0xff};
@@ -44,7 +45,7 @@ final class SubjectlessCertificate extends X509Certificate {
         this.encoded = encoded;
     }
 
-    /** Empty if anything else is wrong with it. */
+    /** Empty if the certificate has any other defect. */
     static Optional<X509Certificate> read(byte[] der, CertificateFactory jdk) {
         try {
             List<byte[]> parts = Der.inside(der);
@@ -73,7 +74,7 @@ final class SubjectlessCertificate extends X509Certificate {
         return Der.tagged(Der.FIELD + 3, Der.sequence(extensions.toArray(byte[][]::new)));
     }
 
-    /** For the JDK's check of a path, which reads each certificate again from its encoding. */
+    /** A view for the JDK's path validation, which parses each certificate's encoding again. */
     X509Certificate readable() throws CertificateEncodingException {
         return new SubjectlessCertificate(marked, signed, marked.getEncoded());
     }

@@ -10,13 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS of one side. Each connection is made with what the files hold at that moment: certificate, key, authority and
- * list of revoked certificates may change while it runs.
+ * The TLS of one endpoint, the client port or the peer port. Each connection uses the current content of the files, so
+ * certificate, key, authority and revocation list can change at run time. Thread-safe.
  *
- * <p>Files are read again when their times, lengths or identities have changed. What cannot be used is said once in the
- * log, and the last good files count until it can: a certificate is often there before its key.
- *
- * <p>Safe from any thread.
+ * <p>Files are reloaded when their time, size or inode changes. If they are unusable, that is logged once and the last
+ * good ones stay in use: a new certificate often arrives before its key.
  */
 public final class TlsContext {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
@@ -35,20 +33,24 @@ public final class TlsContext {
         this.loaded = new Loaded(FileMarks.of(settings.files().all()), Material.read(settings, legacy));
     }
 
-    /** For the client port. @throws TlsException when a file cannot be used */
+    /**
+     * For the client port.
+     *
+     * @throws TlsException when a file cannot be used
+     */
     public static TlsContext open(TlsSettings settings) throws TlsException {
         return new TlsContext(settings, PeerCheck.Legacy.REFUSED);
     }
 
-    /** The same between members. */
+    /** For the peer port, where certificates that only Go rejects are logged and accepted. */
     public static TlsContext openForPeers(TlsSettings settings) throws TlsException {
         return new TlsContext(settings, PeerCheck.Legacy.LOGGED);
     }
 
-    /** What the JDK lets only a whole process choose, before its first handshake. */
+    /** Sets the options that the JDK has only per process. Must run before the first handshake. */
     public static void configureProcess() {
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
-        // The JDK refuses a client that asks for a host with an underscore, and we have one certificate for all.
+        // The JDK rejects a server name with an underscore, and with a single certificate we need no SNI.
         System.setProperty("jdk.tls.server.disableExtensions", "server_name");
     }
 
@@ -56,12 +58,12 @@ public final class TlsContext {
         return settings;
     }
 
-    /** For one connection that somebody else opens. */
+    /** For one inbound connection. */
     public SSLContext serverContext() {
         return current().context(false);
     }
 
-    /** For one connection that somebody else opens; certificates are asked for if the settings say so. */
+    /** For one inbound connection; requires a client certificate if the settings say so. */
     public SSLEngine serverEngine() {
         SSLEngine engine = serverContext().createSSLEngine();
         engine.setUseClientMode(false);
@@ -70,7 +72,7 @@ public final class TlsContext {
         return engine;
     }
 
-    /** For one connection to a host, whose certificate must be for that host. */
+    /** For one outbound connection; the server's certificate must match {@code host}. */
     public SSLEngine clientEngine(String host, int port) {
         boolean isBracketed = host.startsWith("[") && host.endsWith("]");
         String name = isBracketed ? host.substring(1, host.length() - 1) : host;
@@ -98,22 +100,22 @@ public final class TlsContext {
             try {
                 loaded = new Loaded(marks, Material.read(settings, legacy));
                 lastFailure = "";
-                LOG.info("certificates read anew: {}", settings.files().certificate());
+                LOG.info("reloaded certificates: {}", settings.files().certificate());
             } catch (TlsException e) {
-                complain(e.text());
+                logFailureOnce(e.text());
             }
             return loaded.material();
         }
     }
 
-    private void complain(String reason) {
+    private void logFailureOnce(String reason) {
         if (!reason.equals(lastFailure)) {
             lastFailure = reason;
-            LOG.warn("certificates have changed and cannot be used, those from before count: {}", reason);
+            LOG.warn("cannot load the changed certificates, keeping the previous ones: {}", reason);
         }
     }
 
-    /** Of the certificate that the other side has shown and that was found good; empty if it has shown none. */
+    /** The common name of the peer's verified certificate; empty if it presented none. */
     public static String commonName(SSLSession session) {
         try {
             Certificate[] chain = session.getPeerCertificates();

@@ -15,7 +15,7 @@ public final class TlsException extends Exception {
         super(text, cause);
     }
 
-    /** Always there, unlike {@link #getMessage()} for a checker of nulls. */
+    /** {@link #getMessage()}, declared non-null. */
     public String text() {
         return String.valueOf(getMessage());
     }

@@ -7,14 +7,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the certificates of one side lie, all in PEM.
+ * The PEM files of one endpoint.
  *
- * @param certificate chain shown to whoever connects, own certificate first
- * @param key of it
- * @param clientCertificate chain shown where this side connects; null = the other one
- * @param clientKey of it
- * @param authority certificates that others' must lead to; null = what the JDK trusts
- * @param revoked list of revoked certificates, PEM or DER; null = none
+ * @param certificate the chain for inbound connections, leaf first
+ * @param key its private key
+ * @param clientCertificate the chain for outbound connections; null = use {@code certificate}
+ * @param clientKey its private key
+ * @param authority the trusted CA certificates; null = the JDK's trust store
+ * @param revoked the certificate revocation list, PEM or DER; null = none
  */
 public record TlsFiles(
         Path certificate,

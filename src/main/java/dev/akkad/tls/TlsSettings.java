@@ -3,12 +3,11 @@ package dev.akkad.tls;
 import java.util.List;
 
 /**
- * The TLS of one side, the client port or the peers.
+ * The TLS settings of one endpoint, the client port or the peer port.
  *
- * @param asksForCertificate whether whoever connects must show a certificate of the authority
- * @param namesUsers whether the common name of a client's certificate may say which user it is
- * @param trustsAnyServer whether this side, where it connects, takes any certificate: those made by {@code --auto-tls}
- *     are known to nobody
+ * @param asksForCertificate whether inbound connections must present a certificate signed by the authority
+ * @param namesUsers whether a client certificate's common name identifies a user
+ * @param trustsAnyServer whether outbound connections skip verification, as {@code --auto-tls} certificates require
  */
 public record TlsSettings(
         TlsFiles files,
@@ -19,10 +18,10 @@ public record TlsSettings(
         boolean trustsAnyServer) {
 
     /**
-     * Who may connect among those whose certificate is good; an empty list forbids nobody.
+     * Restricts which valid certificates are accepted; an empty list allows all.
      *
-     * @param commonNames one of them must be the certificate's
-     * @param hostNames one of them must be among those the certificate is for
+     * @param commonNames the certificate's common name must be one of these
+     * @param hostNames the certificate must be valid for one of these
      */
     public record Allowed(List<String> commonNames, List<String> hostNames) {
         public static final Allowed ANY = new Allowed(List.of(), List.of());

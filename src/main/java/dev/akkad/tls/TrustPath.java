@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A chain that PKIX has accepted, and what Go asks of it besides.
+ * A chain that PKIX has accepted, and the further checks that Go makes on it.
  *
- * @param signed from the other side's own certificate upwards; empty if that itself is trusted
+ * @param signed from the peer's leaf upwards; empty if the leaf itself is trusted
  */
 record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
     private static final String ANY_USE = "2.5.29.37.0";
     private static final String NAME_CONSTRAINTS = "2.5.29.30";
     static final String WRONG_USE = "x509: certificate specifies an incompatible key usage";
 
-    /** Why Go would refuse it for an extended key usage; empty if it would not. */
+    /** Why Go would reject the path for this extended key usage; empty if it would accept it. */
     Optional<String> flaw(String use) throws CertificateException {
         for (X509Certificate certificate : signed) {
             if (certificate.getSigAlgName().startsWith("SHA1")) {
@@ -55,7 +55,7 @@ record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
         try {
             for (int kind : List.of(HostNames.DNS_NAME, HostNames.IP_ADDRESS)) {
                 for (String name : HostNames.alternatives(signed.get(0), kind)) {
-                    permitting.addPathToName(kind, name.replaceAll("[*_]", "x--x")); // the JDK reads neither
+                    permitting.addPathToName(kind, name.replaceAll("[*_]", "x--x")); // the JDK parses neither
                 }
             }
         } catch (IOException e) {

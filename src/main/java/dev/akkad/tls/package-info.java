@@ -1,8 +1,15 @@
 /**
- * Certificates: read from PEM files, read again when they change, and asked at every handshake. Knows files and the
- * JDK's TLS; neither Vert.x nor Akka.
+ * Certificates and keys: reads them from PEM files, reloads them when they change, and verifies peers by Go's rules, so
+ * that what works with etcd works here. Uses only files and the JDK's TLS, neither Vert.x nor Akka.
  *
- * <p>Start with {@link dev.akkad.tls.TlsContext}.
+ * <p>Start with {@link dev.akkad.tls.TlsContext}, which the client port and Artery ask for an engine at each
+ * connection. {@code PeerCheck} decides whether a certificate is accepted: the JDK validates the path ({@code
+ * Authorities}), and our own code checks usage and names ({@code TrustPath}, {@code HostNames}). {@link
+ * dev.akkad.tls.KeyFiles} reads keys for both TLS and tokens.
+ *
+ * <p>Changed files take effect at the next handshake, and no session is ever resumed, so a revocation cannot be
+ * bypassed. akkadctl loads this package too, and must start quickly: it may not need a logging framework or a
+ * cryptography library.
  */
 @NullMarked
 package dev.akkad.tls;

@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Connections to the peer port of one ActorSystem that have not shown yet that a member is behind them: those in a TLS
- * handshake, or silent. Who has to go when there are too many is {@link PendingConnections}'s rule.
+ * Unidentified connections to the peer port of one ActorSystem: those that are in the TLS handshake or have not sent
+ * Artery's header. {@link PendingConnections} decides which to close when there are too many.
  */
 final class PendingPeers implements Extension {
-    /** So many are not too many. */
-    static final int CROWD = 256;
-    /** So many never are: over TLS each has buffers of 90 KiB. */
-    static final int STRANGERS_MAX = 1_024;
+    /** Up to this many, no connection is closed to make room. */
+    static final int SOFT_LIMIT = 256;
+    /** Never exceeded, because each TLS connection holds 90 KiB of buffers. */
+    static final int HARD_LIMIT = 1_024;
 
     static final Duration GRACE = Duration.ofSeconds(1);
     static final Id ID = new Id();
 
     private final LongSupplier nanos;
     private final PendingConnections<Runnable> waiting =
-            new PendingConnections<>(new PendingConnections.Limits(CROWD, STRANGERS_MAX, GRACE.toNanos()));
+            new PendingConnections<>(new PendingConnections.Limits(SOFT_LIMIT, HARD_LIMIT, GRACE.toNanos()));
 
     static final class Id extends AbstractExtensionId<PendingPeers> {
         @Override
@@ -32,12 +32,12 @@ final class PendingPeers implements Extension {
         }
     }
 
-    /** @param nanos a clock */
+    /** @param nanos a monotonic clock */
     PendingPeers(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** @param close ends the connection; called once at most, from any thread */
+    /** @param close closes the connection; called at most once, from any thread */
     void add(Runnable close) {
         Optional<Runnable> tooMany;
         synchronized (waiting) {
@@ -46,7 +46,7 @@ final class PendingPeers implements Extension {
         tooMany.ifPresent(Runnable::run);
     }
 
-    /** It is known now, or gone. */
+    /** The connection has identified itself or is closed. */
     void remove(Runnable close) {
         synchronized (waiting) {
             waiting.remove(close);

@@ -22,19 +22,20 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts what a peer sends into Artery's frames: {@code AKKA}, one byte with the number of the stream, then frames, each
- * after its length (four bytes, little endian).
+ * Splits a peer's byte stream into Artery's frames: {@code AKKA}, one byte with the stream id, then frames, each
+ * prefixed with its length (four bytes, little endian).
  *
- * <p>A length that is negative or beyond {@code akka.remote.artery.advanced.maximum-large-frame-size} fails the
- * connection, and so does anything else that no member sends, and silence at the beginning.
+ * <p>Replaces Akka's class, which trusts any length and has no time-out. The connection fails on a length that is
+ * negative or above {@code akka.remote.artery.advanced.maximum-large-frame-size}, on an invalid header, and when no
+ * header arrives in time.
  */
 public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeBuffer>> {
     private static final ByteString MAGIC = ByteString.fromString("AKKA");
     private static final int HEAD_BYTES = 5;
     private static final int LENGTH_BYTES = 4;
     private static final int STREAM_MAX = 3;
-    /** A member says which stream it opens as soon as it has connected. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** A member sends the header as soon as it has connected. */
+    private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final String FRAME_BYTES_MAX = "akka.remote.artery.advanced.maximum-large-frame-size";
 
@@ -65,7 +66,7 @@ public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeB
         private ByteString rest = ByteString.emptyByteString();
         private long frameBytesMax;
         private int stream;
-        private @Nullable Runnable dismiss;
+        private @Nullable Runnable evict;
 
         Logic() {
             super(TcpFraming.this.shape());
@@ -73,7 +74,7 @@ public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeB
                 @Override
                 public void onPush() {
                     rest = rest.concat(grab(in));
-                    cut();
+                    parse();
                     deliver();
                 }
 
@@ -98,29 +99,29 @@ public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeB
         public void preStart() {
             frameBytesMax = materializer().system().settings().config().getBytes(FRAME_BYTES_MAX);
             AsyncCallback<String> fail = createAsyncCallback(this::fail);
-            dismiss = () -> fail.invoke("too many connections that say nothing");
-            strangers().add(dismiss);
-            scheduleOnce(PATIENCE, PATIENCE);
+            evict = () -> fail.invoke("too many unidentified connections");
+            pendingPeers().add(evict);
+            scheduleOnce(HEADER_TIMEOUT, HEADER_TIMEOUT);
         }
 
         @Override
-        public void onTimer(Object patience) {
-            fail("no peer has spoken for " + patience);
+        public void onTimer(Object timeout) {
+            fail("no connection header within " + timeout);
         }
 
         @Override
         public void postStop() {
-            noStranger();
+            leavePending();
         }
 
-        private void noStranger() {
-            if (dismiss != null) {
-                strangers().remove(dismiss);
-                dismiss = null;
+        private void leavePending() {
+            if (evict != null) {
+                pendingPeers().remove(evict);
+                evict = null;
             }
         }
 
-        private PendingPeers strangers() {
+        private PendingPeers pendingPeers() {
             return PendingPeers.ID.get(materializer().system());
         }
 
@@ -142,25 +143,25 @@ public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeB
             }
         }
 
-        private void cut() {
+        private void parse() {
             if (stream == 0) {
                 if (rest.size() < HEAD_BYTES) {
                     return;
                 }
                 int number = rest.apply(HEAD_BYTES - 1);
                 if (!rest.startsWith(MAGIC, 0) || number < 1 || number > STREAM_MAX) {
-                    fail("no peer speaks here");
+                    fail("invalid connection header");
                     return;
                 }
                 stream = number;
-                cancelTimer(PATIENCE);
-                noStranger();
+                cancelTimer(HEADER_TIMEOUT);
+                leavePending();
                 rest = rest.drop(HEAD_BYTES);
             }
             while (rest.size() >= LENGTH_BYTES) {
                 int length = length();
                 if (length < 0 || length > frameBytesMax) {
-                    fail("a frame of " + length + " bytes");
+                    fail("a frame of " + length + " bytes (expected: 0.." + frameBytesMax + ")");
                     return;
                 }
                 if (rest.size() < LENGTH_BYTES + length) {
@@ -179,7 +180,7 @@ public final class TcpFraming extends GraphStage<FlowShape<ByteString, EnvelopeB
         }
 
         private EnvelopeBuffer frame(ByteString bytes) {
-            // Copied: the bytes belong to a buffer of the socket's, and Artery reads in place.
+            // Copy, because the bytes belong to a socket buffer and Artery reads in place.
             ByteBuffer copy = ByteBuffer.wrap(bytes.toArray()).order(ByteOrder.LITTLE_ENDIAN);
             recorder.tcpInboundReceived(copy.limit());
             EnvelopeBuffer frame = new EnvelopeBuffer(copy);

@@ -1,10 +1,11 @@
 /**
- * One class of Akka's, replaced: found before Akka's own because this jar comes first on the class path.
+ * Replaces one class of Akka's, {@link akka.remote.artery.tcp.TcpFraming}. Ours is loaded because akkad's jar comes
+ * first on the class path; {@code RemoteConfig} checks that before it lets a peer port open.
  *
- * <p>Artery 2.8.5 believes whatever length a frame announces. A negative one makes it parse the same bytes forever, a
- * huge one makes it gather two gigabytes; either way four bytes from a stranger end the member. There is no setting
- * and no hook for it, and later releases are out of reach (see NOTICE). {@code HostileTrafficIT} fails without this.
- * Nor does it ever give up on a connection that says nothing, or stays in its TLS handshake for ever.
+ * <p>Artery 2.8.5 trusts the length that a frame announces. A negative length makes it parse the same bytes forever,
+ * and a huge one makes it buffer two gigabytes: four bytes from an unauthenticated connection can stop the member.
+ * Artery also never closes a connection that stays silent or never finishes its TLS handshake. There is no setting or
+ * hook for either, and later releases cannot be used (see NOTICE). {@code HostileTrafficIT} fails without this package.
  */
 @NullMarked
 package akka.remote.artery.tcp;

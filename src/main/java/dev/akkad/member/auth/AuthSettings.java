@@ -5,11 +5,11 @@ import static dev.akkad.base.Checks.require;
 import java.util.Optional;
 
 /**
- * How users prove who they are.
+ * Settings for passwords and tokens.
  *
- * @param bcryptCost of hashing a password, 4..31; each step doubles the time
- * @param tokenTtlSeconds that a simple token lives after its last use
- * @param jwt signs and verifies tokens instead of simple ones
+ * @param bcryptCost cost of hashing a password, 4..31; each step doubles the time
+ * @param tokenTtlSeconds how long a simple token stays valid after its last use
+ * @param jwt if present, JSON web tokens are used instead of simple ones
  */
 public record AuthSettings(int bcryptCost, long tokenTtlSeconds, Optional<Jwt> jwt) {
     public static final AuthSettings DEFAULT = new AuthSettings(10, 300, Optional.empty());

@@ -2,15 +2,15 @@ package dev.akkad.member.auth;
 
 import org.jspecify.annotations.Nullable;
 
-/** Who a call says it comes from, not yet looked at: a token, or the name in a verified certificate. */
+/** What a caller presented, not yet resolved to a user: a token, or the common name of a verified certificate. */
 public final class Credentials {
-    /** Gives no name. */
+    /** An anonymous caller. */
     public static final Credentials NOBODY = new Credentials(null, "");
 
-    /** The member itself; never what a client sent. */
+    /** The member itself. No client input can produce it. */
     public static final Credentials SELF = new Credentials(null, "");
 
-    /** Has shown a verified certificate without a common name. */
+    /** A verified certificate without a common name. */
     public static final Credentials NAMELESS = new Credentials(null, "");
 
     private static final String BEARER = "Bearer ";
@@ -24,8 +24,8 @@ public final class Credentials {
     }
 
     /**
-     * @param token as sent, with or without {@code Bearer }; null = none
-     * @param commonName subject's of the client's verified certificate, empty = none; a token goes before it
+     * @param token as sent, with or without {@code Bearer }; null = none. Takes precedence over the certificate
+     * @param commonName of the client's verified certificate; empty = none
      */
     public static Credentials of(@Nullable String token, String commonName) {
         if (token == null) {
@@ -42,9 +42,9 @@ public final class Credentials {
         return commonName;
     }
 
-    /** Without the token: who can read a log must not learn it. */
+    /** Omits the token, which must not reach a log. */
     @Override
     public String toString() {
-        return token != null ? "who has a token" : commonName;
+        return token != null ? "(token)" : commonName;
     }
 }

@@ -6,9 +6,9 @@ import dev.akkad.machine.Principal;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out who calls. From any thread. */
+/** Resolves {@link Credentials} to a principal. Thread-safe. */
 public final class Identities {
-    /** @param error not null: nobody we know; then {@code principal} means nothing */
+    /** @param error not null if the credentials are invalid; {@code principal} is meaningless then */
     public record Identity(Principal principal, @Nullable EtcdError error) {
         private static final Identity NOBODY = new Identity(Principal.NOBODY, null);
         private static final Identity SELF = new Identity(Principal.SELF, null);
@@ -21,7 +21,10 @@ public final class Identities {
     private final SimpleTokens tokens;
     private final LongSupplier wallSeconds;
 
-    /** @param monotonicMillis for simple tokens, @param wallSeconds since 1970, for tokens that say when they end */
+    /**
+     * @param monotonicMillis the clock for simple tokens
+     * @param wallSeconds Unix time, for the expiry of JSON web tokens
+     */
     public Identities(AuthSettings settings, LongSupplier monotonicMillis, LongSupplier wallSeconds) {
         this.settings = settings;
         this.tokens = new SimpleTokens(settings.tokenTtlSeconds(), monotonicMillis);
@@ -40,7 +43,7 @@ public final class Identities {
         return wallSeconds.getAsLong();
     }
 
-    /** Who calls, as far as it matters: while authentication is off, nobody does. */
+    /** Identifies a caller. While authentication is off, every client is anonymous. */
     public Identity of(Credentials caller, Accounts accounts) {
         if (caller == Credentials.SELF) {
             return Identity.SELF;
@@ -66,7 +69,7 @@ public final class Identities {
 
     private @Nullable Principal ofJwt(Jwt jwt, String token) {
         Jwt.Claims claims = jwt.verify(token, wallSeconds.getAsLong());
-        // Revision 0 and below stand for nobody and for the cluster itself; no key gives these rights.
+        // Revisions of 0 and below mean anonymous and the cluster itself; no token may claim them.
         return claims == null || claims.user().isEmpty() || claims.revision() <= 0
                 ? null
                 : new Principal(claims.user(), claims.revision());

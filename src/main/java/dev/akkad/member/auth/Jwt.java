@@ -21,11 +21,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON web tokens as etcd makes them: claims {@code username}, {@code revision} and {@code exp}, signed by one fixed
- * method. What a token says about its own method counts for nothing unless it is that one. From any thread.
+ * JSON web tokens in etcd's form: the claims {@code username}, {@code revision} and {@code exp}, signed with the one
+ * configured algorithm. A token whose header names any other algorithm is invalid. Thread-safe.
  */
 public final class Jwt {
-    /** @param revision of users and roles when the token was made */
+    /** @param revision the auth revision when the token was issued */
     public record Claims(String user, long revision) {}
 
     private record Verified(Claims claims, long notBeforeSeconds, long expiresAtSeconds) {}
@@ -35,7 +35,9 @@ public final class Jwt {
 
     private final JwtSigner signer;
     private final long ttlSeconds;
-    /** A signature takes up to a millisecond to verify, and clients send the same token with every call. */
+    /**
+     * An LRU cache: verifying a signature takes up to a millisecond, and clients send the same token with every call.
+     */
     private final Map<String, Verified> verified = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
@@ -65,7 +67,7 @@ public final class Jwt {
         return new String(signed, StandardCharsets.US_ASCII) + "." + Base64URL.encode(signer.sign(signed));
     }
 
-    /** What a token claims if its signature holds and its time has come and not ended, or null. */
+    /** The claims of a token that is correctly signed and within {@code nbf} and {@code exp}; otherwise null. */
     public @Nullable Claims verify(String token, long nowSeconds) {
         Verified known = verified.get(token);
         if (known == null && token.length() <= TOKEN_CHARS_MAX) {
@@ -82,7 +84,7 @@ public final class Jwt {
     private @Nullable Verified check(String token) {
         try {
             SignedJWT jwt = SignedJWT.parse(token);
-            // Strictly: the library passes over what is no base64.
+            // Decode strictly: the library skips characters that are not base64.
             byte[] signature = Base64.getUrlDecoder().decode(jwt.getSignature().toString());
             if (!signer.algorithm().equals(jwt.getHeader().getAlgorithm().getName())
                     || !signer.verify(jwt.getSigningInput(), signature)) {
@@ -91,7 +93,7 @@ public final class Jwt {
             JWTClaimsSet body = jwt.getJWTClaimsSet();
             String user = body.getStringClaim("username");
             Long revision = body.getLongClaim("revision");
-            // As in etcd a token without an end never ends: only who has the key can make one.
+            // As in etcd, a token without exp never expires; only a holder of the key can make one.
             return user == null || revision == null
                     ? null
                     : new Verified(

@@ -17,11 +17,11 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One signing method of JSON web tokens with its keys, from any thread. On the JDK's own cryptography: the library's
- * signers refuse short secrets and keys that etcd takes, and need another library for EdDSA.
+ * One signing algorithm for JSON web tokens, with its keys. Thread-safe. Uses the JDK's cryptography, because
+ * nimbus-jose-jwt's signers reject short secrets and keys that etcd accepts, and need a further library for EdDSA.
  */
 public final class JwtSigner {
-    /** What the JDK calls a method. */
+    /** A signing algorithm under the JDK's names. */
     private record Method(
             String name, String keyAlgorithm, @Nullable PSSParameterSpec parameters) {}
 
@@ -53,12 +53,12 @@ public final class JwtSigner {
         return new Method("RSASSA-PSS", "RSA", new PSSParameterSpec(digest, "MGF1", mask, saltBytes, 1));
     }
 
-    /** Methods with a secret that both sides know. */
+    /** The algorithms that use a shared secret. */
     public static Set<String> secretMethods() {
         return MACS.keySet();
     }
 
-    /** Methods with a pair of keys. */
+    /** The algorithms that use a key pair. */
     public static Set<String> keyMethods() {
         return SIGNATURES.keySet();
     }
@@ -81,8 +81,8 @@ public final class JwtSigner {
     }
 
     /**
-     * @param privateKey empty = verifies only
-     * @throws GeneralSecurityException when the keys do not fit the method, or not each other
+     * @param privateKey empty = can only verify
+     * @throws GeneralSecurityException when the keys do not match the algorithm or each other
      */
     public static JwtSigner ofKeys(String method, Optional<PrivateKey> privateKey, PublicKey publicKey)
             throws GeneralSecurityException {
@@ -91,7 +91,7 @@ public final class JwtSigner {
         if (privateKey.isPresent()) {
             byte[] probe = {1, 2, 3};
             if (!signer.verify(probe, signer.signature(probe))) {
-                throw new GeneralSecurityException("the private key is not that of the public key");
+                throw new GeneralSecurityException("the private key does not match the public key");
             }
         } else {
             signer.signature().initVerify(publicKey);

@@ -12,11 +12,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simple tokens this member knows: from the log, or with a leader's snapshot. Each lives for a while after its last
- * use here. Used by any thread; changed in the order of the log by the one that applies.
+ * The simple tokens that this member knows, from the log or from a leader's snapshot. Each expires a while after its
+ * last use on this member; they are kept outside the machine because they need a clock. Any thread may use them; only
+ * the applying thread changes them, in log order.
  */
 public final class SimpleTokens {
-    /** Characters of tokens and names that travel with a snapshot; the owners of older ones log in again. */
+    /** Limit for the tokens and user names sent with a snapshot. Owners of older tokens must log in again. */
     private static final int SENT_CHARS_MAX = 256 * 1024;
 
     private final long ttlMillis;
@@ -42,7 +43,7 @@ public final class SimpleTokens {
         this.sweptAtMillis = clockMillis.getAsLong();
     }
 
-    /** The user a token stands for, which renews it; null = not, or no longer, a token. */
+    /** Renews a token and returns its user; null if it is unknown or expired. */
     public @Nullable String use(String token) {
         Holder holder = holders.get(token);
         long now = clockMillis.getAsLong();
@@ -65,7 +66,7 @@ public final class SimpleTokens {
         }
     }
 
-    /** Those still valid that entries up to {@code index} issued, newest first. */
+    /** The valid tokens that entries up to {@code index} issued, newest first. */
     public List<AuthChange.TokenIssued> issuedUpTo(long index) {
         long now = clockMillis.getAsLong();
         SortedMap<Long, AuthChange.TokenIssued> byIndex = new TreeMap<>(Comparator.reverseOrder());
@@ -85,12 +86,12 @@ public final class SimpleTokens {
         return issued;
     }
 
-    /** They count only if the machine goes on from that very snapshot. */
+    /** Keeps the tokens that came with a snapshot. They take effect only if that snapshot is installed. */
     public void cameWithSnapshot(long index, List<AuthChange.TokenIssued> tokens) {
         ofSnapshot = Map.of(index, tokens);
     }
 
-    /** The machine has left out the entries up to {@code index}, which may have revoked any token. */
+    /** The machine has skipped the entries up to {@code index}, which may have revoked any token. */
     public void skipTo(long index) {
         holders.clear();
         ofSnapshot.getOrDefault(index, List.of()).forEach(this::apply);
@@ -105,7 +106,7 @@ public final class SimpleTokens {
         return now - holder.usedAtMillis >= ttlMillis;
     }
 
-    /** Expired ones take memory until somebody logs in again, at most this often. */
+    /** Frees expired tokens. Runs at a login, at most once a second. */
     private void sweep(long now) {
         if (now - sweptAtMillis >= Math.min(ttlMillis, 1000)) {
             sweptAtMillis = now;

@@ -24,14 +24,14 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * One mapper for all records that are written, configured once: strict in reading, positional, with names for kinds.
+ * The one Jackson mapper for all serialized records: strict when reading, positional fields, explicit type names.
  *
- * <p>The names below are part of the stored form. Add, never rename.
+ * <p>The names below are part of the disk and wire format. Add to them, but never rename one.
  */
 final class CborModule extends SimpleModule {
     private static final long serialVersionUID = 1L;
 
-    /** Far above any frame or record; only damage asks for more. */
+    /** Far above any frame or record; only damaged input exceeds it. */
     private static final int STRING_BYTES_MAX = 512 * 1024 * 1024;
 
     private static final Map<Class<?>, String> EVENTS = Map.of(
@@ -75,7 +75,7 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.SnapshotChunk.class, "chunk"),
             Map.entry(PeerMessage.SnapshotAck.class, "chunkAck"));
 
-    /** Cached readers and writers hang off this one; it is never changed after this line. */
+    /** Cached readers and writers derive from this mapper, so it must never be reconfigured. */
     static final ObjectMapper MAPPER = mapper();
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
@@ -118,7 +118,7 @@ final class CborModule extends SimpleModule {
                         .build())
                 .build();
         return CBORMapper.builder(factory)
-                // Without the second, a record's question such as isEmpty() would become one more field.
+                // Without the second, a record's method such as isEmpty() would become a field.
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS, MapperFeature.AUTO_DETECT_IS_GETTERS)
                 .enable(
                         DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,

@@ -2,7 +2,7 @@ package dev.akkad.member.codec;
 
 import java.io.IOException;
 
-/** These bytes are not what they should be: damaged, cut short, or of a kind this version does not know. */
+/** The bytes cannot be decoded: they are damaged, truncated, or of a type that this version does not know. */
 public final class CodecException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as the journal stores them: {@code [version, [event, …]]}, each event {@code [kind, [field, …]]}.
+ * The journal's encoding of events: {@code [version, [event, …]]}, each event {@code [kind, [field, …]]}. Thread-safe.
  *
- * <p>A journal outlives the program that wrote it: a change of the form raises {@link #VERSION}, and the reader keeps
- * reading every version that was ever released. Safe from any thread.
+ * <p>A journal outlives the release that wrote it. A format change raises {@link #VERSION}, and the reader must keep
+ * reading every version ever released.
  */
 public final class EventCodec {
     static final int VERSION = 1;
@@ -30,7 +30,7 @@ public final class EventCodec {
         try {
             return Bytes.wrap(WRITER.writeValueAsBytes(new Envelope(VERSION, events)));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no bytes for " + events.size() + " events", e);
+            throw new IllegalStateException("cannot encode " + events.size() + " events", e);
         }
     }
 

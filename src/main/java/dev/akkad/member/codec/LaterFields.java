@@ -12,11 +12,11 @@ import dev.akkad.base.LaterField;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a {@link LaterField} that is not there as nothing; any other field that is missing is an error. */
+/** Supplies 0, false or empty for an absent {@link LaterField}. Any other missing field is an error. */
 final class LaterFields extends InjectableValues {
     private static final long serialVersionUID = 1L;
 
-    /** Tells Jackson which fields have a value to take when none came. */
+    /** Tells Jackson which fields have such a default. */
     static final class Introspector extends JacksonAnnotationIntrospector {
         private static final long serialVersionUID = 1L;
 
@@ -29,7 +29,7 @@ final class LaterFields extends InjectableValues {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // there is no other to implement
+    @SuppressWarnings("deprecation") // the only abstract method is deprecated
     public Object findInjectableValue(
             Object valueId,
             @Nullable DeserializationContext context,

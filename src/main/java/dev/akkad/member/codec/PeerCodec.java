@@ -7,7 +7,7 @@ import dev.akkad.base.Bytes;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What members say to each other, as bytes: the same in production and in simulation. Safe from any thread. */
+/** Encodes messages between members, the same way in production and in the simulation. Thread-safe. */
 public final class PeerCodec {
     private static final ObjectWriter WRITER = CborModule.MAPPER.writerFor(PeerMessage.class);
     private static final ObjectReader READER = CborModule.MAPPER.readerFor(PeerMessage.class);
@@ -18,7 +18,8 @@ public final class PeerCodec {
         try {
             return Bytes.wrap(WRITER.writeValueAsBytes(message));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no bytes for " + message.getClass().getSimpleName(), e);
+            throw new IllegalStateException(
+                    "cannot encode " + message.getClass().getSimpleName(), e);
         }
     }
 

@@ -9,7 +9,7 @@ import dev.akkad.machine.StateHash;
 import dev.akkad.raft.Message;
 import java.util.List;
 
-/** What members say to each other: Raft's messages in batches, and the few calls that only a leader can answer. */
+/** Messages between members: batches of Raft messages, calls forwarded to the leader, snapshots, probes and hashes. */
 public sealed interface PeerMessage {
     /** Raft messages of one turn, in order. */
     record RaftBatch(List<Message> messages) implements PeerMessage {}
@@ -17,12 +17,12 @@ public sealed interface PeerMessage {
     /** A follower forwards a keep-alive; {@code correlation} comes back. */
     record KeepAliveRequest(long correlation, long leaseId) implements PeerMessage {}
 
-    /** @param ttlSeconds 0 = no such lease, −1 = the receiver does not lead */
+    /** @param ttlSeconds 0 = no such lease, −1 = the responder is not the leader */
     record KeepAliveResponse(long correlation, long ttlSeconds) implements PeerMessage {}
 
     record TimeToLiveRequest(long correlation, long leaseId, boolean keys) implements PeerMessage {}
 
-    /** @param leads whether the receiver leads and the rest means anything */
+    /** @param leads whether the responder is the leader; if not, the other fields are meaningless */
     record TimeToLiveResponse(
             long correlation, boolean leads, long ttlSeconds, long grantedTtlSeconds, List<Bytes> keys)
             implements PeerMessage {}
@@ -45,17 +45,17 @@ public sealed interface PeerMessage {
             @LaterField List<AuthChange.TokenIssued> tokens)
             implements PeerMessage {}
 
-    /** A member with an empty log asks whether the receiver has known it with another. */
+    /** A member with an empty log asks whether it has taken part in the cluster before. */
     record AmIKnown() implements PeerMessage {}
 
-    /** @param started whether the asker has published itself before, so had a log */
+    /** @param started whether the asker has published itself before, and so once had a log */
     record YouAreKnown(boolean started) implements PeerMessage {}
 
     /**
-     * A member asks for the hash of the receiver's keys at {@code revision}; repeated until it is answered.
+     * Asks for the hash of the receiver's keys at {@code revision}; repeated until it is answered.
      *
-     * @param compactRevision with which the asker's own hash was computed: the only one that it can compare
-     * @param stateIndex of the log at which leases, users, alarms and members are to be compared too, 0 = not at all
+     * @param compactRevision with which the asker computed its own hash; only such a hash is comparable
+     * @param stateIndex the log index at which to compare leases, users, alarms and members too; 0 = do not
      */
     record HashQuestion(
             long correlation,
@@ -64,9 +64,9 @@ public sealed interface PeerMessage {
             @LaterField long stateIndex) implements PeerMessage {}
 
     /**
-     * @param revision the answerer's own, at least the one asked for if there is a hash
-     * @param hash that of the keys at the revision asked for, computed with {@code compactRevision}
-     * @param stateIndex that was asked for; 0 = the answerer cannot tell, or does not know the question
+     * @param revision the responder's current one; at least the requested one if there is a hash
+     * @param hash of the keys at the requested revision, computed with {@code compactRevision}
+     * @param stateIndex as requested; 0 = the responder has no hash for it, or is of an older release
      */
     record HashAnswer(
             long correlation,
@@ -77,7 +77,7 @@ public sealed interface PeerMessage {
             @LaterField long stateIndex,
             @LaterField long stateHash)
             implements PeerMessage {
-        /** About keys alone. */
+        /** An answer without a state hash. */
         public static HashAnswer ofKeys(
                 long correlation, HashState state, long revision, int hash, long compactRevision) {
             return new HashAnswer(correlation, state, revision, hash, compactRevision, 0, 0);
@@ -88,24 +88,24 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** What a member has to say to a {@link HashQuestion}. */
+    /** The outcome of a {@link HashQuestion}. */
     enum HashState {
         /** It is being computed. */
         UNDER_WAY,
         HASHED,
         COMPACTED,
-        /** The answerer has not come that far. */
+        /** The responder has not reached that revision. */
         FUTURE,
         /** The store cannot be read now. */
         UNAVAILABLE
     }
 
     /**
-     * A member's client wants the membership changed; repeated until it is answered, for only a leader can.
+     * Forwards a client's membership change to the leader; repeated until it is answered.
      *
-     * @param id that the entry will carry, so that whoever waits hears of it
+     * @param id the request id that the entry will carry, by which the waiting client is found
      * @param strict whether enough members must have started
-     * @param after index that was committed when the client asked: its entry can only follow it; 0 = not told
+     * @param after the commit index when the client asked, which its entry must follow; 0 = not sent
      */
     record ChangeAsked(
             long id,
@@ -123,16 +123,16 @@ public sealed interface PeerMessage {
     /** The leader, which has applied the log up to {@code appliedIndex}, refuses a change. */
     record ChangeRefused(long id, EtcdError error, long appliedIndex) implements PeerMessage {}
 
-    /** The receiver was removed from the cluster: nobody listens to it any more. */
+    /** The receiver was removed from the cluster, and its messages are dropped. */
     record YouAreRemoved() implements PeerMessage {}
 
     /**
-     * Comes back at once with {@code echo} set; {@code sentNanos} is the first sender's own time.
+     * A ping, which is sent back at once with {@code echo} set.
      *
-     * @param protocol number of the {@link dev.akkad.machine.Protocol} that the sender of this message speaks, 0 = the
-     *     first
-     * @param source hash of the snapshot that the sender was restored from, 1 = none, 0 = not known
-     * @param wallMillis the time of day at the sender of this message, 0 = not told
+     * @param sentNanos the pinging member's monotonic time
+     * @param protocol the number of the sender's {@link dev.akkad.machine.Protocol}; 0 = the first
+     * @param source hash of the snapshot that the sender was restored from; 1 = none, 0 = unknown
+     * @param wallMillis the sender's wall clock; 0 = not sent
      */
     record RoundTrip(
             long sentNanos,
@@ -142,6 +142,6 @@ public sealed interface PeerMessage {
             @LaterField long wallMillis)
             implements PeerMessage {}
 
-    /** The receiver wrote the pieces before {@code nextOffset}, or gives the transfer up. */
+    /** The follower has written the chunks before {@code nextOffset}, or rejects the transfer. */
     record SnapshotAck(long index, long nextOffset, boolean rejected) implements PeerMessage {}
 }

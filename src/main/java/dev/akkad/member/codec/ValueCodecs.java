@@ -12,8 +12,8 @@ import dev.akkad.raft.Entry;
 import java.io.IOException;
 
 /**
- * The values on the hot path, by hand: an entry is {@code [index, term, kind, data]} with a number for the kind and a
- * byte string for the data, which is copied once on each side and not more.
+ * Custom codecs for the values on the hot path. An entry is {@code [index, term, kind, data]}, with a number for the
+ * kind and a byte string for the data, which is copied only once on each side.
  */
 final class ValueCodecs {
     private static final int COMMAND = 0;

@@ -1,12 +1,16 @@
 /**
- * CBOR for what crosses a process or a crash: messages between members, and the events of the journal.
+ * CBOR encoding of what crosses a process boundary or survives a crash: peer messages and journal events.
  *
- * <p>The core's records carry no annotations; here they are taught to Jackson from outside. Every kind of a sealed type
- * has a name of its own that is never a class name, and fields are positional: renaming a class or a field changes no
- * byte, reordering fields does, and the golden bytes in the tests catch it. Fields that a newer version adds behind the
- * others are passed over. What cannot be read is a {@link dev.akkad.member.codec.CodecException}, whatever the damage.
+ * <p>Start with {@link dev.akkad.member.codec.PeerMessage}; {@link dev.akkad.member.codec.PeerCodec} and {@link
+ * dev.akkad.member.codec.EventCodec} are the entry points.
  *
- * <p>Starting points: {@link dev.akkad.member.codec.PeerCodec}, {@link dev.akkad.member.codec.EventCodec}.
+ * <p>The core's records carry no Jackson annotations; {@code CborModule} maps them from outside. Type names are
+ * explicit and fields are positional, so renaming a class or field changes no byte. Reordering fields does, and the
+ * golden bytes in the tests catch it. Any undecodable input is a {@link dev.akkad.member.codec.CodecException}.
+ *
+ * <p>Members of two releases run together during an upgrade. A new field goes last and is marked {@code LaterField}:
+ * older members skip it, and it reads as 0, false or empty when they omit it. A new message needs a new {@link
+ * dev.akkad.machine.Protocol}, and may be sent only to members that have reported it.
  */
 @NullMarked
 package dev.akkad.member.codec;

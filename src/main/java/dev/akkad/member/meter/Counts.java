@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** A count for each of a few labels, which is there, at 0, from when it is first asked for. */
+/** A counter for each of a few labels, created at 0 on first use. */
 public final class Counts {
     private final Map<String, LongAdder> byLabel = new ConcurrentHashMap<>();
 
@@ -14,7 +14,7 @@ public final class Counts {
         return known != null ? known : byLabel.computeIfAbsent(label, absent -> new LongAdder());
     }
 
-    /** All that were asked for so far, sorted by label. */
+    /** The counts of all labels used so far, sorted by label. */
     public Map<String, Long> all() {
         Map<String, Long> sums = new TreeMap<>();
         byLabel.forEach((label, count) -> sums.put(label, count.sum()));

@@ -5,8 +5,8 @@ import static dev.akkad.base.Checks.require;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How often values of each size occurred, in buckets whose bounds double. Whole numbers only: nanoseconds, bytes,
- * counts. Any thread adds without waiting; readers see recent values.
+ * A histogram of whole numbers: nanoseconds, bytes or counts. Any thread adds without locking; readers see recent
+ * values.
  */
 public final class Distribution {
     private final long[] upperBounds;
@@ -21,7 +21,7 @@ public final class Distribution {
         }
     }
 
-    /** With upper bounds {@code first}, 2 × {@code first}, …, {@code buckets} of them, and one bucket beyond. */
+    /** With {@code buckets} upper bounds {@code first}, 2 × {@code first}, …, and an overflow bucket. */
     public static Distribution doubling(long first, int buckets) {
         require(first > 0 && buckets > 0, "first: %d, buckets: %d (expected: > 0)", first, buckets);
         long[] bounds = new long[buckets];
@@ -31,7 +31,7 @@ public final class Distribution {
         return new Distribution(bounds);
     }
 
-    /** With these upper bounds, ascending, and one bucket beyond. */
+    /** With these ascending upper bounds, and an overflow bucket. */
     public static Distribution of(long... upperBounds) {
         return new Distribution(upperBounds.clone());
     }
@@ -59,7 +59,7 @@ public final class Distribution {
         return bucket < upperBounds.length ? upperBounds[bucket] : Long.MAX_VALUE;
     }
 
-    /** Values in this bucket, those of smaller buckets not included. */
+    /** The count of this bucket alone, not cumulative. */
     public long count(int bucket) {
         return counts[bucket].sum();
     }

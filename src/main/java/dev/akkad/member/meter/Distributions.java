@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** A {@link Distribution} for each of a few labels, made when first asked for. */
+/** A {@link Distribution} for each of a few labels, created on first use. */
 public final class Distributions {
     private final Map<String, Distribution> byLabel = new ConcurrentHashMap<>();
     private final Supplier<Distribution> make;
@@ -19,7 +19,7 @@ public final class Distributions {
         return known != null ? known : byLabel.computeIfAbsent(label, absent -> make.get());
     }
 
-    /** All that were asked for so far, sorted by label. */
+    /** Those of all labels used so far, sorted by label. */
     public Map<String, Distribution> all() {
         return new TreeMap<>(byLabel);
     }

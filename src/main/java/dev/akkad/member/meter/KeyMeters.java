@@ -9,7 +9,7 @@ public final class KeyMeters {
     private static final long FIRST_NANOS = 100_000;
     private static final int BUCKETS = 20;
 
-    /** Operations, those inside transactions among them. */
+    /** Operations, including those inside transactions. */
     public final LongAdder puts = new LongAdder();
 
     public final LongAdder deletes = new LongAdder();
@@ -23,7 +23,7 @@ public final class KeyMeters {
     /** How many keys there are now. */
     public volatile LongSupplier live = () -> 0;
 
-    /** Changes with each change of users and roles; 1 without any. */
+    /** The auth revision, which every change of users or roles raises; initially 1. */
     public volatile LongSupplier authRevision = () -> 1;
 
     public final LongAdder slowApplies = new LongAdder();
@@ -36,7 +36,7 @@ public final class KeyMeters {
     /** Entries handed to the machine at once. */
     public final Distribution batchEntries = Distribution.doubling(1, 13);
 
-    /** Each step of removing what a compaction made invisible. */
+    /** The duration of each step that removes compacted revisions. */
     public final Distribution compactionPauses = Distribution.doubling(1_000_000, 13);
 
     /** The same steps: index and store are cleared together. */
@@ -45,7 +45,7 @@ public final class KeyMeters {
     public final Distribution compactions = Distribution.doubling(100_000_000, 14);
     public final LongAdder compactedRevisions = new LongAdder();
 
-    /** When the last compaction was through, in seconds of the wall clock; 0 = none since the start. */
+    /** When the last compaction finished, in Unix seconds; 0 = none since the start. */
     public final AtomicLong lastCompactionSeconds = new AtomicLong();
 
     static Distribution durations() {

@@ -1,9 +1,9 @@
 package dev.akkad.member.meter;
 
 /**
- * Everything that one member counts, by subject. Made once; it outlives every actor.
+ * All meters of one member, by subject. Created once; outlives every actor.
  *
- * @param pauses what stopped the member for a while lately, to say why a request was slow
+ * @param pauses recent stalls, to explain slow requests
  */
 public record MemberMeters(
         KeyMeters keys,

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * What stopped the member for a while lately: slow writes, collections of garbage, times without a leader. A request
- * that took too long is told what happened meanwhile. Only long pauses are noted, so this is never busy.
+ * Recent stalls of the member: slow writes, garbage collections, periods without a leader. The warning about a slow
+ * request lists those that overlapped it. Only long pauses are recorded, so the lock is rarely taken.
  */
 public final class Pauses {
-    /** What is shorter explains nothing. */
+    /** Shorter pauses are not recorded. */
     public static final long WORTH_NOTING_NANOS = 20_000_000;
 
     private static final int KEPT_MAX = 64;
@@ -36,8 +36,8 @@ public final class Pauses {
     }
 
     /**
-     * The pauses that lie in these {@code nanos} before {@code endNanos}, wholly or in part; empty when none does. Many
-     * of a kind are told as one: {@code garbage collection (Allocation Failure) 24 times, 1790ms}.
+     * Describes the pauses that overlap the {@code nanos} before {@code endNanos}; empty if none does. Pauses of one
+     * kind are summed: {@code garbage collection (Allocation Failure) 24 times, 1790ms}.
      */
     public String during(long endNanos, long nanos) {
         Map<String, LongSummaryStatistics> found = new LinkedHashMap<>();

@@ -12,10 +12,10 @@ public final class PeerMeters {
 
     public final Distributions roundTrips = new Distributions(() -> Distribution.doubling(FIRST_NANOS, 16));
 
-    /** Probes that were not answered in time, and payloads that had nowhere to go. */
+    /** Probes that were not answered in time. */
     public final Counts sendFailures = new Counts();
 
-    /** Payloads that were damaged, incomplete or under a false name. */
+    /** Payloads that could not be decoded. */
     public final Counts receiveFailures = new Counts();
 
     public final Counts disconnects = new Counts();
@@ -32,13 +32,13 @@ public final class PeerMeters {
     public static final class SnapshotMeters {
         public final Counts successes = new Counts();
         public final Counts failures = new Counts();
-        /** Under way now, as sums of changes. */
+        /** The number in progress, as a gauge. */
         public final Counts inFlight = new Counts();
 
         public final Distributions durations = new Distributions(() -> Distribution.doubling(100_000_000, 10));
     }
 
-    /** Where the counts of the transport are to be read; a rebuilt transport brings its own and starts at 0. */
+    /** Sets the sources of the transport's counters. A rebuilt transport brings new ones, which start at 0. */
     public void traffic(
             Supplier<Map<Long, Long>> sent, Supplier<Map<Long, Long>> received, LongSupplier fromOtherClusters) {
         sentBytes = sent;
@@ -59,21 +59,21 @@ public final class PeerMeters {
         return named(receivedBytes.get());
     }
 
-    /** Notes whether a member is heard. */
+    /** Records whether a peer answers probes. */
     public void active(String peer, boolean isActive) {
         Boolean before = active.put(peer, isActive);
         disconnects.of(peer).add(!isActive && Boolean.TRUE.equals(before) ? 1 : 0);
-        // There from the first look on: a rate needs a value before the first failure.
+        // Create the series at 0: a rate needs a value before the first failure.
         sendFailures.of(peer);
         receiveFailures.of(peer);
     }
 
-    /** A member that is gone for good is shown no more. */
+    /** Drops a removed member from {@link #active()}. */
     public void forget(String peer) {
         active.remove(peer);
     }
 
-    /** The other members known, and whether each is heard. */
+    /** The known peers, and whether each answers probes. */
     public Map<String, Boolean> active() {
         return new TreeMap<>(active);
     }

@@ -9,12 +9,12 @@ public final class ReadMeters {
     public final Distribution served = KeyMeters.durations();
     public final Distribution refused = KeyMeters.durations();
 
-    /** Reads under way: began and ended. */
+    /** Reads begun and ended; the difference is the number in progress. */
     public final LongAdder began = new LongAdder();
 
     public final LongAdder ended = new LongAdder();
 
-    /** Rounds that timed out, and those that lost their leader. */
+    /** ReadIndex rounds that timed out, and those that lost their leader. */
     public final LongAdder slowRounds = new LongAdder();
 
     public final LongAdder failedRounds = new LongAdder();

@@ -10,7 +10,7 @@ public final class WatchMeters {
     private static final long FIRST_NANOS = 1_000_000;
     private static final int BUCKETS = 14;
 
-    /** Watchers, those of them that catch up, and events that wait for a client: now, as sums of changes. */
+    /** Gauges: watchers, those of them that are catching up, and events queued for clients. */
     public final LongAdder watchers = new LongAdder();
 
     public final LongAdder slowWatchers = new LongAdder();
@@ -18,7 +18,7 @@ public final class WatchMeters {
 
     public final LongAdder sentEvents = new LongAdder();
 
-    /** From a session's hand-over of a response until it was written to the client's stream: those with events. */
+    /** For responses with events: the time from the session's hand-over until the write to the client's stream. */
     public final Distribution eventSends = sends();
 
     /** The same, by the number of events in the response. */

@@ -1,8 +1,11 @@
 /**
- * What a member counts and measures while it works, for whoever shows it.
+ * The counters and histograms of one member. {@code api.metrics} reads them at a scrape and gives them etcd's names.
  *
- * <p>Counting is an addition to an adder that many threads share without waiting; who only counts never looks at a
- * clock. Start with {@link dev.akkad.member.meter.MemberMeters}.
+ * <p>Start with {@link dev.akkad.member.meter.MemberMeters}.
+ *
+ * <p>Meters live outside the actors, so they survive restarts, and are updated where the event happens. Updating one is
+ * an addition to a {@code LongAdder}: it takes no lock and reads no clock. That cost on the hot path is why these are
+ * classes of our own.
  */
 @NullMarked
 package dev.akkad.member.meter;

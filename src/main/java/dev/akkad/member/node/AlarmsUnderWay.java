@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Alarms that this member has proposed and that are not answered yet. Many refused writes share one. */
+/** Alarms that this member has proposed and that are not answered yet. Concurrent refused writes share one proposal. */
 final class AlarmsUnderWay {
     private final Map<Response.AlarmMember, List<Runnable>> waiting = new HashMap<>();
 
     /**
-     * @param then to be run when the alarm is answered, null = nothing
-     * @return whether the caller is the first, and must propose it
+     * @param then runs when the proposal is answered; null = nothing
+     * @return whether the caller is the first, and so must propose the alarm
      */
     synchronized boolean join(Response.AlarmMember alarm, @Nullable Runnable then) {
         boolean isFirst = !waiting.containsKey(alarm);

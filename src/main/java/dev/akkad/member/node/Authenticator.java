@@ -20,16 +20,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
 /**
- * Everything that touches a password: hashes it before it goes anywhere, or compares it and gives a token.
+ * Handles all plain-text passwords: hashes them before they reach the log, or verifies them and issues a token.
  *
- * <p>bcrypt is slow by design. It runs on threads of its own, few of them, and only so much may wait there: whoever
- * tries passwords without end gets refusals, and not the processor.
+ * <p>bcrypt is slow by design. It runs on a small dispatcher of its own with a bounded queue, so a flood of login
+ * attempts is refused and cannot use up the processor.
  */
 final class Authenticator {
-    /** Hashing that may wait; at a tenth of a second each, what waits longer than this is timed out anyway. */
+    /** Limit of queued bcrypt tasks. At about 100 ms each, any further one would time out anyway. */
     private static final int WAITING_MAX = 64;
 
-    /** A password may be changed while it is compared. Whoever does that more often than this must wait. */
+    /** Limit of attempts at one login. It is repeated if users or roles changed while its password was verified. */
     private static final int TRIES_MAX = 10;
 
     private static final int TOKEN_LETTERS = 16;
@@ -40,12 +40,15 @@ final class Authenticator {
     private final Identities identities;
     private final RandomGenerator secrets;
     private final Executor hashing;
-    /** Compared with when there is no such user: an answer that comes at once would tell as much. */
-    private final Bytes nobodysHash;
+    /** Verified in place of an unknown user's hash, so that timing does not reveal which users exist. */
+    private final Bytes dummyHash;
 
     private final AtomicInteger waiting = new AtomicInteger();
 
-    /** @param secrets unpredictable, @param hashing the threads for bcrypt */
+    /**
+     * @param secrets a cryptographically secure generator
+     * @param hashing runs bcrypt
+     */
     Authenticator(
             MemberNode node,
             MachineState machineState,
@@ -57,7 +60,7 @@ final class Authenticator {
         this.identities = identities;
         this.secrets = secrets;
         this.hashing = hashing;
-        this.nobodysHash = Passwords.unmatched(identities.settings().bcryptCost());
+        this.dummyHash = Passwords.unmatched(identities.settings().bcryptCost());
     }
 
     void addUser(Credentials caller, String name, String password, boolean noPassword, Reply<Outcome> reply) {
@@ -78,10 +81,10 @@ final class Authenticator {
             return;
         }
         int cost = identities.settings().bcryptCost();
-        slowly(reply, () -> then.complete(Passwords.hash(password, cost, secrets)));
+        runBcrypt(reply, () -> then.complete(Passwords.hash(password, cost, secrets)));
     }
 
-    private void slowly(Reply<Outcome> reply, Runnable work) {
+    private void runBcrypt(Reply<Outcome> reply, Runnable work) {
         if (waiting.incrementAndGet() > WAITING_MAX) {
             waiting.decrementAndGet();
             reply.complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
@@ -97,7 +100,7 @@ final class Authenticator {
     }
 
     void authenticate(String name, String password, Reply<Outcome> reply) {
-        // Somebody may have been added, or a password changed, through another member a moment ago.
+        // The user may just have been added, or its password changed, through another member.
         node.linearize(outcome -> {
             if (outcome instanceof Outcome.Done) {
                 compare(name, password, TRIES_MAX, reply);
@@ -120,9 +123,9 @@ final class Authenticator {
         } else if (user != null && user.noPassword()) {
             reply.complete(new Outcome.Refused(EtcdError.NO_PASSWORD_USER));
         } else {
-            slowly(reply, () -> {
-                boolean matches = Passwords.match(password, user == null ? nobodysHash : user.hash());
-                // Who was added without a password is known by certificates only.
+            runBcrypt(reply, () -> {
+                boolean matches = Passwords.match(password, user == null ? dummyHash : user.hash());
+                // A user with an empty password can authenticate by certificate only.
                 if (matches && user != null && !password.isEmpty()) {
                     issue(machine, accounts, user, outcome -> {
                         boolean again = outcome instanceof Outcome.Done

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A member as one caller sees it: whatever the caller may not do is refused. */
+/**
+ * The member as one caller may use it. Adds an authorization check to each call that does not go through the log or a
+ * reader; those that do are checked there.
+ */
 final class AuthorizedMember implements Member {
     private final MemberNode node;
     private final Credentials caller;
@@ -60,7 +63,7 @@ final class AuthorizedMember implements Member {
                 () -> reply.complete(new Outcome.Done(new Response.Done(node.revision()))));
     }
 
-    /** Finds out who calls, asks whether that is allowed, and goes on or refuses. */
+    /** Identifies the caller, then runs {@code then} unless {@code rule} returns an error. */
     private void guarded(
             BiFunction<Machine, Principal, @Nullable EtcdError> rule, Reply<Outcome> reply, Runnable then) {
         node.identified(caller, reply, (machine, principal) -> {
@@ -114,7 +117,7 @@ final class AuthorizedMember implements Member {
             if (refusal != null) {
                 reply.complete(new Outcome.Refused(refusal));
             } else {
-                node.timeToLive(leaseId, keys, hearing(principal, reply));
+                node.timeToLive(leaseId, keys, authorizingResponse(principal, reply));
             }
         });
     }
@@ -125,21 +128,21 @@ final class AuthorizedMember implements Member {
             node.leases(reply);
             return;
         }
-        node.identified(caller, reply, (machine, principal) -> node.leases(hearing(principal, reply)));
+        node.identified(caller, reply, (machine, principal) -> node.leases(authorizingResponse(principal, reply)));
     }
 
-    /** Judges the answer, not the question: which keys it tells of shows only there. */
-    private Reply<Outcome> hearing(Principal principal, Reply<Outcome> reply) {
+    /** Authorizes the response instead of the request, because only the response shows which keys it reveals. */
+    private Reply<Outcome> authorizingResponse(Principal principal, Reply<Outcome> reply) {
         return outcome -> {
             Machine machine = node.machine();
             EtcdError refusal = machine == null || !(outcome instanceof Outcome.Done done)
                     ? null
-                    : machine.hearRefusal(principal, told(machine, done.response()));
+                    : machine.hearRefusal(principal, revealedKeys(machine, done.response()));
             reply.complete(refusal == null ? outcome : new Outcome.Refused(refusal));
         };
     }
 
-    private static List<Bytes> told(Machine machine, Response response) {
+    private static List<Bytes> revealedKeys(Machine machine, Response response) {
         if (response instanceof Response.LeaseTimeToLive lease) {
             return lease.keys();
         }
@@ -189,7 +192,7 @@ final class AuthorizedMember implements Member {
 
     @Override
     public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
-        SnapshotStreamHandle handle = node.exportHandle(listener);
+        SnapshotStreamHandle handle = node.snapshotStreamHandle(listener);
         guarded(
                 (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
                 outcome -> {

@@ -22,22 +22,22 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch stream of somebody: each watch is refused, or later ended, when its client may not read what it tells. Who
- * may not is told in etcd's words, in the place of the answer to its request.
+ * A watch stream with authorization. A watch is refused, or cancelled later, if the caller may not read its range. The
+ * refusal carries etcd's text and takes the place of the response to the create request.
  */
 final class GuardedWatch implements WatchStream {
     private final MemberNode node;
     private final MachineState machineState;
     private final InFlight inFlight;
     private final Identities identities;
-    private final StartupGate opening;
+    private final StartupGate startupGate;
     private final Credentials caller;
     private final WatchStreamHandle session;
-    /** What a client may ask for while it cannot be known yet. */
+    /** Limit of requests that are queued until the caller can be identified. */
     private static final int WAITING_MAX = 100_000;
 
     private final Runnable onOpen = this::identify;
-    /** What came after a watch whose caller cannot be known yet; null = nothing waits. */
+    /** Requests queued, in order, until the caller can be identified; null = none. */
     private @Nullable Queue<Runnable> waiting;
 
     private volatile boolean isClosed;
@@ -47,14 +47,14 @@ final class GuardedWatch implements WatchStream {
             MachineState machineState,
             InFlight inFlight,
             Identities identities,
-            StartupGate opening,
+            StartupGate startupGate,
             Credentials caller,
             WatchStreamHandle session) {
         this.node = node;
         this.machineState = machineState;
         this.inFlight = inFlight;
         this.identities = identities;
-        this.opening = opening;
+        this.startupGate = startupGate;
         this.caller = caller;
         this.session = session;
     }
@@ -75,7 +75,7 @@ final class GuardedWatch implements WatchStream {
             waiting = new ArrayDeque<>();
             waiting.add(task);
             if (machineState.machine == null) {
-                opening.hold(onOpen);
+                startupGate.hold(onOpen);
             } else {
                 identify();
             }
@@ -86,15 +86,15 @@ final class GuardedWatch implements WatchStream {
 
     private void identify() {
         if (node.isAhead(caller)) {
-            // Another member issued the token; after a round of the log this one has heard of it.
-            node.linearize(this::heard);
+            // Another member issued the token; after a read barrier its entry is applied here too.
+            node.linearize(this::onLinearized);
         } else {
             drain();
         }
     }
 
-    private void heard(Outcome outcome) {
-        // A client would take a refusal for the end of the watch: the stream fails, or the watch waits on.
+    private void onLinearized(Outcome outcome) {
+        // Never refuse the watch here: a client would not retry it. Fail the stream or keep waiting.
         if (outcome instanceof Outcome.Done) {
             drain();
         } else if (inFlight.stopping) {
@@ -135,15 +135,15 @@ final class GuardedWatch implements WatchStream {
         return "rpc error: code = " + status.code().spelling() + " desc = " + status.text();
     }
 
-    /** On the session's thread only. A token that ends does not end a watch; rights that end do. */
+    /** Used on the session's thread only. A watch outlives its token, but not its user's permission. */
     private final class Permit implements WatchPermit {
         private final KeyRange range;
-        private final Principal first;
+        private final Principal creator;
         private Accounts allowedAt;
 
-        Permit(KeyRange range, Principal first, Accounts allowedAt) {
+        Permit(KeyRange range, Principal creator, Accounts allowedAt) {
             this.range = range;
-            this.first = first;
+            this.creator = creator;
             this.allowedAt = allowedAt;
         }
 
@@ -151,7 +151,7 @@ final class GuardedWatch implements WatchStream {
         public @Nullable String refusal() {
             Machine machine = machineState.machine;
             if (machine == null) {
-                return null; // nothing is told without one
+                return null; // no events are sent without a machine
             }
             Accounts now = machine.accounts();
             if (now == allowedAt) {
@@ -166,12 +166,12 @@ final class GuardedWatch implements WatchStream {
         }
 
         private @Nullable EtcdError refusal(Machine machine, Accounts now) {
-            if (first.user().isEmpty()) {
-                // Created while authentication was off, so by nobody: now it matters who it is.
+            if (creator.user().isEmpty()) {
+                // Created anonymously while authentication was off, so the caller must be identified now.
                 Identities.Identity identity = identities.of(caller, now);
                 return identity.error() != null ? identity.error() : machine.watchRefusal(identity.principal(), range);
             }
-            return machine.watchRefusal(new Principal(first.user(), now.revision()), range);
+            return machine.watchRefusal(new Principal(creator.user(), now.revision()), range);
         }
     }
 
@@ -193,7 +193,7 @@ final class GuardedWatch implements WatchStream {
     @Override
     public void close() {
         isClosed = true;
-        opening.letGo(onOpen);
+        startupGate.letGo(onOpen);
         session.close();
     }
 }

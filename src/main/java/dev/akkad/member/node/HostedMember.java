@@ -21,17 +21,17 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * One member's actors and what outlives them, wired to whatever world hosts them: an ActorSystem on real threads with
- * disk and remoting ({@link MemberSystem}), or a simulated one.
+ * One member's actors and the state that outlives them, independent of the host: real threads, disk and remoting
+ * ({@link MemberSystem}), or the simulation.
  */
 public final class HostedMember {
-    /** How often {@link #refuseOverdue} is due. */
+    /** How often the host must call {@link #refuseOverdue} while there is no ActorSystem. */
     public static final Duration OVERDUE_INTERVAL = Timeouts.INTERVAL;
 
     /**
-     * What {@code QueueLimits} bounds.
+     * The quantities that {@code QueueLimits} bounds.
      *
-     * @param requests unanswered, but for those about leases
+     * @param requests unanswered requests, not counting lease requests
      * @param queuedProposals writes that Raft has not taken yet
      */
     public record Backlog(int requests, int queuedProposals, long proposalBytes, long logBytes, long unstoredBytes) {}
@@ -40,8 +40,8 @@ public final class HostedMember {
     private final MemberNode node;
 
     /**
-     * @param spaceLow whether the disk has so little space left that nothing may grow
-     * @param ids request ids that no other member and no earlier life of this one has used
+     * @param spaceLow whether the disk is too full for anything to grow
+     * @param ids request ids that no other member and no earlier incarnation of this one has used
      */
     public HostedMember(
             MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
@@ -49,7 +49,7 @@ public final class HostedMember {
         this.node = new MemberNode(context);
     }
 
-    /** The guardian needs what can only be made with the ActorSystem: it begins when {@link #start} tells it to. */
+    /** The root behavior. It waits for {@link #start}, because the guardian's ports need the running ActorSystem. */
     public static Behavior<GuardianCommand> root() {
         return Behaviors.receive(GuardianCommand.class)
                 .onMessage(
@@ -60,9 +60,10 @@ public final class HostedMember {
     }
 
     /**
-     * Starts the actors on a system made with {@link #root}; again on a new one when the former has ended.
+     * Starts the actors on a system created with {@link #root}. May be called again with a new system after the
+     * previous one has terminated.
      *
-     * @param secrets chance that nobody can predict
+     * @param secrets a cryptographically secure generator
      */
     public void start(
             ActorSystem<GuardianCommand> system,
@@ -92,18 +93,18 @@ public final class HostedMember {
         system.tell(new MemberGuardian.Start(context, ports, node, supervision));
     }
 
-    /** For the actors of one ActorSystem. */
+    /** Creates the supervision for the actors of one ActorSystem. */
     Supervision supervision(MemberPorts ports) {
         return new Supervision(ports.behaviorDecorator(), context.env().clock()::monotonicMillis, (ending, reason) -> {
             if (ending == ExitReason.INVARIANT) {
-                context.inFlight().stopping =
-                        true; // clients are told nothing that may be wrong, however long the end takes
+                // State may be wrong: stop serving now, however long the exit takes.
+                context.inFlight().stopping = true;
             }
             ports.fatal().accept(ending, reason);
         });
     }
 
-    /** Has a system end for which another one is to come: requests wait for it, watch streams are resumed there. */
+    /** Terminates a system that is being replaced. Requests wait for the next one; watch streams fail retryably. */
     public void retire(ActorSystem<GuardianCommand> system) {
         node.endWatches(EtcdError.LEADER_CHANGED);
         system.tell(GuardianCommand.Retire.INSTANCE);
@@ -113,23 +114,23 @@ public final class HostedMember {
         return node;
     }
 
-    /** As its actors have last told; cheap enough to look after every message. */
+    /** The term as last published by the actors; cheap enough to read after every message. */
     public long term() {
         return context.raftState().view.term();
     }
 
-    /** Who leads, as this member knows; 0 = nobody. */
+    /** The leader as known to this member; 0 = none. */
     public long leader() {
         return context.raftState().view.leader();
     }
 
-    /** Refuses requests that have waited too long; for the time between two actor systems, when no actor does. */
+    /** Times out overdue requests between two actor systems, when {@link Timeouts} is not running. */
     public void refuseOverdue() {
         context.inFlight().pending.putBackAll();
         Timeouts.refuseOverdue(context.env(), context.raftState(), context.inFlight());
     }
 
-    /** What waits here now. Only for a host that runs all actors on the calling thread. */
+    /** The current queue sizes. Only safe for a host that runs all actors on the calling thread. */
     public Backlog backlog() {
         CheckpointStore store = context.machineState().store();
         return new Backlog(

@@ -67,35 +67,36 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The root of one member: spawns and supervises the others, owns the store, and tells each what the others became.
+ * The root actor of a member. It spawns and supervises the others, owns the store, and notifies each actor when one
+ * that it depends on has restarted.
  *
  * <pre>
- * MemberGuardian ─┬─ raft ── journal        fall together, rebuilt from the journal
+ * MemberGuardian ─┬─ raft ── journal        restart together, rebuilt from the journal
  *                 ├─ keyspace ── store-writer  rebuilt from the store
- *                 ├─ leases                 rebuilt from the machine's facts
+ *                 ├─ leases                 rebuilt from the machine's leases
  *                 ├─ watch-N                one per client stream, resumes by revision
  *                 ├─ reader-N, snapshots, publisher, compactor, timeouts
- *                 ├─ reclaimer              tries again
- *                 ├─ checks                 compares the members anew
- *                 ├─ membership             asks the leader again
+ *                 ├─ reclaimer              retries
+ *                 ├─ checks                 repeats the comparison
+ *                 ├─ membership             forwards its changes again
  *                 └─ peers, cluster         (member.remote)
  * </pre>
  *
- * <p>What follows when one of them fails, {@link Supervision} says. An unwritable disk ends the member.
+ * <p>{@link Supervision} decides what happens when one of them fails. An unwritable disk stops the member.
  */
 public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private static final DispatcherSelector CONSENSUS = DispatcherSelector.fromConfig("akkad.raft-dispatcher");
     private static final DispatcherSelector STATE = DispatcherSelector.fromConfig("akkad.keyspace-dispatcher");
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
     private static final Props DEFAULT = Props.empty();
-    private static final int FAREWELLS_MAX = 9;
-    private static final Duration FAREWELL_MIN = Duration.ofSeconds(1);
+    private static final int EXIT_DELAYS_MAX = 9;
+    private static final Duration EXIT_DELAY_MIN = Duration.ofSeconds(1);
 
-    /** First message: begin. */
+    /** The first message; carries what the guardian is built from. */
     record Start(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision)
             implements GuardianCommand.Internal {}
 
-    /** The member was removed: time to go, or to wait again. */
+    /** Timer of a removed member: exit now, or wait up to {@code left} more times. */
     private record Leave(int left) implements GuardianCommand.Internal {}
 
     private final MemberContext member;
@@ -113,8 +114,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<SnapshotReceiverCommand> snapshots;
     private final ActorRef<ReclaimCommand> reclaimer;
     private final ActorRef<CheckCommand> checks;
-    private final ActorRef<ForwarderCommand> desk;
-    private final SnapshotStreams exports;
+    private final ActorRef<ForwarderCommand> forwarder;
+    private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
     private Optional<Long> adopting = Optional.empty();
     private boolean isEstablished;
@@ -184,7 +185,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 "snapshots",
                 SnapshotReceiver.create(env, peerState, member.identities(), ports.incoming(), raft),
                 BLOCKING);
-        this.exports = new SnapshotStreams(context, env, machineState, supervision, BLOCKING);
+        this.snapshotStreams = new SnapshotStreams(context, env, machineState, supervision, BLOCKING);
         if (env.settings().autoCompaction().retention() > 0) {
             supervision.spawn(
                     context,
@@ -198,13 +199,13 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 Publisher.create(env, raftState, machineState, peerState, requests.as(Credentials.SELF), node::ready),
                 DEFAULT);
         supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
-        this.desk = supervision.spawn(
+        this.forwarder = supervision.spawn(
                 context,
                 "membership",
                 MembershipChangeForwarder.create(env, raftState, machineState, inFlight, peerState, raft),
                 DEFAULT);
         node.connect(raft, readers);
-        node.membership().connect(desk, raft);
+        node.membership().connect(forwarder, raft);
         PeerRouter router = new PeerRouter(
                 env,
                 peerState,
@@ -249,7 +250,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessage(Leave.class, this::onLeave)
                 .onMessageEquals(Retire.INSTANCE, this::onRetire)
                 .onMessage(Defragment.class, this::onDefragment)
-                .onMessage(OpenSnapshotStream.class, this::onOpenExport)
+                .onMessage(OpenSnapshotStream.class, this::onOpenSnapshotStream)
                 .onMessage(Kill.class, this::onKill)
                 .onSignal(Terminated.class, this::onTerminated)
                 .build();
@@ -288,7 +289,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         var machine = machineState.machine;
         if (machine != null) {
             resolvePeers(MemberRecords.infos(machine.members()));
-            if (raftState.changeConfirmed) { // before, those who stay may need the vote of who was removed
+            if (raftState.changeConfirmed) { // until then, the others may need the removed member's vote
                 machine.removedMembers()
                         .forEach(removed -> peerState.transport().resolve(removed, ""));
             }
@@ -300,21 +301,22 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     /**
-     * As etcd does, a little later: the others may need this member to hear that it is gone. And whoever asked it for
-     * its own removal waits for the answer, which comes with the log; the others may be faster to tell.
+     * Schedules the exit of a removed member. As in etcd it is delayed: the others may need this member to learn that
+     * the removal is committed, and a client that requested the removal here is answered only when the entry is
+     * applied, which may be after a peer has reported it.
      */
-    private void leave(boolean isTold) {
-        othersKnow = othersKnow || isTold;
+    private void leave(boolean isKnownToOthers) {
+        othersKnow = othersKnow || isKnownToOthers;
         if (!isLeaving) {
             isLeaving = true;
             raftState.isRemoved = true;
-            leaveLater(FAREWELLS_MAX);
+            leaveLater(EXIT_DELAYS_MAX);
         }
     }
 
     /**
-     * Whoever is removed may be the only one who knows that its vote is not needed any more: it stays until a majority
-     * of the others knows, and once more as long.
+     * A removed member may be the only one that knows its removal is committed. It keeps running until a majority of
+     * the others knows too, and for one more interval.
      */
     private Behavior<GuardianCommand> onLeave(Leave leave) {
         boolean isNeeded = raftState.leads() || !othersKnow;
@@ -328,8 +330,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
 
     private void leaveLater(int left) {
         Duration election = env.settings().timing().electionTimeout();
-        Duration farewell = election.compareTo(FAREWELL_MIN) > 0 ? election : FAREWELL_MIN;
-        getContext().scheduleOnce(farewell, getContext().getSelf(), new Leave(left));
+        Duration delay = election.compareTo(EXIT_DELAY_MIN) > 0 ? election : EXIT_DELAY_MIN;
+        getContext().scheduleOnce(delay, getContext().getSelf(), new Leave(left));
     }
 
     private void resolvePeers(List<MemberInfo> members) {
@@ -364,7 +366,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             adopting = Optional.empty();
             try {
                 ports.stores().adopt(index);
-                machineState.storeReplaced(); // or who asks once more before the new one is open would be believed
+                machineState.storeReplaced(); // or a repeated request would be accepted before the new store is open
                 env.meters().raft().adopting.decrement();
                 Milestones.appliedSnapshot(index);
             } catch (IOException e) {
@@ -389,7 +391,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         } else if (peer.message() instanceof PeerMessage.SnapshotAck ack) {
             raft.tell(new RaftCommand.SnapshotAcked(peer.from(), ack));
         } else if (peer.message() instanceof PeerMessage.AmIKnown) {
-            tellWhetherKnown(peer.from());
+            answerAmIKnown(peer.from());
         } else if (peer.message() instanceof PeerMessage.YouAreKnown known) {
             raft.tell(new RaftCommand.PeerKnows(peer.from(), known.started()));
         } else if (peer.message() instanceof PeerMessage.YouAreRemoved) {
@@ -397,7 +399,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         } else if (peer.message() instanceof PeerMessage.ChangeAsked asked) {
             raft.tell(new RaftCommand.AskChange(peer.from(), asked));
         } else if (peer.message() instanceof PeerMessage.ChangeRefused refusal) {
-            desk.tell(new ForwarderCommand.Refused(refusal));
+            forwarder.tell(new ForwarderCommand.Refused(refusal));
         } else if (peer.message() instanceof PeerMessage.HashQuestion question) {
             checks.tell(new CheckCommand.Asked(peer.from(), question));
         } else if (peer.message() instanceof PeerMessage.HashAnswer answer) {
@@ -408,7 +410,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         return this;
     }
 
-    /** Akka lets go of whom it watches in an order that chance decides; by name, a run can be repeated. */
+    /** Akka unwatches children in hash order. Doing it here, by name, keeps a simulated run reproducible. */
     private Behavior<GuardianCommand> onRetire() {
         getContext().getChildren().forEach(getContext()::unwatch);
         getContext().getSystem().terminate();
@@ -422,18 +424,18 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         return this;
     }
 
-    private Behavior<GuardianCommand> onOpenExport(OpenSnapshotStream open) {
-        exports.open(open.handle());
+    private Behavior<GuardianCommand> onOpenSnapshotStream(OpenSnapshotStream open) {
+        snapshotStreams.open(open.handle());
         return this;
     }
 
     /**
-     * A member has client URLs in the machine once it has taken part in the log. One that is compared with others
-     * before it serves tells so too: the asker may be who it waits for.
+     * Answers {@code AmIKnown}. A member that has taken part in the log has client URLs in the machine. This also
+     * answers during the initial corruption check, which may be waiting for the very member that asks.
      */
-    private void tellWhetherKnown(long asker) {
+    private void answerAmIKnown(long asker) {
         var machine = machineState.opened;
-        if (machine != null && machine.removedMembers().contains(asker)) { // its record, which would tell, is gone
+        if (machine != null && machine.removedMembers().contains(asker)) { // its member record is gone
             peerState
                     .transport()
                     .send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreRemoved()));

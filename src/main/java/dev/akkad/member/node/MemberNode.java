@@ -63,8 +63,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One running member as the client port sees it. Checks a request, gives it an id, and leaves it where the actor that
- * must carry it out will find it, whichever incarnation that is.
+ * The running member as the client port sees it. Validates a request, assigns it an id, and queues it outside the
+ * actors, so that whichever incarnation of the responsible actor runs next finds it.
+ *
+ * <p>Used directly, it treats the caller as anonymous, and lease, hash, defragment and snapshot calls are not
+ * authorized at all. While authentication is enabled, clients must go through {@link #as}.
  */
 public final class MemberNode implements Member {
     private static final Logger LOG = LoggerFactory.getLogger(MemberNode.class);
@@ -78,7 +81,7 @@ public final class MemberNode implements Member {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final MembershipCalls membership;
     private final AlarmsUnderWay alarms = new AlarmsUnderWay();
-    private final Set<SnapshotStreamHandle> exports = ConcurrentHashMap.newKeySet();
+    private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ActorRef<RaftCommand> raft;
     private volatile @Nullable Readers readers;
     private volatile @Nullable ActorRef<GuardianCommand> guardian;
@@ -105,34 +108,34 @@ public final class MemberNode implements Member {
         raft = raftMember;
     }
 
-    /** @param secrets chance that nobody can predict */
+    /** @param secrets a cryptographically secure generator */
     void attach(ActorSystem<GuardianCommand> system, RandomGenerator secrets) {
         Executor hashing = system.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.password-dispatcher"));
         authenticator = new Authenticator(this, machineState, member.identities(), secrets, hashing);
         guardian = system;
-        endExports(EtcdError.LEADER_CHANGED); // the system that read for them is gone
+        endSnapshotStreams(EtcdError.LEADER_CHANGED); // their actors stopped with the previous system
     }
 
-    /** Ends every copy of the store that is under way. */
-    void endExports(EtcdError error) {
-        exports.forEach(export -> export.fail(error));
+    /** Fails every open snapshot stream. */
+    void endSnapshotStreams(EtcdError error) {
+        snapshotStreams.forEach(stream -> stream.fail(error));
     }
 
     void ready() {
         ready.complete(null);
     }
 
-    /** Completes when this member's own publication went through the log and was applied here. */
+    /** Completes when this member's name and client URLs have gone through the log and are applied here. */
     public CompletableFuture<Void> whenReady() {
         return ready;
     }
 
-    /** Ends every watch stream: the actor system that serves them goes away. */
+    /** Fails every watch stream, because the ActorSystem that serves them is terminating. */
     void endWatches(EtcdError error) {
         member.watches().tell(new SessionsCommand.EndAll(error));
     }
 
-    /** Gives leadership away if it is here; completes when it is gone. */
+    /** Transfers leadership if this member has it; completes when it no longer leads. */
     public CompletableFuture<Void> handOver() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         ActorRef<RaftCommand> target = raft;
@@ -166,7 +169,7 @@ public final class MemberNode implements Member {
     Authenticator authenticator() {
         Authenticator current = authenticator;
         if (current == null) {
-            throw new IllegalStateException("no passwords before the actor system");
+            throw new IllegalStateException("the actor system has not started yet");
         }
         return current;
     }
@@ -184,7 +187,7 @@ public final class MemberNode implements Member {
                 && member.identities().isAhead(caller, machineState.appliedIndex);
     }
 
-    /** Finds out who calls, and goes on with that; or refuses who is not known. */
+    /** Identifies the caller and passes the principal to {@code then}; refuses an invalid token. */
     void identified(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
         if (machineState.machine == null) {
             whenOpen(caller, reply, () -> identified(caller, reply, then));
@@ -201,7 +204,9 @@ public final class MemberNode implements Member {
         }
     }
 
-    /** The member itself is refused at once: it asks again, and who probes its health wants to know. */
+    /**
+     * Holds a call until the store is open. Internal calls fail at once: they retry, and health checks must not wait.
+     */
     private void whenOpen(Credentials caller, Reply<Outcome> reply, Runnable then) {
         if (caller == Credentials.SELF) {
             refuse(reply, EtcdError.STOPPED);
@@ -274,7 +279,7 @@ public final class MemberNode implements Member {
         }
     }
 
-    /** etcd sends questions about users through its log, and without a leader they end as writes do. */
+    /** etcd sends auth reads through its log, so without a leader they fail with the same error as writes. */
     private Reply<Outcome> endingAsProposal(Reply<Outcome> reply) {
         return outcome -> reply.complete(
                 outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT)) && raftState.view.leader() == 0
@@ -297,7 +302,7 @@ public final class MemberNode implements Member {
     }
 
     void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
-        Request request = withChoices(asked);
+        Request request = withLeaseDefaults(asked);
         if (raftState.view.committed() - machineState.appliedIndex
                         > env.settings().limits().queues().unappliedEntries()
                 || LogPressure.refusesWrites(env, raftState, inFlight)) {
@@ -306,11 +311,11 @@ public final class MemberNode implements Member {
         }
         if (machineState.spaceLow() && Machine.cost(request) > 0) {
             raiseNoSpace();
-            refuse(reply, EtcdError.NO_SPACE); // at once: on a full disk the alarm may have to wait
+            refuse(reply, EtcdError.NO_SPACE); // do not wait for the alarm, which a full disk may delay
             return;
         }
         if (machine.overQuota(request)) {
-            // As in etcd: who is refused finds the alarm in the list.
+            // As in etcd, the alarm is already listed when the client gets the error.
             raise(Request.AlarmType.NOSPACE, env.settings().memberId(), () -> refuse(reply, EtcdError.NO_SPACE));
             return;
         }
@@ -323,19 +328,19 @@ public final class MemberNode implements Member {
         if (!(request instanceof Request.Put)
                 && !EntryCodec.isReadable(
                         payload, !peerState.protocols.allSpeak(Protocol.SECOND, machineState.protocol()))) {
-            refuse(reply, EtcdError.TOO_MANY_OPS); // nothing but its depth can make it so
+            refuse(reply, EtcdError.TOO_MANY_OPS); // only excessive nesting makes an entry unreadable
             return;
         }
         if (request instanceof AuthRequest.RoleGrantPermission grant
                 && !grant.permission().type().isKnown()
-                && !allHaveTold(machine, Protocol.THIRD)) {
+                && !allHaveReported(machine, Protocol.THIRD)) {
             refuse(reply, EtcdError.INVALID_AUTH_MANAGEMENT);
             return;
         }
         enqueue(id, payload, reply);
     }
 
-    private boolean allHaveTold(Machine machine, Protocol protocol) {
+    private boolean allHaveReported(Machine machine, Protocol protocol) {
         return machine.members().stream()
                 .allMatch(other ->
                         other.id() == env.settings().memberId() || peerState.protocols.speaks(other.id(), protocol));
@@ -352,12 +357,14 @@ public final class MemberNode implements Member {
         raise(Request.AlarmType.NOSPACE, env.settings().memberId(), null);
     }
 
-    /** Histories differ, and this member's is the odd one; 0 = which one, is not known. */
+    /** Raises the CORRUPT alarm for the member whose hash differs; 0 = not known which. */
     public void raiseCorrupt(long memberId) {
         raise(Request.AlarmType.CORRUPT, memberId, null);
     }
 
-    /** The alarm goes through the log, so that every member refuses alike; once is enough. */
+    /**
+     * Proposes an alarm unless it is active or already proposed. It goes through the log so that all members act alike.
+     */
     private void raise(Request.AlarmType type, long memberId, @Nullable Runnable then) {
         Response.AlarmMember raised = new Response.AlarmMember(memberId, type);
         if (!alarms.join(raised, then)) {
@@ -374,8 +381,8 @@ public final class MemberNode implements Member {
         enqueue(id, EntryCodec.encode(id, Principal.SELF, alarm), outcome -> alarms.answered(raised));
     }
 
-    /** Choices that must be made once, before the log, so that all members apply the same. */
-    private Request withChoices(Request request) {
+    /** Fixes a lease's id and minimum TTL before the proposal, so that all members apply the same values. */
+    private Request withLeaseDefaults(Request request) {
         if (request instanceof Request.LeaseGrant grant) {
             long id = grant.id() != 0 ? grant.id() : Math.max(1, env.nextId() & Long.MAX_VALUE);
             long ttl = Math.max(grant.ttlSeconds(), env.settings().timing().leaseTtlSecondsMin());
@@ -478,19 +485,19 @@ public final class MemberNode implements Member {
 
     @Override
     public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
-        SnapshotStreamHandle handle = exportHandle(listener);
+        SnapshotStreamHandle handle = snapshotStreamHandle(listener);
         start(handle);
         return handle;
     }
 
-    SnapshotStreamHandle exportHandle(SnapshotStreamListener listener) {
-        return new SnapshotStreamHandle(listener, exports::remove);
+    SnapshotStreamHandle snapshotStreamHandle(SnapshotStreamListener listener) {
+        return new SnapshotStreamHandle(listener, snapshotStreams::remove);
     }
 
     void start(SnapshotStreamHandle handle) {
-        exports.add(handle); // before the guardian is looked up: whoever replaces it finds the handle
-        if (handle.isClosed()) { // the client did not wait for its permission
-            exports.remove(handle);
+        snapshotStreams.add(handle); // before reading guardian, so that a concurrent attach() finds the handle
+        if (handle.isClosed()) { // the client left during authorization
+            snapshotStreams.remove(handle);
             return;
         }
         ActorRef<GuardianCommand> target = guardian;

@@ -56,11 +56,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member in production: real clock, real disk, Akka remoting, an ActorSystem of its own. Several may live in one
- * JVM.
+ * One member in production: real clock, real disk, Akka remoting, its own ActorSystem. One JVM may hold several.
  *
- * <p>When a peer shuts this incarnation out (Artery's quarantine is for life), a new ActorSystem takes its place on the
- * same addresses, journal and store. Requests in flight survive it; watch streams end with a retryable error.
+ * <p>Artery's quarantine is permanent. When a peer quarantines this incarnation, a new ActorSystem replaces it on the
+ * same addresses, journal and store. Requests in flight survive; watch streams fail with a retryable error.
  */
 public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
@@ -80,13 +79,13 @@ public final class MemberSystem {
     private final BiConsumer<ExitReason, String> fatal;
     private final Executor rebuilding = new FreshThread("akkad-rebuild");
     private volatile RemoteSettings remote;
-    /** The store that was opened last: the machine's own may be something put around it. */
+    /** The store opened last, undecorated; the machine may hold a wrapper around it. */
     private volatile @Nullable LevelStore opened;
 
     private final OwnAddress ownAddress;
 
     private volatile ActorSystem<GuardianCommand> system;
-    /** Ends, and another one comes after it. */
+    /** The system that is being replaced, whose termination is therefore not fatal. */
     private volatile @Nullable ActorSystem<GuardianCommand> replaced;
 
     private MemberSystem(
@@ -113,13 +112,13 @@ public final class MemberSystem {
     }
 
     /**
-     * Starts a member on an open data directory that has this member's identity; {@link #stop} closes it.
+     * Starts a member on an open data directory that holds its identity; {@link #stop} closes the directory.
      *
-     * @param remote as the flags have it
-     * @param isAddressNamed whether the flags name the member's own address
-     * @param portDecorator what is put between the member and its world
-     * @param fatal told once when the member cannot go on, with the reason
-     * @throws IOException when journal or store cannot be opened, {@code JournalDamagedException} among them
+     * @param remote the peer settings from the flags
+     * @param isAddressNamed whether the flags set the member's own address explicitly
+     * @param portDecorator wraps the member's ports
+     * @param fatal called once, with the reason, when the member cannot continue
+     * @throws IOException when journal or store cannot be opened, including {@code JournalDamagedException}
      */
     public static MemberSystem start(
             MemberSettings settings,
@@ -130,7 +129,7 @@ public final class MemberSystem {
             BiConsumer<ExitReason, String> fatal)
             throws IOException {
         Clock clock = portDecorator.clock(new SystemClock());
-        // Chance must differ between members and lives, or elections would tie for ever.
+        // The seed must differ between members and incarnations, or elections could tie forever.
         SplittableRandom random = new SplittableRandom(settings.memberId() ^ clock.monotonicNanos());
         LevelJournal journal = directory.openJournal();
         HostedMember hosted = new HostedMember(
@@ -159,7 +158,7 @@ public final class MemberSystem {
                 ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, RemoteConfig.setup(remote));
         MemberSettings settings = member.env().settings();
         RemoteListener listener = rebuildOnce();
-        // Set before the guardian starts, which alone tells it anything.
+        // Set before the guardian, its only user, starts.
         AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
         MemberPorts ports = portDecorator.ports(
                 new MemberPorts(incoming(), stores(), reclaim(), view(joiner::get, listener), fatal));
@@ -190,20 +189,20 @@ public final class MemberSystem {
         watchDatabases(booted, supervision);
         PeerAddress other = remote.otherwise();
         if (other != null) {
-            Duration patience = OwnAddress.patience(remote);
+            Duration silenceMax = OwnAddress.patience(remote);
             var unusedTimer = booted.scheduler()
                     .scheduleWithFixedDelay(
-                            patience,
-                            patience,
+                            silenceMax,
+                            silenceMax,
                             () -> moveUnlessHeard(transport, other, listener),
                             booted.executionContext());
         }
         return booted;
     }
 
-    /** On a reader's thread: all that write may be waiting for the very driver that has failed. */
+    /** Polls on the read dispatcher, because all writing threads may be blocked in the failed driver. */
     private void watchDatabases(ActorSystem<?> actors, Supervision supervision) {
-        Runnable look = () -> {
+        Runnable poll = () -> {
             try {
                 directory.requireHealthy();
             } catch (IOException e) {
@@ -211,7 +210,7 @@ public final class MemberSystem {
             }
         };
         var readers = actors.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.read-dispatcher"));
-        var unused = actors.scheduler().scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, look, readers);
+        var unused = actors.scheduler().scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, poll, readers);
     }
 
     private void moveUnlessHeard(ArteryPeerTransport transport, PeerAddress other, RemoteListener listener) {
@@ -220,14 +219,14 @@ public final class MemberSystem {
                 member.raftState().view.leader() == member.env().settings().memberId();
         if (!isAlone && transport.traffic().receivedBytes().isEmpty()) {
             remote = remote.withAdvertised(other, here);
-            listener.rebuildNeeded("no member is heard at " + here + ", trying " + other);
+            listener.rebuildNeeded("no peer has connected at " + here + ", trying " + other);
         }
     }
 
-    /** Nobody restarts the guardian: when it fails all end with it, and the member must not look alive. */
+    /** The guardian is never restarted. Its failure terminates the system, and the process must exit too. */
     private void ended(ActorSystem<?> dead) {
         if (!member.inFlight().stopping && dead != replaced) {
-            fatal.accept(ExitReason.INVARIANT, "its actors ended");
+            fatal.accept(ExitReason.INVARIANT, "the actor system terminated unexpectedly");
         }
     }
 
@@ -320,8 +319,9 @@ public final class MemberSystem {
     }
 
     /**
-     * A proposal that is still queued for the leader ends with the actor system. Within one term nobody can tell it
-     * from one that arrived, so it cannot be proposed again, and its client would wait for the time-out.
+     * Waits briefly for forwarded proposals, because those still queued for the leader are lost with the ActorSystem.
+     * Within one term a lost proposal cannot be told from a delivered one, so it cannot be retried and its client would
+     * time out.
      */
     private void retireWhenSettled(ActorSystem<GuardianCommand> old, long deadlineMillis) {
         if (member.inFlight().stopping) {
@@ -339,7 +339,7 @@ public final class MemberSystem {
         rebuilding.execute(() -> bootAfter(old));
     }
 
-    /** The old system ends only when its last access to the disk has: meanwhile no actor looks after time-outs. */
+    /** The old system terminates only after its last disk access. Until then this thread enforces the time-outs. */
     private void bootAfter(ActorSystem<GuardianCommand> old) {
         CountDownLatch ended = new CountDownLatch(1);
         var unused = old.getWhenTerminated().thenRun(ended::countDown);
@@ -358,24 +358,25 @@ public final class MemberSystem {
         if (member.inFlight().stopping) {
             return;
         }
-        member.inFlight().proposals.resume(); // they wait on until the new system hears a leader
+        member.inFlight().proposals.resume(); // they stay queued until the new system finds a leader
         try {
             system = boot();
         } catch (RuntimeException e) {
-            fatal.accept(ExitReason.TERMINATED, "cannot start remoting again: " + e.getMessage());
+            fatal.accept(ExitReason.TERMINATED, "cannot restart remoting: " + e.getMessage());
         }
     }
 
     private void followOwnAddress(List<MemberInfo> members, RemoteListener listener) {
         Machine machine = member.machineState().machine;
         if (machine == null || members == member.env().settings().founding()) {
-            return; // what the flags say, told at each start before the log is read
+            return; // the initial cluster from the flags, reported at every start before the log is read
         }
         ownAddress
-                .news(members, machine.appliedIndex())
+                .changedAddress(members, machine.appliedIndex())
                 .filter(address -> !address.equals(remote.advertise()))
                 .ifPresent(address -> {
-                    remote = remote.withAdvertised(address, remote.advertise()); // a slip would shut it out for good
+                    // Keep the old address as a fallback, in case the new one is a typo.
+                    remote = remote.withAdvertised(address, remote.advertise());
                     var unused = yieldLeadership()
                             .thenRun(() -> listener.rebuildNeeded("own peer address is " + address + " now"));
                 });
@@ -403,34 +404,38 @@ public final class MemberSystem {
         return node;
     }
 
-    /** Asks those at {@code others} who the members are, once; for a member that the others do not let in. */
+    /**
+     * Queries {@code others} for the membership; for a member that they have rejected. At most once per ActorSystem.
+     */
     public CompletionStage<ClusterInfo.Answer> askRoster(List<PeerAddress> others) {
         return ClusterInfoQuery.ask(system, remote.advertise(), others);
     }
 
-    /** The Akka Cluster as this member sees it; to show, never to decide. */
+    /** The Akka Cluster as this member sees it. For display only: no decision may depend on it. */
     public List<ClusterNode> cluster() {
         return ClusterNode.all(system);
     }
 
-    /** Messages that wait for each of this member's actors. */
+    /** The mailbox size of each of this member's actors. */
     public SortedMap<String, Long> mailboxes() {
         return Mailboxes.of(system).waiting();
     }
 
-    /** What goes away while it leads makes all others wait for an election. Completes soon, also if nobody takes it. */
+    /**
+     * Spares the others an election time-out before this member goes away. Completes soon even if the transfer fails.
+     */
     private CompletableFuture<Void> yieldLeadership() {
         return node.handOver().completeOnTimeout(null, HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
 
-    /** Hands leadership over if it is here, then ends every actor and releases the data directory. */
+    /** Transfers leadership if this member has it, then stops every actor and releases the data directory. */
     public CompletionStage<Void> stop() {
         member.inFlight().stopping = true;
         return yieldLeadership()
                 .thenRun(() -> {
                     member.inFlight().pending.failAll(EtcdError.STOPPED);
                     member.inFlight().changes.failAll(EtcdError.STOPPED);
-                    node.endExports(EtcdError.STOPPED);
+                    node.endSnapshotStreams(EtcdError.STOPPED);
                 })
                 .thenCompose(done -> {
                     system.terminate();
@@ -449,7 +454,7 @@ public final class MemberSystem {
         }
     }
 
-    /** Completes when the member has gone through the log once and may be called ready. */
+    /** See {@link MemberNode#whenReady}. */
     public CompletableFuture<Void> whenReady() {
         return node.whenReady();
     }

@@ -22,7 +22,7 @@ import dev.akkad.member.state.RaftState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Calls about who is a member and who leads: what this member can judge by itself, before the leader is asked. */
+/** Membership changes and leader transfers: the checks that this member can make locally before the leader is asked. */
 final class MembershipCalls {
     private static final long MILLIS_PER_SECOND = 1000;
 
@@ -31,7 +31,7 @@ final class MembershipCalls {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final PeerState peerState;
-    private volatile @Nullable ActorRef<ForwarderCommand> desk;
+    private volatile @Nullable ActorRef<ForwarderCommand> forwarder;
     private volatile @Nullable ActorRef<RaftCommand> raft;
 
     MembershipCalls(
@@ -47,15 +47,15 @@ final class MembershipCalls {
         this.peerState = peerState;
     }
 
-    void connect(ActorRef<ForwarderCommand> membershipDesk, ActorRef<RaftCommand> raftMember) {
-        desk = membershipDesk;
+    void connect(ActorRef<ForwarderCommand> changeForwarder, ActorRef<RaftCommand> raftMember) {
+        forwarder = changeForwarder;
         raft = raftMember;
     }
 
     void change(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
         boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
         Machine machine = machineState.machine;
-        ActorRef<ForwarderCommand> target = desk;
+        ActorRef<ForwarderCommand> target = forwarder;
         if (machine == null || target == null || inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
         } else if (hasUrls && !PeerUrls.areValid(peerUrls)) {
@@ -64,27 +64,30 @@ final class MembershipCalls {
             boolean adds = kind == MemberChange.Kind.ADD || kind == MemberChange.Kind.ADD_LEARNER;
             long now = env.clock().wallMillis() / MILLIS_PER_SECOND;
             long id = adds ? MemberIds.added(peerUrls, now) : memberId;
-            bring(machine, target, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
+            forward(machine, target, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
         }
     }
 
-    private void bring(Machine machine, ActorRef<ForwarderCommand> target, MemberChange change, Reply<Outcome> reply) {
+    private void forward(
+            Machine machine, ActorRef<ForwarderCommand> target, MemberChange change, Reply<Outcome> reply) {
         boolean strict = env.settings().reconfiguration().strict();
         EtcdError refusal = strict ? strictRefusal(machine, change) : null;
         if (refusal != null) {
             refuse(reply, refusal);
             return;
         }
-        long after = Math.max(1, raftState.view.committed()); // the first entry is a leader's own
+        long after = Math.max(1, raftState.view.committed()); // index 1 is always a leader's own entry
         inFlight.changes.register(new ChangeRequests.Waiting(
                 env.nextId(), change, strict, after, env.clock().monotonicMillis(), reply));
         target.tell(ForwarderCommand.Look.NOW);
     }
 
-    /** By what this member sees; the leader looks at the members again, when it is the change's turn. */
+    /**
+     * The strict reconfiguration check, on this member's view. The leader checks again before it appends the change.
+     */
     private @Nullable EtcdError strictRefusal(Machine machine, MemberChange change) {
         if (change.kind() == MemberChange.Kind.PROMOTE) {
-            return null; // whether it is a learner, and in sync, comes first
+            return null; // the leader's errors, not a learner or not in sync, take precedence
         }
         if (!machine.hasEnoughStarted(change)) {
             return EtcdError.NOT_ENOUGH_STARTED;

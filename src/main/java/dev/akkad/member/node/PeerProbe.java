@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends every other member a small message each second and measures how long it is until it comes back: for metrics
- * and the log, never for a decision. Who answers none between two of them is away.
+ * Pings every peer once a second and measures the round trip, for metrics and the log; Raft does not use it. A peer
+ * that does not answer between two pings counts as inactive. The pings also carry the sender's protocol version.
  */
 final class PeerProbe {
     private static final Logger LOG = LoggerFactory.getLogger(PeerProbe.class);
@@ -30,7 +30,7 @@ final class PeerProbe {
         NOW
     }
 
-    /** What was sent at {@code sentNanos} came back. */
+    /** The echo of the ping that was sent at {@code sentNanos}. */
     record Echoed(long from, long sentNanos, long wallMillis) implements Command {}
 
     private final MemberEnvironment env;
@@ -72,7 +72,7 @@ final class PeerProbe {
         return Behaviors.same();
     }
 
-    /** Says by the way which protocol this member speaks, and what it was restored from. */
+    /** A ping or its echo. Both carry this member's protocol version and the snapshot that it was restored from. */
     static PeerMessage.RoundTrip roundTrip(MemberEnvironment env, PeerState peerState, long sentNanos, boolean echo) {
         return new PeerMessage.RoundTrip(
                 sentNanos,
@@ -96,7 +96,7 @@ final class PeerProbe {
         ProbedLink link = links.computeIfAbsent(peer, ProbedLink::new);
         if (link.isSilent()) {
             env.meters().peers().sendFailures.of(Long.toHexString(peer)).increment();
-            show(peer, false);
+            setActive(peer, false);
         }
         long now = env.clock().monotonicNanos();
         link.sent(now);
@@ -111,20 +111,20 @@ final class PeerProbe {
                 && link.answered(echo, env.clock().monotonicNanos(), env.clock().wallMillis())) {
             env.meters().peers().roundTrips.of(Long.toHexString(echo.from())).add(link.roundTripNanos());
             peerState.connections.heard(echo.from(), env.clock().monotonicMillis());
-            show(echo.from(), true);
+            setActive(echo.from(), true);
         }
         return Behaviors.same();
     }
 
-    private void show(long peer, boolean isActive) {
+    private void setActive(long peer, boolean isActive) {
         Boolean before = active.put(peer, isActive);
         env.meters().peers().active(Long.toHexString(peer), isActive);
         if (before == null || before != isActive) {
-            tell(peer, isActive);
+            logActive(peer, isActive);
         }
     }
 
-    private void tell(long peer, boolean isActive) {
+    private void logActive(long peer, boolean isActive) {
         (isActive ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("local-member-id", Long.toHexString(env.settings().memberId()))
                 .addKeyValue("peer-id", Long.toHexString(peer))

@@ -22,19 +22,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes what peers send, on the transport's thread, and hands it to who it is for. Damaged bytes and messages under a
- * false name are dropped: Raft repeats itself.
+ * Decodes peer messages on the transport's thread and passes each to its actor. Undecodable payloads and Raft messages
+ * with the wrong sender or receiver are dropped; Raft retries.
  */
 final class PeerRouter implements PeerTransport.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRouter.class);
 
-    private static final Bytes GONE = PeerCodec.encode(new PeerMessage.YouAreRemoved());
+    private static final Bytes YOU_ARE_REMOVED = PeerCodec.encode(new PeerMessage.YouAreRemoved());
 
-    /** What each peer was restored from, as it last said. */
+    /** The snapshot that each peer last reported to be restored from. */
     private final Map<Long, Long> sources = new ConcurrentHashMap<>();
 
-    /** Leaders of another source. They are asked once more: they may have been restored anew since they told. */
-    private final Set<Long> outvotedBy = ConcurrentHashMap.newKeySet();
+    /**
+     * Leaders restored from another snapshot. Each is pinged once more, because it may have been restored again since.
+     */
+    private final Set<Long> mismatchedLeaders = ConcurrentHashMap.newKeySet();
 
     private final long self;
     private final ActorRef<RaftCommand> raft;
@@ -64,7 +66,11 @@ final class PeerRouter implements PeerTransport.Receiver {
             message = PeerCodec.decode(payload);
         } catch (CodecException e) {
             env.meters().peers().receiveFailures.of(Long.toHexString(from)).increment();
-            LOG.warn("dropped {} damaged bytes from {}: {}", payload.length(), Long.toHexString(from), e.getMessage());
+            LOG.warn(
+                    "dropped {} undecodable bytes from {}: {}",
+                    payload.length(),
+                    Long.toHexString(from),
+                    e.getMessage());
             return;
         }
         peerState.connections.met(from, env.clock());
@@ -82,22 +88,22 @@ final class PeerRouter implements PeerTransport.Receiver {
         }
     }
 
-    /** Who was removed while it was away learns of it from whomever it speaks to. */
+    /** A member that was removed while it was down learns this from any peer that it contacts. */
     @Override
     public void turnedAway(long from) {
-        peerState.transport().send(from, PeerTransport.Lane.RAFT, GONE);
+        peerState.transport().send(from, PeerTransport.Lane.RAFT, YOU_ARE_REMOVED);
     }
 
-    /** Sent back from here: what is measured is the way, not how busy an actor is. */
+    /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
         peerState.protocols.told(from, trip.protocol());
         Long before = sources.put(from, trip.source());
         if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
             LOG.error(
-                    "member {} was restored from another snapshot than this one, or only one was; it is not heard",
+                    "ignoring member {}: it was restored from another snapshot, or only one of the two was restored",
                     Long.toHexString(from));
         }
-        if (outvotedBy.remove(from) && differs(trip.source())) {
+        if (mismatchedLeaders.remove(from) && differs(trip.source())) {
             guardian.tell(new GuardianCommand.Fatal(
                     ExitReason.REFUSED,
                     "this member was restored from another snapshot than the majority, or only one side was;"
@@ -116,14 +122,17 @@ final class PeerRouter implements PeerTransport.Receiver {
         return source != 0 && peerState.source != 0 && source != peerState.source;
     }
 
-    /** Members of different snapshots would apply one log to different data. Raft hears nobody who may be one. */
+    /**
+     * Members restored from different snapshots would apply one log to different data, so Raft gets no messages from a
+     * peer that may be one of them.
+     */
     private boolean sharesSource(long from, List<Message> messages) {
         Long source = sources.get(from);
         if (source == null ? peerState.source == Identity.NO_SNAPSHOT : !differs(source)) {
             return true;
         }
         if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {
-            outvotedBy.add(from);
+            mismatchedLeaders.add(from);
         }
         peerState
                 .transport()

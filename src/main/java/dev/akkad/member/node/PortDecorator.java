@@ -6,11 +6,11 @@ import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.journal.JournalLog;
 
 /**
- * What stands between a member and its world: by default nothing. Each method is given one port of the member, and
- * gives back what the member is to use in its place.
+ * Wraps the ports between a member and its environment, for fault injection. Each method takes the real port and
+ * returns the one to use, by default the same. Only {@code --lab} and tests install anything else.
  */
 public interface PortDecorator {
-    /** The world as it is. */
+    /** Wraps nothing. */
     PortDecorator NONE = new PortDecorator() {};
 
     default Clock clock(Clock real) {
@@ -21,12 +21,12 @@ public interface PortDecorator {
         return real;
     }
 
-    /** Asked again for each actor system that the member has. */
+    /** Called again for each new ActorSystem of the member. */
     default PeerTransport transport(PeerTransport real) {
         return real;
     }
 
-    /** Asked again for each actor system that the member has. */
+    /** Called again for each new ActorSystem of the member. */
     default MemberPorts ports(MemberPorts real) {
         return real;
     }

@@ -7,18 +7,18 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What probes have shown of the way to one member, as etcd's prober tells it. */
+/** Round-trip time and clock drift of one peer, with the warnings of etcd's prober. */
 final class ProbedLink {
     private static final Logger LOG = LoggerFactory.getLogger(ProbedLink.class);
-    private static final int OPEN_MAX = 30;
+    private static final int OUTSTANDING_MAX = 30;
     private static final int PROBES_PER_WARNING = 30;
     private static final long DRIFT_MILLIS_MAX = 1000;
 
-    /** An answer counts for an eighth: one pause must not look like a slow link. */
+    /** Each sample has a weight of 1/8, so that one pause does not look like a slow link. */
     private static final int SMOOTHING = 8;
 
     private final long peer;
-    private final Deque<Long> open = new ArrayDeque<>();
+    private final Deque<Long> outstanding = new ArrayDeque<>();
     private long probes;
     private boolean isSilent;
     private long roundTripNanos;
@@ -28,7 +28,7 @@ final class ProbedLink {
         this.peer = peer;
     }
 
-    /** Whether nothing has come back since the last probe left. */
+    /** Whether no echo has arrived since the last probe was sent. */
     boolean isSilent() {
         return isSilent;
     }
@@ -46,15 +46,15 @@ final class ProbedLink {
                     .log(isSilent ? "prober detected unhealthy status" : "prober found high clock drift");
         }
         isSilent = true;
-        open.add(nowNanos);
-        if (open.size() > OPEN_MAX) {
-            open.remove();
+        outstanding.add(nowNanos);
+        if (outstanding.size() > OUTSTANDING_MAX) {
+            outstanding.remove();
         }
     }
 
-    /** @return whether it answers a probe that is open */
+    /** @return whether the echo belongs to an outstanding probe */
     boolean answered(PeerProbe.Echoed echo, long nowNanos, long wallMillis) {
-        if (!open.remove(echo.sentNanos())) {
+        if (!outstanding.remove(echo.sentNanos())) {
             return false;
         }
         long took = nowNanos - echo.sentNanos();

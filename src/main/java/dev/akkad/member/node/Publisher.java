@@ -26,23 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this member's name and client URLs known through the log, and as a leader what the members have in common
- * ({@link ClusterVersion}). The member is ready when its own publication is applied here.
+ * Publishes this member's name and client URLs through the log and, on the leader, the cluster version ({@link
+ * ClusterVersion}). The member is ready when its own publication is applied here.
  */
 final class Publisher extends AbstractBehavior<Publisher.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
-    private static final Duration LOOK = Duration.ofMillis(20);
-    /** Afterwards: only a downgrade changes anything. */
-    private static final Duration LATER_LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    /** The interval once the member is published and the version is set: only upgrades and downgrades remain. */
+    private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final long REPEAT_MILLIS = 1000;
 
-    /** Time for every member that runs to tell what it speaks, once a second. */
-    private static final long HEARD_MILLIS = 5000;
+    /** Long enough for every running member to report its protocol version, which each does once a second. */
+    private static final long PROTOCOLS_REPORTED_MILLIS = 5000;
 
     /**
-     * The leader speaks for all. But a member that ran the first release when it applied the leader's word passed over
-     * the protocol in it; after so long it says the same once more.
+     * Normally only the leader proposes the cluster version. But a member that applied that entry while it ran the
+     * first release ignored the protocol in it; after this delay such a member proposes it again.
      */
     private static final long OVERDUE_MILLIS = 5000;
 
@@ -62,13 +62,13 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     private final long startedAtMillis;
     private boolean published;
     private boolean settled;
-    /** When the log last said of the members what is so. */
+    /** When the applied cluster version was last found to be up to date. */
     private long agreedAtMillis;
 
-    /** What the log said of the members when it was last looked at. */
-    private Request.@Nullable SetClusterVersion told;
+    /** The cluster version that was last written to the server log. */
+    private Request.@Nullable SetClusterVersion logged;
 
-    private long askedAtMillis = Long.MIN_VALUE / 2;
+    private long proposedAtMillis = Long.MIN_VALUE / 2;
 
     /** @param ready called once, when the publication is applied */
     static Behavior<Command> create(
@@ -101,61 +101,64 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         this.ready = ready;
         this.startedAtMillis = env.clock().monotonicMillis();
         this.agreedAtMillis = startedAtMillis;
-        timers.startTimerWithFixedDelay(Look.INSTANCE, LOOK);
+        timers.startTimerWithFixedDelay(Look.INSTANCE, POLL_INTERVAL);
     }
 
     @Override
     public Receive<Command> createReceive() {
-        return newReceiveBuilder().onMessageEquals(Look.INSTANCE, this::onLook).build();
+        return newReceiveBuilder().onMessageEquals(Look.INSTANCE, this::onPoll).build();
     }
 
-    private Behavior<Command> onLook() {
+    private Behavior<Command> onPoll() {
         Machine machine = machineState.machine;
         long now = env.clock().monotonicMillis();
-        if (machine == null || raftState.view.leader() == 0 || now - askedAtMillis < REPEAT_MILLIS) {
-            // An answer may be there already: look at the state, not at the request.
+        if (machine == null || raftState.view.leader() == 0 || now - proposedAtMillis < REPEAT_MILLIS) {
+            // The last proposal may be applied already: check the state instead of waiting for its reply.
             return machine == null ? this : check(machine);
         }
         boolean isPublished = isPublished(machine);
         if (!isPublished && machineState.appliedIndex == 0 && !Defect.PUBLISHED_UNWRITTEN.isOn()) {
-            // Who is known has a log: a member that comes back without one is turned away (FoundingCheck).
+            // Publish only with a non-empty log: a published member that restarts without one is rejected
+            // (FoundingCheck).
             return this;
         }
         Optional<Request.SetClusterVersion> next = next(machine, now);
         if (next.isEmpty()) {
             agreedAtMillis = now;
         } else if (raftState.leads() || now - agreedAtMillis > OVERDUE_MILLIS) {
-            ask(next.get(), now); // before the publication: a member that is alone and ready shows its version
+            propose(
+                    next.get(),
+                    now); // before the publication, so that a single member has its version when it is ready
         }
         if (!isPublished) {
             MemberSettings settings = env.settings();
-            ask(new Request.PublishMember(settings.memberId(), settings.name(), settings.clientUrls()), now);
+            propose(new Request.PublishMember(settings.memberId(), settings.name(), settings.clientUrls()), now);
         }
         return check(machine);
     }
 
-    private void ask(Request request, long now) {
-        askedAtMillis = now;
+    private void propose(Request request, long now) {
+        proposedAtMillis = now;
         requests.submit(request, outcome -> {});
     }
 
     private Behavior<Command> check(Machine machine) {
-        tellNews(machine);
+        logVersionChange(machine);
         if (!published && isPublished(machine) && raftState.view.leader() != 0) {
             published = true;
             ready.run();
         }
         if (published && !settled && !machine.clusterVersion().isEmpty()) {
             settled = true;
-            timers.startTimerWithFixedDelay(Look.INSTANCE, LATER_LOOK);
+            timers.startTimerWithFixedDelay(Look.INSTANCE, SETTLED_POLL_INTERVAL);
         }
         return this;
     }
 
-    private void tellNews(Machine machine) {
+    private void logVersionChange(Machine machine) {
         Request.SetClusterVersion now = new Request.SetClusterVersion(machine.clusterVersion(), machine.protocol());
-        if (!now.equals(told) && !now.version().isEmpty()) {
-            told = now;
+        if (!now.equals(logged) && !now.version().isEmpty()) {
+            logged = now;
             LOG.atInfo()
                     .addKeyValue("cluster-version", now.version())
                     .addKeyValue("protocol", now.protocol())
@@ -174,7 +177,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
                 machine.protocol(),
                 machine.downgrade(),
                 peerState.protocols.lowest(others).map(Protocol::logged),
-                now - startedAtMillis > HEARD_MILLIS);
+                now - startedAtMillis > PROTOCOLS_REPORTED_MILLIS);
     }
 
     private boolean isPublished(Machine machine) {

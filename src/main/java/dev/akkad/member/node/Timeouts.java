@@ -14,8 +14,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Refuses requests that have waited too long, and frees what they hold. It is an actor of its own, because clients need
- * it most when the others wait for a disk.
+ * Fails requests that have timed out and frees what they hold. A separate actor, because time-outs matter most when the
+ * other actors are waiting for a disk.
  */
 final class Timeouts {
     static final Duration INTERVAL = Duration.ofMillis(250);
@@ -46,7 +46,7 @@ final class Timeouts {
                 failed--) {
             env.meters().raft().proposalsFailed.increment();
         }
-        // Without a leader nobody takes from these queues.
+        // Without a leader nothing drains these queues.
         if (!Defect.EXPIRED_STAY_QUEUED.isOn()) {
             inFlight.proposals.keepOnly(proposal -> pending.isWaiting(proposal.id()));
             inFlight.reads.keepOnly(read -> pending.isWaiting(read.id()));
@@ -54,7 +54,7 @@ final class Timeouts {
         }
     }
 
-    /** Why a request was not answered in time, in etcd's words (semantics 9.2). */
+    /** The error that etcd returns for a request that timed out in this way (semantics 9.2). */
     static EtcdError reason(MemberEnvironment env, RaftState raftState, PendingRequests.Waiting waiting) {
         RaftView view = raftState.view;
         long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();

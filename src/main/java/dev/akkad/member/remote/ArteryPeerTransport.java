@@ -19,20 +19,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Peers over Artery. Sends from any thread straight to the remote actor of the lane, with no actor in between.
+ * The peer transport over Artery. Any thread sends directly to the remote inbox of a lane, with no actor in between.
  *
- * <p>A peer is an address and a well-known path: no death-watch, no gossip, no look-up stands before the first byte,
- * and whoever listens there after a restart is reached by the same reference. Every frame says which cluster and which
- * member it is for.
+ * <p>A peer is an address and a well-known actor path. No death-watch, gossip or look-up precedes the first byte, and
+ * the same reference reaches the peer after it restarts. Every frame names the cluster and the member that it is for.
  *
- * <p>A frame of our cluster from a member not known here is taken, and its address with it: a member that was away
- * while all others were replaced can learn of them only from them (thesis 4.1). Members known to be gone are not heard.
+ * <p>A frame from an unknown member of our cluster is accepted and its address recorded: a member that was down while
+ * all others were replaced can learn of them in no other way (thesis 4.1). Frames from removed members are dropped.
  *
- * <p>A member whose address the log has changed listens under the old one until it has heard so itself, and can hear it
+ * <p>A member whose peer URL was changed keeps its old address until it applies the change, and can receive the change
  * only there (see {@link PeerRoute}).
  */
 public final class ArteryPeerTransport implements PeerTransport {
-    /** Payloads above this are dropped: Raft's batches and snapshot pieces stay far below. */
+    /** Larger payloads are dropped. Raft batches and snapshot chunks stay far below this. */
     public static final int PAYLOAD_BYTES_MAX = 32 * 1024 * 1024;
 
     static final String RAFT_INBOX = "akkad-peers";
@@ -51,7 +50,7 @@ public final class ArteryPeerTransport implements PeerTransport {
     private final PeerTraffic traffic = new PeerTraffic();
     private final PeerRejections rejections;
     private final Map<Long, PeerRoute> routes = new ConcurrentHashMap<>();
-    private final Set<Long> gone = ConcurrentHashMap.newKeySet();
+    private final Set<Long> removed = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Receiver receiver;
 
     private ArteryPeerTransport(ActorSystem<?> system, long clusterId, long selfId, long firstStreamId) {
@@ -66,9 +65,9 @@ public final class ArteryPeerTransport implements PeerTransport {
     }
 
     /**
-     * Starts listening; once for each ActorSystem.
+     * Starts the inboxes; once per ActorSystem.
      *
-     * @param firstStreamId random, so that no two incarnations of a member number their payloads alike
+     * @param firstStreamId random, so that two incarnations of a member do not use the same payload ids
      */
     public static ArteryPeerTransport start(
             ActorSystem<?> system, Supervision supervision, long clusterId, long selfId, long firstStreamId) {
@@ -115,13 +114,13 @@ public final class ArteryPeerTransport implements PeerTransport {
             return;
         }
         if (peerUrl.isEmpty()) {
-            gone.add(memberId);
+            removed.add(memberId);
             return;
         }
-        gone.remove(memberId);
+        removed.remove(memberId);
         try {
             PeerAddress address = PeerAddress.ofUrl(peerUrl);
-            routes.compute(memberId, (id, known) -> PeerRoute.orNone(known).told(address, this::inboxes));
+            routes.compute(memberId, (id, known) -> PeerRoute.orNone(known).registered(address, this::inboxes));
             greet(address);
         } catch (IllegalArgumentException e) {
             LOG.warn("member {} is not reachable: {}", Long.toHexString(memberId), e.getMessage());
@@ -133,7 +132,7 @@ public final class ArteryPeerTransport implements PeerTransport {
         return traffic;
     }
 
-    /** Whether a frame is for this member and from one that may speak; a sender not known yet becomes known. */
+    /** Whether a frame is addressed to this member by one that is not removed. Records the sender's address. */
     boolean admits(PeerFrame.Header header) {
         long from = header.from();
         if (header.clusterId() != clusterId || header.to() != selfId) {
@@ -146,9 +145,9 @@ public final class ArteryPeerTransport implements PeerTransport {
         }
         PeerRoute known = routes.get(from);
         if (known == null || !known.isHeardAt(header.fromAddress())) {
-            hear(from, header.fromAddress());
+            recordAddress(from, header.fromAddress());
         }
-        if (gone.contains(from)) {
+        if (removed.contains(from)) {
             traffic.foreign();
             turnAway(from);
             return false;
@@ -181,24 +180,24 @@ public final class ArteryPeerTransport implements PeerTransport {
     }
 
     /**
-     * Makes the peer accept this incarnation. A peer that saw the one before terminate in good order drops all it would
-     * send to this address until it hears from a new one. A selection is let through such a quarantine, a reference is
-     * not; the handshake under it is tried again until it succeeds.
+     * Makes a peer accept this incarnation. A peer that saw the previous one terminate gracefully quarantines the
+     * address until a new incarnation contacts it. An actor selection passes that quarantine, an actor reference does
+     * not; the handshake that it triggers is retried until it succeeds.
      */
     public void greet(PeerAddress address) {
         classic.actorSelection(address.actor(RAFT_INBOX)).tell(new Identify("hello"), akka.actor.ActorRef.noSender());
     }
 
-    private void hear(long from, Bytes hostAndPort) {
+    private void recordAddress(long from, Bytes hostAndPort) {
         try {
             PeerAddress address = PeerAddress.ofText(hostAndPort.utf8());
             PeerRoute route = routes.compute(
                     from, (id, known) -> PeerRoute.orNone(known).heard(address, hostAndPort, this::inboxes));
             if (route.isMoving()) {
-                LOG.info("member {} speaks from {}, not where the log says", Long.toHexString(from), address);
+                LOG.info("member {} connected from {}, not its registered peer URL", Long.toHexString(from), address);
             }
         } catch (IllegalArgumentException e) {
-            LOG.warn("member {} gives no address to answer to: {}", Long.toHexString(from), e.getMessage());
+            LOG.warn("member {} sent an invalid reply address: {}", Long.toHexString(from), e.getMessage());
         }
     }
 

@@ -3,17 +3,17 @@ package dev.akkad.member.remote;
 import dev.akkad.machine.MemberRecord;
 import java.util.List;
 
-/** Who is in the cluster: what a member that wants to join must know before it is anybody. */
+/** The messages by which a joining member learns the cluster id and the membership, before it has an id of its own. */
 public sealed interface ClusterInfo {
-    /** Time to ask again. */
+    /** The retry timer. */
     enum Ask implements ClusterInfo {
         AGAIN
     }
 
-    /** @param address {@code host:port} of who asks */
+    /** @param address the sender's {@code host:port} */
     record Question(String address) implements ClusterInfo {}
 
-    /** As applied at the member that answers; nothing here waits for a leader. */
+    /** The membership as applied on the answering member; needs no leader. */
     record Answer(long clusterId, List<MemberRecord> members) implements ClusterInfo {
         public Answer {
             members = List.copyOf(members);

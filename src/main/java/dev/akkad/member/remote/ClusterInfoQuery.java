@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Asks members that run who is in their cluster, before this process is a member: in an ActorSystem of its own on the
- * addresses that the member will have, which is gone when the member's starts.
+ * Queries running members for the membership before this process is a member. Uses a temporary ActorSystem on the
+ * member's future addresses, which terminates before the member's own starts.
  */
 public final class ClusterInfoQuery {
     static final String NAME = "akkad-inquiry";
@@ -28,9 +28,9 @@ public final class ClusterInfoQuery {
     }
 
     /**
-     * The same from an actor system that is a member's already, once for each.
+     * Queries from an existing ActorSystem; at most once per system.
      *
-     * @param self its own address
+     * @param self that system's address
      */
     public static CompletionStage<ClusterInfo.Answer> ask(
             ActorSystem<?> system, PeerAddress self, List<PeerAddress> members) {
@@ -39,7 +39,7 @@ public final class ClusterInfoQuery {
         return answer;
     }
 
-    /** Starts to ask all of {@code members}, again and again until one of them answers. */
+    /** Queries all of {@code members} repeatedly; the first answer counts. */
     public static ClusterInfoQuery start(RemoteSettings settings, List<PeerAddress> members) {
         return new ClusterInfoQuery(settings, members);
     }
@@ -73,7 +73,7 @@ public final class ClusterInfoQuery {
         return answer;
     }
 
-    /** Gives the addresses back; completes when they are free. */
+    /** Terminates the temporary system; completes when its port is free. */
     public CompletionStage<?> close() {
         system.terminate();
         return system.getWhenTerminated();

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells whoever asks, a member or not yet one, who is in the cluster. */
+/** Answers {@link ClusterInfoQuery} with the membership. The sender need not be a member yet. */
 public final class ClusterInfoResponder {
     static final String NAME = "akkad-roster";
 
@@ -22,14 +22,14 @@ public final class ClusterInfoResponder {
     private ClusterInfoResponder() {}
 
     /**
-     * Starts the desk at its well-known path; once for each ActorSystem.
+     * Starts the responder at its well-known path; once per ActorSystem.
      *
-     * @param members as applied here; empty while that is not known
+     * @param members the membership as applied here; empty while it is unknown
      */
     public static void start(
             ActorSystem<?> system, Supervision supervision, long clusterId, Supplier<List<MemberRecord>> members) {
         ActorRefResolver resolver = ActorRefResolver.get(system);
-        Behavior<ClusterInfo> desk = Behaviors.receive(ClusterInfo.class)
+        Behavior<ClusterInfo> responder = Behaviors.receive(ClusterInfo.class)
                 .onMessage(ClusterInfo.Question.class, question -> {
                     answer(resolver, question, new ClusterInfo.Answer(clusterId, members.get()));
                     return Behaviors.same();
@@ -37,7 +37,7 @@ public final class ClusterInfoResponder {
                 .onAnyMessage(other -> Behaviors.same())
                 .build();
         system.systemActorOf(
-                supervision.permanent("roster", desk, Children.STOP),
+                supervision.permanent("roster", responder, Children.STOP),
                 NAME,
                 DispatcherSelector.fromConfig(RemoteDispatchers.RAFT));
     }
@@ -51,7 +51,7 @@ public final class ClusterInfoResponder {
             resolver.<ClusterInfo>resolveActorRef(asker.actor(ClusterInfoQuery.NAME))
                     .tell(answer);
         } catch (IllegalArgumentException e) {
-            LOG.warn("question from nowhere: {}", e.getMessage());
+            LOG.warn("ignoring cluster query with invalid reply address: {}", e.getMessage());
         }
     }
 }

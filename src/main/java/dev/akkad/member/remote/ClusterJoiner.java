@@ -30,19 +30,19 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Makes the Akka Cluster follow Raft: members join through members, the Raft leader founds the cluster where there is
- * none, and an address is downed once its removal from Raft is committed, never for being unreachable.
+ * Keeps the Akka Cluster in line with Raft's membership. Members join through other members, the Raft leader founds the
+ * cluster if there is none, and an address is downed once its removal from Raft is committed, never because it is
+ * unreachable.
  *
- * <p>Nobody waits for this actor, and it never gives up. A member that restarts while another is gone stays outside:
- * Akka removes its old incarnation only when all remaining nodes agree, and the one that is gone cannot. That costs a
- * line on a status page; Raft's traffic takes no notice, and the member is let in when the missing one comes back or
- * is removed.
+ * <p>Nothing waits for this actor, and it retries forever. A member that restarts while another is down stays outside
+ * the Akka Cluster, because Akka removes its old incarnation only when all other nodes agree. That shows on a status
+ * page but does not affect Raft, and ends when the missing member returns or is removed.
  */
 public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
-    /** Consecutive rounds in which a node must be without membership before it is downed. */
+    /** A node is downed after this many consecutive rounds in which it was not a Raft member. */
     private static final int ABSENT_ROUNDS_MAX = 2;
 
-    /** Rounds without a question after which a member is no longer where it asked from: it asks once in each. */
+    /** Members probe once a round. After this many rounds without a probe, a sender's address is forgotten. */
     private static final int SILENT_ROUNDS_MAX = 3;
 
     static final String NAME = "akkad-joiner";
@@ -58,20 +58,20 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     private long leaderId;
     private boolean selfIsLeader;
     private Map<Address, Integer> absentRounds = Map.of();
-    /** Of each member that asked lately. */
+    /** By member id, for members that sent a probe recently. */
     private final Map<Long, Heard> heard = new TreeMap<>();
 
-    /** @param rounds that have ended since a member asked from {@code address} */
+    /** @param rounds ended since the member last probed from {@code address} */
     private record Heard(PeerAddress address, int rounds) {}
 
     private enum Tick implements JoinerCommand.Internal {
         INSTANCE
     }
 
-    /** @param interval between two rounds of questions; longer forms the cluster later and costs less */
+    /** @param interval between two rounds of probes; a longer one costs less and forms the cluster later */
     public record Settings(long clusterId, long selfId, Duration interval) {}
 
-    /** What outlives a restart, because nobody would say it again. One incarnation uses it at a time. */
+    /** State that outlives a restart, because it would not be sent again. One incarnation uses it at a time. */
     private static final class Retained {
         private LeaderChanged leader = new LeaderChanged(0, false);
         private MembersChanged members = new MembersChanged(Collections.emptySortedMap());
@@ -106,7 +106,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.interval());
     }
 
-    /** Starts the joiner at its well-known path; once for each ActorSystem. */
+    /** Starts the joiner at its well-known path; once per ActorSystem. */
     public static ActorRef<JoinerCommand> start(
             ActorSystem<?> system, Supervision supervision, Settings settings, RemoteListener listener) {
         Retained retained = new Retained();
@@ -136,14 +136,14 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         policy.leaderChanged();
         islands.leaderChanged();
         absentRounds = Map.of();
-        return hurry();
+        return probeIfOutside();
     }
 
     private Behavior<JoinerCommand> onMembersChanged(MembersChanged change) {
         retained.remember(change);
         members = addresses(change);
         absentRounds = Map.of();
-        return hurry();
+        return probeIfOutside();
     }
 
     private SortedMap<Long, PeerAddress> addresses(MembersChanged change) {
@@ -152,14 +152,14 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
             try {
                 next.put(id, PeerAddress.ofUrl(peerUrl));
             } catch (IllegalArgumentException e) {
-                getContext().getLog().warn("member {} cannot be joined: {}", Long.toHexString(id), e.getMessage());
+                getContext().getLog().warn("cannot join through member {}: {}", Long.toHexString(id), e.getMessage());
             }
         });
         return next;
     }
 
-    /** Something changed: whoever is outside asks at once instead of waiting for the next round. */
-    private Behavior<JoinerCommand> hurry() {
+    /** After a change, a node outside the cluster probes at once instead of waiting for the next round. */
+    private Behavior<JoinerCommand> probeIfOutside() {
         if (!isInCluster()) {
             join();
             askAll();
@@ -175,7 +175,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         try {
             asker = PeerAddress.ofText(question.address());
         } catch (IllegalArgumentException e) {
-            getContext().getLog().warn("question from nowhere: {}", e.getMessage());
+            getContext().getLog().warn("ignoring cluster query with invalid reply address: {}", e.getMessage());
             return this;
         }
         if (members.containsKey(question.from())) {
@@ -217,9 +217,9 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
             policy.roundEnded(ids(), leaderId, selfIsLeader);
             askAll();
         } else if (selfIsLeader) {
-            downTheRemoved();
+            downRemoved();
         } else {
-            suspectIsland();
+            checkForIsland();
         }
         return this;
     }
@@ -255,11 +255,11 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         return cluster.selfUniqueAddress().longUid();
     }
 
-    /** Two clusters never merge. Whoever is not in the one that counts must come again as a new incarnation. */
-    private void suspectIsland() {
+    /** Two Akka Clusters never merge: a node in the wrong one must rejoin as a new incarnation. */
+    private void checkForIsland() {
         OptionalLong missed = islands.roundEnded(ids(), leaderId);
         if (missed.isPresent()) {
-            listener.rebuildNeeded("not in the Akka Cluster of " + who(missed.getAsLong()));
+            listener.rebuildNeeded("not in the Akka Cluster of " + describe(missed.getAsLong()));
         }
         if (islands.asksAll()) {
             askAll();
@@ -271,14 +271,14 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         }
     }
 
-    private String who(long id) {
+    private String describe(long id) {
         return (id == leaderId ? "leader " : "member ") + Long.toHexString(id);
     }
 
-    private void downTheRemoved() {
+    private void downRemoved() {
         Set<PeerAddress> current = Set.copyOf(members.values());
         if (!current.contains(PeerAddress.of(cluster.selfAddress()))) {
-            return; // removed itself, or misconfigured: no judge of others
+            return; // this member is removed or misconfigured, and must not down others
         }
         Set<PeerAddress> elsewhere = heardElsewhere();
         Map<Address, Integer> absent = new TreeMap<>(Member.addressOrdering());
@@ -291,7 +291,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         }
         absent.forEach((address, rounds) -> {
             if (rounds >= ABSENT_ROUNDS_MAX) {
-                getContext().getLog().info("{} is no member any more: down in the Akka Cluster", address);
+                getContext().getLog().info("downing {} in the Akka Cluster: it is no longer a member", address);
                 cluster.down(address);
             }
         });
@@ -299,8 +299,8 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     }
 
     /**
-     * Where members are although the log says another address, after a slip in it for example. Such a one would come
-     * back there each time that it is downed, with a new ActorSystem, for ever.
+     * The addresses that members actually use, which may differ from the log's, for example after a typo in {@code
+     * member update}. Downing such an address would only make the member rebuild its ActorSystem there, endlessly.
      */
     private Set<PeerAddress> heardElsewhere() {
         heard.keySet().retainAll(members.keySet());
@@ -309,7 +309,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         return heard.values().stream().map(Heard::address).collect(Collectors.toSet());
     }
 
-    /** A founder is in its cluster from the word: what it says meanwhile keeps others from founding theirs. */
+    /** A founder counts as in its cluster at once, so that its answers keep others from founding a second one. */
     private boolean isInCluster() {
         return !cluster.isTerminated()
                 && (retained.hasFounded || cluster.selfMember().status() != MemberStatus.removed());

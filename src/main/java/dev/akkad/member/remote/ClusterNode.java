@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One node as this member's Akka Cluster sees it. To show and to alert on; Raft knows nothing of it.
+ * One node of the Akka Cluster as this member sees it. For display and alerts; Raft does not use it.
  *
  * @param address {@code host:port} of the advertised peer URL
- * @param status Akka's word: Joining, WeaklyUp, Up, Leaving, Exiting, Down
+ * @param status Akka's member status: Joining, WeaklyUp, Up, Leaving, Exiting, Down
  * @param reachable whether its heartbeats arrive
  */
 public record ClusterNode(String address, String status, boolean reachable) {
-    /** All nodes in the order of their addresses; empty while this member is in no cluster. Safe from any thread. */
+    /** All nodes, sorted by address; empty while this member is in no cluster. Thread-safe. */
     public static List<ClusterNode> all(ActorSystem<?> system) {
         CurrentClusterState state = Cluster.get(Adapter.toClassic(system)).state();
         List<ClusterNode> nodes = new ArrayList<>();

@@ -1,21 +1,21 @@
 package dev.akkad.member.remote;
 
-/** What the joiners of two members say to each other, before and beside the Akka Cluster. */
+/** Messages between the {@link ClusterJoiner}s of two members. They do not depend on the Akka Cluster. */
 sealed interface ClusterProbe extends JoinerCommand.Internal {
     /**
-     * Are you in an Akka Cluster, and is this incarnation of mine in it?
+     * Asks whether the receiver is in an Akka Cluster, and whether the sender's incarnation is in it too.
      *
-     * @param clusterId a question of another cluster is not answered
-     * @param from member id of who asks
-     * @param address {@code host:port} of who asks
-     * @param uid which incarnation asks
+     * @param clusterId a question from another cluster is ignored
+     * @param from the sender's member id
+     * @param address the sender's {@code host:port}
+     * @param uid the sender's incarnation
      */
     record Question(long clusterId, long from, String address, long uid) implements ClusterProbe {}
 
     /**
-     * @param inCluster whether the answerer is a node of an Akka Cluster, or founds one
-     * @param knowsAsker whether the answerer knows the asking incarnation as a node of the same one
-     * @param uid which incarnation answers: the asker may not know it
+     * @param inCluster whether the responder is a node of an Akka Cluster, or is founding one
+     * @param knowsAsker whether that cluster contains the asking incarnation
+     * @param uid the responder's incarnation, so that the asker can check the reverse
      */
     record Answer(long clusterId, long from, boolean inCluster, boolean knowsAsker, long uid) implements ClusterProbe {}
 }

@@ -8,22 +8,22 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Whether this node is in another Akka Cluster than the one that counts, as a pure decision from what others answered.
+ * Detects that this node is in a different Akka Cluster than the authoritative one. Pure: it sees only probe answers.
  *
- * <p>The leader's cluster counts; while the leader is in none, that of the member with the smallest id among those that
- * are in one. Two nodes are in the same only when each knows the other: Akka ignores the gossip of a node it does not
- * know, so one that heard of the other while that one never will is as far away as a stranger.
+ * <p>The leader's cluster is authoritative; while the leader is in none, that of the lowest member id that is in one.
+ * Two nodes are in the same cluster only if each knows the other, because Akka ignores gossip from unknown nodes.
+ * One-sided knowledge arises when a founder dies between welcoming two nodes.
  */
 final class IslandPolicy {
-    /** Consecutive rounds in which this node must be a stranger: news travel by gossip, and that takes a while. */
-    static final int STRANGER_ROUNDS_MAX = 10;
+    /** Consecutive rounds in a different cluster before this node acts, because gossip takes time to spread. */
+    static final int ELSEWHERE_ROUNDS_MAX = 10;
 
     private final long selfId;
     private final SortedMap<Long, Standing> answers = new TreeMap<>();
-    private int strangerRounds;
+    private int elsewhereRounds;
     private boolean leaderIsOutside;
 
-    /** Where somebody is, seen from here. */
+    /** Where another member is, relative to this node's Akka Cluster. */
     enum Standing {
         OUTSIDE,
         SAME,
@@ -36,7 +36,7 @@ final class IslandPolicy {
 
     void leaderChanged() {
         answers.clear();
-        strangerRounds = 0;
+        elsewhereRounds = 0;
         leaderIsOutside = false;
     }
 
@@ -44,33 +44,39 @@ final class IslandPolicy {
         answers.put(from, standing);
     }
 
-    /** Who must be asked in the next round: only the leader, as long as it is in a cluster. */
+    /** Whether the next round must probe all members. While the leader is in a cluster, probing it is enough. */
     boolean asksAll() {
         return leaderIsOutside;
     }
 
-    /** The time for answers is over. @return whose cluster this node has missed for too long, if it has */
+    /**
+     * Ends a round.
+     *
+     * @return the member whose cluster this node has been outside of for too long, if any
+     */
     OptionalLong roundEnded(SortedSet<Long> members, long leaderId) {
         Standing leader = answers.get(leaderId);
         if (leader != null) {
             leaderIsOutside = leader == Standing.OUTSIDE;
         }
-        Optional<Long> judge = leaderIsOutside ? smallest(members) : Optional.of(leaderId);
-        Standing standing = judge.map(answers::get).orElse(null);
+        Optional<Long> authority = leaderIsOutside ? smallest(members) : Optional.of(leaderId);
+        Standing standing = authority.map(answers::get).orElse(null);
         answers.clear();
         if (standing == Standing.SAME) {
-            strangerRounds = 0;
+            elsewhereRounds = 0;
         } else if (standing == Standing.ELSEWHERE) {
-            strangerRounds++;
+            elsewhereRounds++;
         }
-        if (judge.isEmpty() || strangerRounds < STRANGER_ROUNDS_MAX) {
+        if (authority.isEmpty() || elsewhereRounds < ELSEWHERE_ROUNDS_MAX) {
             return OptionalLong.empty();
         }
-        strangerRounds = 0;
-        return OptionalLong.of(judge.get());
+        elsewhereRounds = 0;
+        return OptionalLong.of(authority.get());
     }
 
-    /** Whoever has the smallest id of all waits for the others to come. */
+    /**
+     * The lowest responder that is in a cluster, if it is below this member's id; the lowest of all stays where it is.
+     */
     private Optional<Long> smallest(SortedSet<Long> members) {
         return answers.entrySet().stream()
                 .filter(answer -> answer.getValue() != Standing.OUTSIDE)

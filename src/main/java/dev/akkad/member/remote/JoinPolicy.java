@@ -6,23 +6,23 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Whom to join, as a pure decision from what the other members answered.
+ * Decides whether to join, found or wait. Pure: it sees only probe answers.
  *
- * <p>Somebody is in a cluster: join through them. The leader's is the one that counts, so all wait for its answer, and
- * for some rounds when it stays silent or is not known. Nobody is in a cluster: the Raft leader founds one, and only
- * it, so that no two islands come to be. It founds at once when all others have said, since it leads, that they are in
- * none; when some stay silent, only after a majority has said so for several rounds: the silent may be in a cluster.
+ * <p>If a member is in a cluster, join through it. The leader's cluster is authoritative, so wait for the leader's
+ * answer, or for some rounds if it is silent or unknown. If no member is in a cluster, only the Raft leader founds one,
+ * so that there are never two. It does so at once when all others have reported, since its election, that they are in
+ * none. Silent members may be in a cluster, so otherwise a majority must report that for several rounds.
  */
 final class JoinPolicy {
-    /** Rounds for which a majority must be without a cluster while others are silent. */
-    static final int LONELY_ROUNDS = 3;
-    /** Rounds for which the leader must say nothing before others are joined. */
-    static final int PATIENT_ROUNDS = 3;
+    /** Rounds for which a majority must report no cluster before the leader founds one despite silent members. */
+    static final int NO_CLUSTER_ROUNDS = 3;
+    /** Rounds without an answer from the leader before joining through another member. */
+    static final int LEADER_SILENT_ROUNDS = 3;
 
     private final long selfId;
     private final SortedMap<Long, Boolean> answers = new TreeMap<>();
-    private int lonelyRounds;
-    private int patientRounds;
+    private int noClusterRounds;
+    private int leaderSilentRounds;
 
     sealed interface Decision {}
 
@@ -41,21 +41,22 @@ final class JoinPolicy {
         answers.put(from, inCluster);
     }
 
-    /** What was said before may be about another leader's time: somebody may have founded since. */
+    /** Earlier answers are stale: the previous leader may have founded a cluster since. */
     void leaderChanged() {
         answers.clear();
-        lonelyRounds = 0;
-        patientRounds = 0;
+        noClusterRounds = 0;
+        leaderSilentRounds = 0;
     }
 
     Decision decide(SortedSet<Long> members, long leaderId, boolean selfIsLeader) {
         if (answers.getOrDefault(leaderId, false) && members.contains(leaderId)) {
             return new JoinThrough(leaderId);
         }
-        boolean anyone = selfIsLeader || answers.containsKey(leaderId) || patientRounds >= PATIENT_ROUNDS;
+        boolean mayJoinAnyone =
+                selfIsLeader || answers.containsKey(leaderId) || leaderSilentRounds >= LEADER_SILENT_ROUNDS;
         for (Map.Entry<Long, Boolean> answer : answers.entrySet()) {
             if (answer.getValue() && members.contains(answer.getKey())) {
-                return anyone ? new JoinThrough(answer.getKey()) : Plain.WAIT;
+                return mayJoinAnyone ? new JoinThrough(answer.getKey()) : Plain.WAIT;
             }
         }
         if (!selfIsLeader || !members.contains(selfId)) {
@@ -63,19 +64,19 @@ final class JoinPolicy {
         }
         long without = without(members);
         boolean allHeard = without == members.size();
-        boolean found = allHeard || lonelyRounds >= LONELY_ROUNDS;
+        boolean found = allHeard || noClusterRounds >= NO_CLUSTER_ROUNDS;
         return found ? Plain.FOUND : Plain.WAIT;
     }
 
-    /** The time for answers is over; the next round asks anew. */
+    /** Ends a round and discards its answers. */
     void roundEnded(SortedSet<Long> members, long leaderId, boolean selfIsLeader) {
-        patientRounds = answers.containsKey(leaderId) ? 0 : patientRounds + 1;
+        leaderSilentRounds = answers.containsKey(leaderId) ? 0 : leaderSilentRounds + 1;
         boolean majorityWithout = without(members) > members.size() / 2;
-        lonelyRounds = selfIsLeader && majorityWithout && !answers.containsValue(true) ? lonelyRounds + 1 : 0;
+        noClusterRounds = selfIsLeader && majorityWithout && !answers.containsValue(true) ? noClusterRounds + 1 : 0;
         answers.clear();
     }
 
-    /** Members known to be in no cluster, this one included: only such a one asks. */
+    /** Counts the members known to be in no cluster. That includes this one, or it would not be probing. */
     private long without(SortedSet<Long> members) {
         return members.stream()
                 .filter(id -> id == selfId || !answers.getOrDefault(id, true))

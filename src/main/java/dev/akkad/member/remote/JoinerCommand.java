@@ -7,8 +7,8 @@ public sealed interface JoinerCommand {
 
     /**
      * @param leaderId 0 = none known
-     * @param selfIsLeader true only once this member leads <em>and</em> has applied an entry of its own term: only then
-     *     is every committed removal among the members it was told of
+     * @param selfIsLeader true only once this member leads <em>and</em> has applied an entry of its own term; only then
+     *     does the membership reflect every committed removal
      */
     record LeaderChanged(long leaderId, boolean selfIsLeader) implements JoinerCommand {}
 

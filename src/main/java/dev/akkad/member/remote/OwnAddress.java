@@ -11,33 +11,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Others reach this member at the address that the log says, so it takes that for its own: at the start what its store
- * says, and then each change that it hears of. What the flags say counts for a member that is in nobody's log yet.
+ * Decides which peer address this member advertises. Artery drops messages for any other address, and the peers use the
+ * one in the log. So the member starts with the address in its store and then follows each change that it applies. The
+ * flags decide only for a member that is not in the log yet.
  *
- * <p>It may have been moved while it was down, and the store is older than that: when nobody is heard at the address of
- * the store, the flags' is tried, and so on in turn. A rebuilt system hears the past again, and does not follow that.
+ * <p>The address may have changed while the member was down. If no peer is heard at the stored address, it tries the
+ * one from the flags, and keeps alternating. Older entries that a rebuilt system replays are ignored.
  */
 public final class OwnAddress {
     private static final Logger LOG = LoggerFactory.getLogger(OwnAddress.class);
 
-    /** Longer than a busy machine needs for the first words between members. */
+    /** Longer than a busy machine needs for the first contact between members. */
     private static final Duration SILENCE = Duration.ofSeconds(15);
 
-    /** Where the flags name the port that it listens on, and the store another: most probably it was moved. */
+    /** Used when the listen port matches the other address and not the current one: the member has probably moved. */
     private static final Duration SILENCE_ELSEWHERE = Duration.ofSeconds(3);
 
     private final long memberId;
     private volatile String peerUrl;
-    /** Up to where the log was applied when the members were last told; one guardian at a time writes it. */
+    /** The highest applied index at which the membership was reported; written by one guardian at a time. */
     private volatile long heardIndex;
 
-    /** @param storedUrl what the store says at the start, "" = nothing */
+    /** @param storedUrl the peer URL in the store at the start; "" = none */
     OwnAddress(long memberId, String storedUrl) {
         this.memberId = memberId;
         this.peerUrl = storedUrl;
     }
 
-    /** Of a member at its start. */
+    /** Reads the member's peer URL from its store. */
     public static OwnAddress of(long memberId, MachineStore store) {
         List<String> urls = new ArrayList<>();
         store.scan(MachineStore.Bucket.MEMBERS, (key, value) -> {
@@ -51,10 +52,10 @@ public final class OwnAddress {
     }
 
     /**
-     * Where the member is to be at its start.
+     * The settings to start with.
      *
-     * @param flags with the address that the flags name, and nothing for {@code otherwise}
-     * @param isNamed whether they do: a default says nothing
+     * @param flags the settings from the flags, without a fallback address
+     * @param isNamed whether the flags set the address explicitly; a default is not used as a fallback
      */
     public RemoteSettings atStart(RemoteSettings flags, boolean isNamed) {
         PeerAddress stored = peerUrl.isEmpty() ? null : usable(peerUrl).orElse(null);
@@ -63,15 +64,15 @@ public final class OwnAddress {
         }
         if (isNamed) {
             LOG.warn(
-                    "--initial-advertise-peer-urls says {}, but the members know this one at {}, which counts;"
-                            + " to change it: member update",
+                    "ignoring --initial-advertise-peer-urls {}: this member is registered at {};"
+                            + " use member update to change that",
                     flags.advertise(),
                     stored);
         }
         return flags.withAdvertised(stored, isNamed ? flags.advertise() : null);
     }
 
-    /** How long nobody may be heard before the member tries its other address. */
+    /** How long the member waits for any peer before it tries its other address. */
     public static Duration patience(RemoteSettings remote) {
         PeerAddress other = remote.otherwise();
         boolean isElsewhere = other != null
@@ -81,10 +82,10 @@ public final class OwnAddress {
     }
 
     /**
-     * The address that it is to take now. None for one that nobody can use: it is in the log for good, and must not end
-     * the member at each start.
+     * The address to switch to, if the membership changed it. An unusable one is ignored: it stays in the log, and must
+     * not stop the member at every start.
      */
-    public Optional<PeerAddress> news(List<MemberInfo> members, long appliedIndex) {
+    public Optional<PeerAddress> changedAddress(List<MemberInfo> members, long appliedIndex) {
         long heardBefore = heardIndex;
         heardIndex = Math.max(heardIndex, appliedIndex);
         String before = peerUrl;
@@ -100,7 +101,7 @@ public final class OwnAddress {
         try {
             return Optional.of(PeerAddress.ofUrl(url));
         } catch (IllegalArgumentException e) {
-            LOG.error("this member keeps its address, for it cannot have the one it was given: {}", e.getMessage());
+            LOG.error("keeping the current peer address because the new one is invalid: {}", e.getMessage());
             return Optional.empty();
         }
     }

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a member listens for its peers, taken from its peer URL.
+ * The address at which a member listens for its peers, taken from its peer URL.
  *
- * @param host as in the URL, IPv6 in brackets; members compare it as text, so every URL must name a member one way
+ * @param host as in the URL, IPv6 in brackets; compared as text, so all URLs must spell a member's host the same way
  * @param port 1..65535
  */
 public record PeerAddress(String host, int port) {
@@ -45,7 +45,7 @@ public record PeerAddress(String host, int port) {
         return new Address("akka", RemoteConfig.SYSTEM, PeerHost.forAkka(host), port);
     }
 
-    /** Path of a system actor there. Without uid: whichever incarnation listens now is meant. */
+    /** The path of a system actor at this address. It has no uid, so it reaches whichever incarnation is listening. */
     String actor(String name) {
         return toAkka() + "/system/" + name;
     }

@@ -5,14 +5,14 @@ import java.net.URISyntaxException;
 import java.util.regex.Pattern;
 
 /**
- * Hosts of peer URLs, and how Akka gets to know them.
+ * Validates the hosts of peer URLs and maps them to names that Akka accepts.
  *
- * <p>Akka reads the addresses of actors as {@link URI}s, whose hosts are stricter than what people call their machines:
- * {@code db_1}, the usual name of a container, is none. Such a host has an alias inside of Akka, which {@link
- * PeerNameResolver} takes back when a connection is made; the log, frames and certificates see the host itself.
+ * <p>Akka parses actor addresses as {@link URI}s, which reject common host names such as a container's {@code db_1}.
+ * Such a host gets an alias inside Akka, which {@link PeerNameResolver} translates back when it connects. The log,
+ * frames and certificates use the real host.
  */
 final class PeerHost {
-    /** Labels of letters, digits, hyphens and underscores; one that ends with a number would be an IPv4 address. */
+    /** Labels of letters, digits, hyphens and underscores. A numeric last label would be an IPv4 address. */
     private static final Pattern NAME =
             Pattern.compile("(?!.*(?:^|\\.)[0-9]+\\.?$)[A-Za-z0-9_-]{1,63}(?:\\.[A-Za-z0-9_-]{1,63})*\\.?");
 
@@ -21,7 +21,7 @@ final class PeerHost {
 
     private PeerHost() {}
 
-    /** Whether a name server, or nobody, could be asked for it; IPv6 stands in brackets. */
+    /** Whether it is a valid host name or IP address; IPv6 must be in brackets. */
     static boolean isUsable(String host) {
         return host.length() <= LENGTH_MAX
                 && (isHostOfUri(host) || NAME.matcher(host).matches());
@@ -35,7 +35,7 @@ final class PeerHost {
         }
     }
 
-    /** What stands for it in an address of Akka: itself if that can be. */
+    /** The host to use in an Akka address: the host itself if Akka accepts it, otherwise its alias. */
     static String forAkka(String host) {
         return isHostOfUri(host) && !host.startsWith(ALIAS) ? host : alias(host);
     }
@@ -45,7 +45,7 @@ final class PeerHost {
         return ALIAS + host.replace("-", "-h").replace("_", "-u").replace(".", "-d");
     }
 
-    /** The host that {@link #forAkka} was given. */
+    /** The inverse of {@link #forAkka}. */
     static String ofAkka(String host) {
         return host.startsWith(ALIAS)
                 ? host.substring(ALIAS.length())

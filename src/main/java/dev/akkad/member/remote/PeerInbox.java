@@ -7,9 +7,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.Bytes;
 
-/** The well-known actor of one lane: puts payloads together and passes them on. Losing it loses payloads, not more. */
+/** The well-known actor of one lane: reassembles payloads and delivers them. A restart loses only payloads. */
 final class PeerInbox extends AbstractBehavior<PeerFrame> {
-    /** Partial payloads of one lane; far above what healthy peers have under way. */
+    /** Limit for the partial payloads of one lane; far above what healthy peers have in flight. */
     static final int REASSEMBLY_BYTES_MAX = 64 * 1024 * 1024;
 
     private final ArteryPeerTransport transport;

@@ -8,9 +8,9 @@ import com.typesafe.config.Config;
 import scala.PartialFunction;
 import scala.runtime.BoxedUnit;
 
-/** Akka's own resolver, asked for the hosts that aliases stand for. */
+/** Akka's resolver, preceded by the translation of {@link PeerHost} aliases. */
 public final class PeerNameResolver extends InetAddressDnsResolver {
-    /** Akka makes it by reflection, with these. */
+    /** Akka calls this constructor by reflection. */
     public PeerNameResolver(SimpleDnsCache cache, Config config) {
         super(cache, config);
     }

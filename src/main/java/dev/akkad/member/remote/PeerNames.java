@@ -4,8 +4,8 @@ import akka.actor.Actor;
 import akka.io.DnsProvider;
 import akka.io.SimpleDnsManager;
 
-/** Names {@link PeerNameResolver} to Akka, whose configuration names this. */
-@SuppressWarnings("deprecation") // Akka plans to take the choice away, after the release that this project stays on
+/** Registers {@link PeerNameResolver} with Akka; named in {@code akkad-member.conf}. */
+@SuppressWarnings("deprecation") // deprecated, but present in the Akka release that this project stays on
 public final class PeerNames implements DnsProvider {
     @Override
     public Class<? extends Actor> actorClass() {

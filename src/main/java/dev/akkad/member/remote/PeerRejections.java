@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says which handshakes between members fail, and why, and who speaks for another cluster. Whoever tries for ever is
- * said once, and then once in a thousand times; strangers with a thousand reasons fill no log either.
+ * Logs failed peer handshakes and frames from other clusters. A repeated reason is logged once and then every
+ * thousandth time, and the total rate is limited, so that no remote host can flood the log.
  */
 final class PeerRejections {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRejections.class);
@@ -21,14 +21,14 @@ final class PeerRejections {
     private final PerSecond lines;
     private final Map<String, Integer> repeats = new LinkedHashMap<>();
 
-    /** @param seconds a clock */
+    /** @param seconds a monotonic clock */
     PeerRejections(LongSupplier seconds) {
         this.lines = new PerSecond(LINES_PER_SECOND, seconds);
     }
 
     void onInbound(SSLException failure) {
         String reason = reason(failure);
-        if (isNews(reason)) {
+        if (shouldLog(reason)) {
             LOG.atWarn().addKeyValue("error", reason).log("rejected connection on peer endpoint");
         }
     }
@@ -36,7 +36,7 @@ final class PeerRejections {
     /** @param remote {@code host:port} of the peer's advertised URL */
     void onOutbound(String remote, SSLException failure) {
         String reason = reason(failure);
-        if (isNews(remote + reason)) {
+        if (shouldLog(remote + reason)) {
             LOG.atWarn()
                     .addKeyValue("remote-peer", remote)
                     .addKeyValue("error", reason)
@@ -44,10 +44,10 @@ final class PeerRejections {
         }
     }
 
-    /** Mostly a slip in somebody's initial cluster or token: the ids are made of them. */
+    /** Usually a mistake in a member's initial cluster or cluster token, from which the ids are derived. */
     void onOtherCluster(PeerFrame.Header header, long self, long cluster) {
         String remote = header.fromAddress().utf8();
-        if (isNews(remote + header.clusterId())) {
+        if (shouldLog(remote + header.clusterId())) {
             LOG.atWarn()
                     .addKeyValue("local-member-id", Long.toHexString(self))
                     .addKeyValue("local-member-cluster-id", Long.toHexString(cluster))
@@ -58,7 +58,7 @@ final class PeerRejections {
         }
     }
 
-    private synchronized boolean isNews(String text) {
+    private synchronized boolean shouldLog(String text) {
         int before = repeats.getOrDefault(text, 0);
         if (before == 0 && repeats.size() >= REASONS_MAX) {
             repeats.remove(repeats.keySet().iterator().next());
@@ -67,7 +67,7 @@ final class PeerRejections {
         return before % REPEATS_PER_LINE == 0 && lines.take();
     }
 
-    /** The innermost text says what was wrong with a certificate; those around it say that something was. */
+    /** The innermost cause names what was wrong with a certificate; the outer ones are generic. */
     private static String reason(Throwable failure) {
         Throwable inner = failure;
         while (inner.getCause() != null && inner.getCause() != inner) {

@@ -7,19 +7,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a peer is reached: where the log says, and where it was last heard from. In general that is one address.
+ * The addresses of one peer: the one registered in the log, and the one that its last frame came from. Usually they are
+ * the same.
  *
- * <p>They differ while a peer moves. It may have heard of its new address and others not yet, or the other way round,
- * and it listens under one of them only: Artery drops what is addressed to the other. So payloads take both ways in
- * turn, each payload one of them (none may arrive twice), until the peer is heard from where the log says. Which one is
- * irregular, lest messages that alternate themselves always take the wrong one. A snapshot is many payloads, of which
- * none may be missing: all go to where the peer was heard last, for it was heard when it asked.
+ * <p>They differ while a peer's URL changes. The peer and the others apply the change at different times, and Artery
+ * drops whatever is sent to the address that the peer is not using. So payloads alternate between the two until a frame
+ * comes from the registered one; each takes one route only, because none may arrive twice. The pattern is irregular, so
+ * that messages that themselves alternate do not always take the wrong route. A snapshot must not lose any payload, so
+ * all of it goes to the address last heard from.
  *
- * @param told by Raft's membership; null for a peer that is known from its frames only
+ * @param registered from Raft's membership; null for a peer known only from its frames
  * @param heard null before the first frame
  * @param heardText {@code heard} as frames carry it
  */
-record PeerRoute(@Nullable Inboxes told, @Nullable Inboxes heard, Bytes heardText) {
+record PeerRoute(@Nullable Inboxes registered, @Nullable Inboxes heard, Bytes heardText) {
     private static final PeerRoute NONE = new PeerRoute(null, null, Bytes.EMPTY);
 
     /** Both lanes of one address. */
@@ -29,12 +30,12 @@ record PeerRoute(@Nullable Inboxes told, @Nullable Inboxes heard, Bytes heardTex
         return known == null ? NONE : known;
     }
 
-    PeerRoute told(PeerAddress address, Function<PeerAddress, Inboxes> find) {
+    PeerRoute registered(PeerAddress address, Function<PeerAddress, Inboxes> find) {
         return new PeerRoute(known(address, find), heard, heardText);
     }
 
     PeerRoute heard(PeerAddress address, Bytes text, Function<PeerAddress, Inboxes> find) {
-        return new PeerRoute(told, known(address, find), text);
+        return new PeerRoute(registered, known(address, find), text);
     }
 
     boolean isHeardAt(Bytes text) {
@@ -42,23 +43,23 @@ record PeerRoute(@Nullable Inboxes told, @Nullable Inboxes heard, Bytes heardTex
     }
 
     boolean isMoving() {
-        return told != null && heard != null && !told.address.equals(heard.address);
+        return registered != null && heard != null && !registered.address.equals(heard.address);
     }
 
-    /** Where this payload goes. */
+    /** The inbox for one payload. */
     ActorRef<PeerFrame> inbox(long streamId, Lane lane) {
-        // Parity of the bits set (the sequence of Thue and Morse): no part of it comes three times in a row.
-        boolean inTurn = isMoving() && (lane == Lane.BULK || Long.bitCount(streamId) % 2 == 0);
-        Inboxes inboxes = told == null || inTurn ? heard : told;
+        // Parity of the set bits, the Thue-Morse sequence: no pattern in it repeats three times in a row.
+        boolean useHeard = isMoving() && (lane == Lane.BULK || Long.bitCount(streamId) % 2 == 0);
+        Inboxes inboxes = registered == null || useHeard ? heard : registered;
         if (inboxes == null) {
-            throw new IllegalStateException("a route to nowhere");
+            throw new IllegalStateException("route without an address");
         }
         return lane == Lane.BULK ? inboxes.bulk : inboxes.raft;
     }
 
     private Inboxes known(PeerAddress address, Function<PeerAddress, Inboxes> find) {
-        if (told != null && told.address.equals(address)) {
-            return told;
+        if (registered != null && registered.address.equals(address)) {
+            return registered;
         }
         return heard != null && heard.address.equals(address) ? heard : find.apply(address);
     }

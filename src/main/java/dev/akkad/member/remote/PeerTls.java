@@ -10,8 +10,8 @@ import scala.Option;
 /** Gives Artery an engine for each connection between members; certificates are checked within the handshake. */
 final class PeerTls implements SSLEngineProvider {
     /**
-     * A handshake is a millisecond or more of RaftMember's own thread; members make a few when they start. Whoever only
-     * connects, or sends something else, takes none of these away from them.
+     * A handshake costs a millisecond or more on RaftMember's thread, and members need only a few when they start.
+     * Connections that send no complete ClientHello do not count against this limit.
      */
     static final int HANDSHAKES_PER_SECOND = 100;
 
@@ -19,7 +19,7 @@ final class PeerTls implements SSLEngineProvider {
     private final PeerRejections rejections;
     private final PerSecond handshakes;
 
-    /** @param seconds a clock */
+    /** @param seconds a monotonic clock */
     PeerTls(TlsContext tls, LongSupplier seconds) {
         this.tls = tls;
         this.rejections = new PeerRejections(seconds);

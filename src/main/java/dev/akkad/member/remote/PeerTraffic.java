@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts of the peer transport since its start, for metrics. Safe from any thread; readers see recent values. */
+/** Counters of the peer transport since its start. Thread-safe; readers see recent values. */
 public final class PeerTraffic {
     private final Map<Long, LongAdder> sentBytes = new ConcurrentHashMap<>();
     private final Map<Long, LongAdder> receivedBytes = new ConcurrentHashMap<>();
@@ -27,22 +27,22 @@ public final class PeerTraffic {
         return sums(receivedBytes);
     }
 
-    /** Frames dropped because cluster or receiver id was another's, or the sender is no member any more. */
+    /** Frames dropped because they were for another cluster or member, or came from a removed member. */
     public long foreignFrames() {
         return foreignFrames.sum();
     }
 
-    /** Those of them that came from another cluster. */
+    /** Those of the {@link #foreignFrames} that came from another cluster. */
     public long otherClusters() {
         return otherClusters.sum();
     }
 
-    /** Payloads dropped before sending: no address is known, or longer than the limit. */
+    /** Payloads dropped before sending: no known address, or too large. */
     public long unsentPayloads() {
         return unsentPayloads.sum();
     }
 
-    /** Payloads dropped on arrival: pieces missing, no room to put them together, or nobody to receive them. */
+    /** Payloads dropped on arrival: pieces missing, no memory to reassemble them, or no receiver yet. */
     public long unreceivedPayloads() {
         return unreceivedPayloads.sum();
     }

@@ -3,12 +3,12 @@ package dev.akkad.member.remote;
 import dev.akkad.base.Bytes;
 
 /**
- * How bytes reach the other members: Akka remoting in production, the simulated network in simulation.
+ * Carries bytes between members: Akka remoting in production, the simulated network in the simulation.
  *
- * <p>Sending never blocks and may lose, but never doubles: a client's request that is handed on to the leader must not
- * take effect twice. Order is kept per receiver and lane while nothing is lost; {@link Lane#BULK}
- * never delays {@link Lane#RAFT}. Frames are at most {@link #FRAME_BYTES_MAX}; longer payloads are cut and put together
- * again by the transport, bounded.
+ * <p>Sending never blocks. It may lose a payload but never duplicates one, because a request forwarded to the leader
+ * must not take effect twice. Order is kept per receiver and lane while nothing is lost, and {@link Lane#BULK} never
+ * delays {@link Lane#RAFT}. The transport splits and reassembles payloads above {@link #FRAME_BYTES_MAX}, in bounded
+ * memory.
  */
 public interface PeerTransport {
     int FRAME_BYTES_MAX = 128 * 1024;
@@ -20,12 +20,12 @@ public interface PeerTransport {
 
     void send(long to, Lane lane, Bytes payload);
 
-    /** Where payloads go. Called on the transport's thread: hand over and return. Replaces any earlier receiver. */
+    /** Sets the receiver, replacing any earlier one. It is called on the transport's thread and must not block. */
     void receiver(Receiver receiver);
 
     /**
-     * Tells the transport where a member listens, or that it is gone ({@code peerUrl} empty): it is not heard any more,
-     * but can still be told so.
+     * Sets a member's peer URL. An empty one marks the member as removed: its payloads are dropped, but it can still be
+     * sent to, so that it can be told.
      */
     void resolve(long memberId, String peerUrl);
 
@@ -33,7 +33,7 @@ public interface PeerTransport {
     interface Receiver {
         void receive(long from, Bytes payload);
 
-        /** Something came from a member that is gone, and was thrown away. */
+        /** A payload from a removed member was dropped. */
         default void turnedAway(long from) {}
     }
 }

@@ -2,13 +2,13 @@ package dev.akkad.member.remote;
 
 import java.util.List;
 
-/** Peer URLs that clients name: {@code http://host:port} or {@code https://host:port}, one for each member. */
+/** Validates peer URLs from clients: one {@code http://host:port} or {@code https://host:port} per member. */
 public final class PeerUrls {
     private PeerUrls() {}
 
     /**
-     * Whether a member can be reached by them. What is refused here is in nobody's log, so it is asked of those who
-     * will use it. etcd takes several, and sockets in the file system; we do not.
+     * Whether the transport can use them. Checked before the proposal, because a URL in the log stays there. Unlike
+     * etcd, akkad accepts neither several URLs nor Unix sockets.
      */
     public static boolean areValid(List<String> urls) {
         if (urls.size() != 1) {

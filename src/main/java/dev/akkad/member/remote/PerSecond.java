@@ -2,7 +2,7 @@ package dev.akkad.member.remote;
 
 import java.util.function.LongSupplier;
 
-/** So many in each second, and no more. */
+/** A rate limiter: at most {@code max} permits in each second of the clock. */
 final class PerSecond {
     private final int max;
     private final LongSupplier clock;

@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tells a {@link RemoteListener} when remoting has shut somebody out for good.
+ * Reports Artery's quarantines to a {@link RemoteListener}.
  *
- * <p>Being quarantined is for life: the peer drops everything from this uid. Quarantining is not: it concerns one uid
- * of the peer, often one that is long dead, so no reason to rebuild here.
+ * <p>Being quarantined is permanent: the peer drops everything from this uid. Quarantining a peer affects only one of
+ * its uids, often a dead one, and is no reason to rebuild here.
  */
 public final class QuarantineWatch extends AbstractBehavior<QuarantineWatch.Command> {
     private final RemoteListener listener;
@@ -50,9 +50,9 @@ public final class QuarantineWatch extends AbstractBehavior<QuarantineWatch.Comm
                                         event.uniqueAddress().address().toString()))));
     }
 
-    /** Starts watching; once for each ActorSystem. */
+    /** Starts watching; once per ActorSystem. */
     public static void start(ActorSystem<?> system, Supervision supervision, RemoteListener listener) {
-        // Remoting need not publish an event twice: the next incarnation gets the one at which this one failed.
+        // Remoting may publish an event only once, so the next incarnation gets the one on which this one failed.
         List<Command> unhandled = new ArrayList<>();
         Behavior<Command> watch = Behaviors.setup(context -> {
             unhandled.forEach(context.getSelf()::tell);

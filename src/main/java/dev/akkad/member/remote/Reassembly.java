@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the pieces of payloads together again, in bounded memory.
+ * Reassembles payloads from their pieces, in bounded memory. Owned by one inbox.
  *
- * <p>Pieces of one payload arrive in order or not at all; a gap gives the payload up. A payload whose rest never comes
- * is the oldest some day, and the oldest go first when there is no room. Owned by one inbox.
+ * <p>The pieces of a payload arrive in order or not at all; a gap discards the payload. When memory is short the oldest
+ * partial payloads are evicted, which also clears those whose rest never comes.
  *
- * <p>Invariant: {@code pendingBytes} is the sum of the totals of all partial payloads, at most {@code bytesMax}.
+ * <p>Invariant: {@code pendingBytes} is the sum of the full sizes of all partial payloads, at most {@code bytesMax}.
  */
 final class Reassembly {
     private final int bytesMax;
@@ -53,7 +53,7 @@ final class Reassembly {
         return append(key, frame);
     }
 
-    /** Payloads given up since the start: too long, with a gap, or pushed out by younger ones. */
+    /** Payloads discarded since the start: too long, with a gap, or evicted by newer ones. */
     long givenUp() {
         return givenUp;
     }
@@ -84,7 +84,7 @@ final class Reassembly {
         PeerFrame.Header header = frame.header();
         Partial partial = partials.get(key);
         if (partial == null) {
-            return null; // the rest of a payload given up before
+            return null; // the rest of a discarded payload
         }
         if (partial.received != header.offset() || partial.payload.length != header.totalBytes()) {
             forget(key);

@@ -12,8 +12,8 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
- * The configuration of a member's ActorSystem: {@code reference.conf} of all libraries, {@code akkad-member.conf} over
- * it, the member's addresses on top. Nothing else: no system property and no stray file can change a member.
+ * The configuration of a member's ActorSystem: the libraries' {@code reference.conf}, overridden by {@code
+ * akkad-member.conf}, overridden by the member's addresses. System properties and other files are ignored.
  */
 public final class RemoteConfig {
     /** Name of every member's ActorSystem; part of every actor's address, so it is the same everywhere. */

@@ -1,13 +1,13 @@
 package dev.akkad.member.remote;
 
-/** What the owner of an ActorSystem must know of its remoting. Called on the system's threads: hand over and return. */
+/** Remoting events for the owner of an ActorSystem. Called on the system's threads: must not block. */
 public interface RemoteListener {
     /**
-     * This incarnation is shut out: quarantined by a peer, removed from the Akka Cluster, or in a cluster of its own.
-     * Only a new ActorSystem (with a new uid) at the same address comes back in. May be said more than once.
+     * This incarnation is excluded: quarantined by a peer, removed from the Akka Cluster, or in a separate one. Only a
+     * new ActorSystem, with a new uid, can rejoin. May be called more than once.
      */
     void rebuildNeeded(String reason);
 
-    /** This system no longer talks to that incarnation of a peer. The peer is told, and rebuilds: nothing to do. */
+    /** This system has quarantined an incarnation of a peer. Nothing to do here: the peer learns of it and rebuilds. */
     void peerQuarantined(String address);
 }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes of what this package sends, written straight into Artery's buffer.
+ * Serializes this package's messages directly into Artery's buffer. Sizes are in bytes:
  *
  * <pre>
  *   frame     version 1 │ cluster 8 │ from 8 │ to 8 │ stream 8 │ total 4 │ offset 4 │ n 2 │ address n │ data to the end
@@ -22,7 +22,7 @@ import java.util.List;
  *   roster    version 1 │ cluster 8 │ members 2 │ (n 2 │ member n: etcd's JSON) each
  * </pre>
  *
- * <p>Anything else is refused; Artery then logs and drops the message.
+ * <p>Anything else is rejected; Artery then logs and drops the message.
  */
 public final class RemoteSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
     static final int IDENTIFIER = 77_102;
@@ -36,7 +36,7 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
     private static final int FRAME_HEADER_BYTES = 1 + 4 * 8 + 2 * 4 + 2;
     private static final int PROBE_BYTES = 1 + 3 * 8 + 2;
 
-    @SuppressWarnings("unused") // the form in which Akka creates serializers by name
+    @SuppressWarnings("unused") // the constructor that Akka calls by reflection
     public RemoteSerializer(ExtendedActorSystem system) {}
 
     @Override

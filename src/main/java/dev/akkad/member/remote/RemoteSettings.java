@@ -7,16 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one member listens for its peers.
+ * The peer port of one member.
  *
  * @param advertise host and port of the advertised peer URL: what the others connect to, and the node's name in the
  *     Akka Cluster
- * @param bindHost host of the listen peer URL; a wildcard is fine
+ * @param bindHost host of the listen peer URL; may be a wildcard
  * @param bindPort port of the listen peer URL
- * @param tls between members, all of them; null = none
- * @param otherwise where to be instead when no member is heard at {@code advertise}; null = nowhere
- * @param greeted whom a member that joins speaks to first: they may know a former process at its address, and would
- *     send nothing to it
+ * @param tls for all connections between members; null = none
+ * @param otherwise the fallback address to advertise if no peer is heard at {@code advertise}; null = none
+ * @param greeted peers that a joining member contacts first, because they may have quarantined an earlier process at
+ *     its address
  */
 public record RemoteSettings(
         PeerAddress advertise,

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** An engine that tells of its first failure; Akka tells nobody why a handshake failed. */
+/** Delegates to an engine and reports its first failure, because Akka does not log why a handshake failed. */
 final class ReportingEngine extends SSLEngine {
     private final SSLEngine engine;
     private final Consumer<SSLException> failed;
@@ -20,7 +20,7 @@ final class ReportingEngine extends SSLEngine {
     private boolean hasBegun;
     private boolean hasFailed;
 
-    /** @param mayBegin asked once, when a handshake has come so far that it costs something; false: it fails there */
+    /** @param mayBegin called once, before the expensive part of the handshake; false fails the handshake */
     ReportingEngine(SSLEngine engine, Consumer<SSLException> failed, BooleanSupplier mayBegin) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;
@@ -53,7 +53,7 @@ final class ReportingEngine extends SSLEngine {
         } catch (SSLException e) {
             throw failure(e);
         }
-        // The first message of a handshake is there, whole, and its keys are what the task computes.
+        // The first handshake message is complete; the delegated task is the expensive key computation.
         if (!hasBegun && result.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_TASK) {
             hasBegun = true;
             if (!mayBegin.getAsBoolean()) {

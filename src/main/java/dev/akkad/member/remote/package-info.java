@@ -1,18 +1,21 @@
 /**
- * Members as nodes of an Akka Cluster, and the way their bytes take: Artery, resolved by address and well-known path.
+ * The network between members: Artery as the transport, and the Akka Cluster on top of it.
  *
  * <pre>
  *   send(to, lane, bytes) ─► frames ≤ 128 KiB ─► Artery ordinary stream ─► /system/akkad-peers       ─► receiver
  *                                              └► Artery large stream    ─► /system/akkad-peers-bulk ─► receiver
  * </pre>
  *
- * <p>Raft's membership is the authority; the Akka Cluster follows it, shows who is reachable, and nothing waits for it:
- * no remote death-watch, no receptionist, no downing. Only this package imports {@code akka.cluster} and
+ * <p>Start with {@link dev.akkad.member.remote.PeerTransport}, the contract, and {@link
+ * dev.akkad.member.remote.ArteryPeerTransport}. {@link dev.akkad.member.remote.RemoteConfig} configures the
+ * ActorSystem; {@link dev.akkad.member.remote.ClusterJoiner} maintains the cluster.
+ *
+ * <p>Raft's membership is authoritative. The Akka Cluster follows it and shows reachability, but nothing waits for it:
+ * no remote death-watch, no receptionist, no automatic downing. Only this package imports {@code akka.cluster} and
  * {@code akka.remote}.
  *
- * <p>Starting points: {@link dev.akkad.member.remote.RemoteConfig} for the ActorSystem's settings, {@link
- * dev.akkad.member.remote.ArteryPeerTransport} for bytes, {@link dev.akkad.member.remote.ClusterJoiner} for the
- * cluster.
+ * <p>Artery's compression of actor references is off. A frame that arrives before its inbox has started resolves to
+ * dead letters, and the compression table would keep that result for the path.
  */
 @NullMarked
 package dev.akkad.member.remote;

@@ -4,11 +4,11 @@ import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A watcher that catches up gets several revisions in one response, and none in parts (semantics 7.2). */
+/** Groups the revisions of a catching-up watcher into responses, never splitting a revision (semantics 7.2). */
 final class Batches {
     private Batches() {}
 
-    /** @param missed of one watcher, in order; a batch bears the last revision in it */
+    /** @param missed of one watcher, in order; each batch carries its last revision */
     static List<WatcherEvents> of(List<WatcherEvents> missed) {
         List<WatcherEvents> batches = new ArrayList<>();
         int from = 0;

@@ -4,11 +4,11 @@ import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyRange;
 
 /**
- * What a watcher wants to see.
+ * The events that a watcher asked for.
  *
  * @param noPut drop puts
  * @param noDelete drop deletes
- * @param prevKv with each event that is not a creation, the key as it was one revision before
+ * @param prevKv include the previous key-value with each event that is not a creation
  */
 public record EventSelection(KeyRange range, boolean noPut, boolean noDelete, boolean prevKv) {
     public boolean accepts(Event event) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Splits a response too large for one message (semantics 7.2): same header and id, every part but the last marked. */
+/** Splits an oversized response (semantics 7.2): same header and id, and all parts but the last marked as fragments. */
 final class Fragments {
     private Fragments() {}
 

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Where watchers read the revisions that are no longer, or not yet, told by the {@link WatchHub}.
+ * Reads revisions from the store for watchers that are behind the {@link WatchHub}.
  *
- * <p>Returns at once; the work is done on another thread than the one that applies entries, and {@code reply} is called
- * exactly once, on any thread. Nothing is skipped: a result with {@link Read#nextRevision} n holds every selected event
- * of the main revisions from {@link Request#fromRevision} to n − 1.
+ * <p>Returns at once. The work never runs on the applying thread, and {@code reply} is called exactly once, on any
+ * thread. Nothing is skipped: a result with {@link Read#nextRevision} n holds every selected event of the main
+ * revisions from {@link Request#fromRevision} to n − 1.
  */
 @FunctionalInterface
 public interface HistoryReader {
@@ -24,22 +24,21 @@ public interface HistoryReader {
      */
     record Request(EventSelection selection, long fromRevision, long toRevision, int revisionsMax, int bytesMax) {}
 
-    /** What was found. */
     sealed interface Result {}
 
     /**
-     * @param events in order of revision; a main revision is in it completely or not at all
-     * @param nextRevision where to go on: above fromRevision, at most toRevision. A reader may stop before it has
-     *     found anything, to bound its work
+     * @param events in revision order; a main revision is included completely or not at all
+     * @param nextRevision where to continue: above fromRevision, at most toRevision. To bound its work, a reader may
+     *     stop before it has found any event
      */
     record Read(List<WatchEvent> events, long nextRevision) implements Result {}
 
     /**
-     * fromRevision lies before the compacted revision. To be checked after reading as well as before, since a
-     * compaction may overtake the reading.
+     * fromRevision is below the compacted revision. Must be checked both before and after reading, because a compaction
+     * may overtake the read.
      */
     record Compacted(long compactRevision) implements Result {}
 
-    /** The store could not be read now, as while its owner restarts; the session asks again a little later. */
+    /** The store cannot be read now, for example while its owner restarts; the session retries shortly. */
     record Unavailable() implements Result {}
 }

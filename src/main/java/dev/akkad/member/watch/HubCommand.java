@@ -1,24 +1,24 @@
 package dev.akkad.member.watch;
 
 /**
- * What a session asks of the {@link WatchHub}. The hub's owner passes each to {@link WatchHub#handle}; a command meant
- * for an earlier hub is ignored there.
+ * A session's command to the {@link WatchHub}. The hub's owner passes each to {@link WatchHub#handle}, which ignores
+ * those meant for an earlier hub.
  */
 public sealed interface HubCommand {
     /** The hub it is meant for. */
     HubToken hub();
 
-    /** Who asks. */
+    /** The sender. */
     HubSubscriber session();
 
     /**
-     * Registers a watcher if nothing it must see is missed: answered by {@link HubReply.Joined} or {@link
-     * HubReply.Behind}.
+     * Registers a watcher if the hub can supply everything that it has missed. Answered by {@link HubReply.Joined} or
+     * {@link HubReply.Behind}.
      *
-     * @param ticket names this registration; never used twice by a session
-     * @param nextRevision first main revision wanted; may lie in the future
-     * @param resumed whether the watcher was already served up to there: recent revisions that are still in memory are
-     *     then given even if a compaction has passed them
+     * @param ticket identifies this registration; never reused by a session
+     * @param nextRevision first main revision wanted; may be in the future
+     * @param resumed whether the watcher has been served before; if so, it gets revisions that are still in memory even
+     *     if they are compacted, unless it wants previous values
      */
     record Join(
             HubToken hub,
@@ -29,12 +29,12 @@ public sealed interface HubCommand {
             boolean resumed)
             implements HubCommand {}
 
-    /** Forgets a registration; no reply, but what was told before may still be under way. */
+    /** Removes a registration. No reply; events sent earlier may still be in flight. */
     record Leave(HubToken hub, HubSubscriber session, long ticket) implements HubCommand {}
 
     /** Answered by {@link HubReply.RevisionRead}, after every event up to that revision. */
     record ReadRevision(HubToken hub, HubSubscriber session, long correlation) implements HubCommand {}
 
-    /** Forgets all registrations of the session; no reply. */
+    /** Removes all registrations of the session. No reply. */
     record Close(HubToken hub, HubSubscriber session) implements HubCommand {}
 }

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-/** The way to the actor that owns the {@link WatchHub}. Telling returns at once and keeps the order of one sender. */
+/** Sends to the actor that owns the {@link WatchHub}. Never blocks, and keeps the order of each sender. */
 @FunctionalInterface
 public interface HubPort {
     void tell(HubCommand command);

@@ -4,20 +4,20 @@ import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.List;
 
 /**
- * What the {@link WatchHub} tells a session, in order. When one with revision R arrives, every event up to R of every
- * watcher the session has registered was told before it or is in it.
+ * A message from the {@link WatchHub} to a session. Replies are ordered: every event up to revision R for the session's
+ * registered watchers is in the reply that carries R or in an earlier one.
  */
 public sealed interface HubReply extends SessionCommand {
-    /** Who speaks. */
+    /** The sender. */
     HubToken hub();
 
-    /** The store's revision R when it was told. */
+    /** The store's revision R when the reply was sent. */
     long revision();
 
     /**
      * The watcher is registered.
      *
-     * @param missed what happened between its next revision and R
+     * @param missed its events from its next revision up to R
      */
     record Joined(HubToken hub, long revision, long ticket, List<WatcherEvents> missed) implements HubReply {}
 
@@ -28,15 +28,15 @@ public sealed interface HubReply extends SessionCommand {
      */
     record Behind(HubToken hub, long revision, long ticket, long compactRevision) implements HubReply {}
 
-    /** The watcher is not registered any more: from R on it must read history, for that is too much at once. */
+    /** The watcher is unregistered, because its events are too large to send at once: it must read history from R. */
     record Overrun(HubToken hub, long revision, long ticket) implements HubReply {}
 
     record RevisionRead(HubToken hub, long revision, long correlation) implements HubReply {}
 
-    /** New revisions: by ascending revision, inside one revision in the order of the hub's index. */
+    /** New events, by ascending revision; within one revision, watchers are in the order of the hub's index. */
     record EventsPublished(HubToken hub, long revision, List<WatcherEvents> events) implements HubReply {}
 
-    /** Nothing more up to R. Told when history is compacted, so that quiet watchers know where they stand. */
+    /** No further events up to R. Sent at a compaction, so that idle watchers do not fall behind it. */
     record RevisionReached(HubToken hub, long revision) implements HubReply {}
 
     /** All events of one revision that one registered watcher wants, in order of sub-revision. */

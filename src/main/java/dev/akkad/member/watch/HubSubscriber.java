@@ -1,8 +1,8 @@
 package dev.akkad.member.watch;
 
 /**
- * A session as the hub knows it: the way back, in order. One object for the whole life of a stream, since the hub
- * tells sessions apart by it.
+ * The hub's ordered channel to one session. It must be the same object for the whole stream, because the hub identifies
+ * sessions by it.
  */
 @FunctionalInterface
 public interface HubSubscriber {

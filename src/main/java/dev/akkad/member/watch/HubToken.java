@@ -1,4 +1,4 @@
 package dev.akkad.member.watch;
 
-/** Identity of one {@link WatchHub}: equal only to itself, so that messages of a dead hub are told apart. */
+/** The identity of one {@link WatchHub}. Equal only to itself, so that messages of an earlier hub are recognized. */
 public final class HubToken {}

@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The responses of one stream that wait for credit, in the order in which they will be sent.
+ * The responses of one stream that wait for credit, in sending order.
  *
- * <p>Events are bounded: they are taken in only while there is {@link #room}. The response that is being sent stands in
- * {@code parts}, already split; it is owed from that moment, whatever happens to its watcher, so that nothing ever
- * comes between its parts.
+ * <p>Events are bounded: they are accepted only while there is {@link #room}. The response being sent is in {@code
+ * parts}, already fragmented. It is sent completely whatever happens to its watcher, so that nothing comes between its
+ * fragments.
  */
 final class Outbox {
     static final int EVENTS_MAX = 4096;
@@ -29,7 +29,7 @@ final class Outbox {
     /** @param watcher null = the whole stream */
     private record Progress(@Nullable Watcher watcher, long revision) implements Entry {}
 
-    /** @param firstRevision where the watcher must go on if this is lost */
+    /** @param firstRevision where the watcher must resume if this entry is dropped */
     private record Events(Watcher watcher, long headerRevision, long firstRevision, List<WatchEvent> events, long bytes)
             implements Entry {}
 
@@ -41,10 +41,10 @@ final class Outbox {
     private int queuedEvents;
     private long queuedBytes;
     private int queuedAnswers;
-    /** Of the newest response that waits, which watchers of the same key share. */
+    /** The events of the newest queued response. Watchers of one key share the list, so its bytes count once. */
     private List<WatchEvent> latest = List.of();
 
-    /** @param eventsMax after so many waiting events no more are taken in, normally {@link #EVENTS_MAX} */
+    /** @param eventsMax limit of queued events, normally {@link #EVENTS_MAX} */
     Outbox(int fragmentBytesMax, int eventsMax) {
         this.fragmentBytesMax = fragmentBytesMax;
         this.eventsMax = eventsMax;
@@ -65,8 +65,8 @@ final class Outbox {
     }
 
     /**
-     * Queues progress behind everything before it. It takes the place of one that nothing has followed; one that events
-     * have followed stays where it is, or a client that asks again before it is answered would never be.
+     * Queues a progress response at the tail. It replaces an earlier one only if no events follow that one; otherwise a
+     * client that keeps asking before it is answered would never get an answer.
      */
     void progress(@Nullable Watcher watcher, long revision) {
         Iterator<Entry> latest = entries.descendingIterator();
@@ -88,7 +88,7 @@ final class Outbox {
         queuedBytes += bytes;
     }
 
-    /** Events that may still be taken in; two for each of {@code watchers} at least, if they are small. */
+    /** How many more events fit. The limit is at least two for each of {@code watchers}, unless the bytes run out. */
     int room(int watchers) {
         return queuedBytes < BYTES_MAX ? Math.max(0, eventsMax(watchers) - queuedEvents) : 0;
     }
@@ -97,8 +97,8 @@ final class Outbox {
         return Math.max(eventsMax, 2 * watchers);
     }
 
-    /** Whether events should be fetched again: the client is reading and the better half is free. */
-    boolean isHungry(int watchers) {
+    /** Whether to fetch more events: the client is reading and the queue is at most half full. */
+    boolean wantsMore(int watchers) {
         return credit > 0 && queuedEvents <= eventsMax(watchers) / 2 && queuedBytes <= BYTES_MAX / 2;
     }
 
@@ -126,12 +126,12 @@ final class Outbox {
     }
 
     void sent() {
-        credit -= parts.remove().credit(); // the last may take more than there is
+        credit -= parts.remove().credit(); // may overdraw the credit
     }
 
     private void open(Events entry) {
         release(entry);
-        entry.watcher().heard = true;
+        entry.watcher().hadEvents = true;
         WatchResponse whole = Responses.events(entry.watcher().id, entry.headerRevision(), entry.events());
         if (entry.watcher().fragment) {
             Fragments.split(whole, fragmentBytesMax, parts::add);
@@ -140,7 +140,11 @@ final class Outbox {
         }
     }
 
-    /** Drops what waits for a cancelled watcher. @return whether there were events */
+    /**
+     * Drops the entries of a cancelled watcher.
+     *
+     * @return whether there were events among them
+     */
     boolean drop(Watcher watcher) {
         int before = queuedEvents;
         drop(events -> events.watcher() == watcher);
@@ -149,22 +153,22 @@ final class Outbox {
     }
 
     /**
-     * Drops all waiting events and sets their watchers back to where they must go on.
+     * Drops all queued events and rewinds their watchers to where they must resume.
      *
-     * @return the watchers set back
+     * @return the rewound watchers
      */
     Set<Watcher> dropEvents() {
-        Set<Watcher> setBack = new LinkedHashSet<>();
+        Set<Watcher> rewound = new LinkedHashSet<>();
         drop(events -> {
-            if (setBack.add(events.watcher())) {
+            if (rewound.add(events.watcher())) {
                 events.watcher().nextRevision = events.firstRevision();
             }
             return true;
         });
-        return setBack;
+        return rewound;
     }
 
-    /** Progress behind a dropped event would promise too much: it goes too, and the client asks again. */
+    /** Also drops progress responses behind a dropped event, which would claim too much. The client asks again. */
     private void drop(Predicate<Events> dropped) {
         boolean any = false;
         for (Iterator<Entry> each = entries.iterator(); each.hasNext(); ) {
@@ -183,7 +187,7 @@ final class Outbox {
         queuedEvents -= entry.events().size();
         queuedBytes -= entry.bytes();
         if (entry.events() == latest) {
-            latest = List.of(); // a quiet stream would keep what it has sent for as long as it is open
+            latest = List.of(); // or an idle stream would retain its last events
         }
     }
 }

@@ -10,16 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest revisions, without a gap, bounded in number and bytes; the former values that watchers have asked for
- * count as well.
+ * The newest revisions, without gaps, bounded in number and bytes. Previous values that watchers asked for count
+ * towards the bytes.
  *
- * <p>Without them a watcher that catches up under steady writes would never arrive: each time it has read up to the
- * current revision there is a newer one.
+ * <p>Without this buffer a watcher could never catch up under steady writes: each time it had read up to the current
+ * revision, there would be a newer one.
  */
 final class RecentRevisions {
     static final int REVISIONS_MAX = 4096;
     static final long BYTES_MAX = 8L << 20;
-    /** So many times more revisions are kept while joins wait, within the same bytes. */
+    /** Factor by which more revisions are kept while joins are queued, within the same byte limit. */
     private static final int STRETCH = 4;
 
     private static final class Recent {
@@ -53,12 +53,12 @@ final class RecentRevisions {
         return bytes;
     }
 
-    /** Events that {@link #select} has looked at so far. */
+    /** The number of events that {@link #select} has scanned so far. */
     long scanned() {
         return scanned;
     }
 
-    /** Writes go on while joins wait; what those have missed costs far more to read from the store. */
+    /** Keeps more revisions while joins are queued: writes continue, and reading them from the store costs far more. */
     void stretch(boolean joinsWait) {
         isStretched = joinsWait;
     }
@@ -98,17 +98,17 @@ final class RecentRevisions {
         }
     }
 
-    /** Whether every revision from {@code revision} to the newest is here; there must be one. */
+    /** Whether every revision from {@code revision} to the newest is here; false if the buffer is empty. */
     boolean reachBackTo(long revision) {
         Recent oldest = revisions.peekFirst();
         return oldest != null && oldest.revision <= revision;
     }
 
     /**
-     * What one watcher wants of the revisions from {@code fromRevision} on, which are here. Costs what these are, not
-     * what is kept.
+     * One watcher's events from {@code fromRevision} on, which must be in the buffer. The cost depends on the revisions
+     * missed, not on the buffer's size.
      *
-     * @return null when that is more than may be told at once
+     * @return null if they are too large to send at once
      */
     @Nullable
     List<WatcherEvents> select(long ticket, EventSelection selection, long fromRevision) {
@@ -122,22 +122,22 @@ final class RecentRevisions {
             scanned += recent.events.size();
         }
         List<WatcherEvents> selected = new ArrayList<>();
-        long told = 0;
+        long selectedBytes = 0;
         for (Recent recent : missed) {
             List<WatchEvent> events = List.of();
             for (SharedEvent event : recent.events) {
                 if (selection.accepts(event.event())) {
                     events = join(events, event.asList(selection.prevKv()));
-                    told += event.bytes();
+                    selectedBytes += event.bytes();
                 }
-                if (told > bytesMax) {
+                if (selectedBytes > bytesMax) {
                     break;
                 }
             }
             if (selection.prevKv()) {
                 weigh(recent);
             }
-            if (told > bytesMax) {
+            if (selectedBytes > bytesMax) {
                 trim();
                 return null;
             }
@@ -149,7 +149,7 @@ final class RecentRevisions {
         return selected;
     }
 
-    /** {@code one} itself when it is the first, which is nearly always and keeps it shared. */
+    /** Concatenates. Returns {@code one} itself if {@code before} is empty, the usual case, so that it stays shared. */
     static List<WatchEvent> join(List<WatchEvent> before, List<WatchEvent> one) {
         if (before.isEmpty()) {
             return one;

@@ -5,9 +5,9 @@ import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import java.util.List;
 
-/** Bytes that watch responses take on the wire, in protobuf's encoding: all small fields have one-byte tags. */
+/** The size of watch responses in protobuf's encoding, computed without encoding them. All tags are one byte. */
 final class ResponseSize {
-    /** At most what header, watch id and flags need. */
+    /** Upper bound for header, watch id and flags. */
     static final int FRAME_BYTES = 64;
 
     private ResponseSize() {}

@@ -4,9 +4,9 @@ import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.List;
 
-/** The forms a response takes (semantics 7). */
+/** Factories for each kind of watch response (semantics 7). */
 final class Responses {
-    /** The id that names no watcher. */
+    /** The id of a response that belongs to no watcher. */
     static final long NO_WATCH_ID = -1;
 
     private Responses() {}

@@ -3,9 +3,9 @@ package dev.akkad.member.watch;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchStream;
 
-/** Everything that reaches a {@link WatchSession}: its client's requests, the hub's words, history and timers. */
+/** Messages to a {@link WatchSession}: client requests, hub replies, history results and timers. */
 public sealed interface SessionCommand permits SessionCommand.Local, HubReply, HubStarted {
-    /** All but what the hub's side tells. */
+    /** All messages that do not come from the hub. */
     sealed interface Local extends SessionCommand {}
 
     record Create(WatchStream.Create create, WatchPermit permit) implements Local {
@@ -20,7 +20,7 @@ public sealed interface SessionCommand permits SessionCommand.Local, HubReply, H
         INSTANCE
     }
 
-    /** Rights changed: whoever may not watch any more is told so, even if there is nothing else to tell. */
+    /** Permissions changed: cancel the watches that are no longer allowed, including idle ones. */
     enum Recheck implements Local {
         INSTANCE
     }
@@ -31,10 +31,10 @@ public sealed interface SessionCommand permits SessionCommand.Local, HubReply, H
         INSTANCE
     }
 
-    /** Ends the stream with an error, as when it requires a leader and there is none. */
+    /** Fails the stream, for example when it requires a leader and there is none. */
     record Fail(EtcdError error) implements Local {}
 
-    /** Kills the actor between two messages, as a fault would; its supervisor starts it again. For fault injection. */
+    /** Fault injection: kills the actor between two messages. Its supervisor restarts it. */
     record Crash(String reason) implements Local {}
 
     enum ProgressDue implements Local {

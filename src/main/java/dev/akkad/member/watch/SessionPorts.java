@@ -3,12 +3,12 @@ package dev.akkad.member.watch;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 
-/** What {@link SessionState} does to the world. None of it may call back into the state. */
+/** The side effects of {@link SessionState}. None may call back into the state. */
 interface SessionPorts {
     /** Hands a response to the client port. */
     void send(WatchResponse response);
 
-    /** The last call of a stream that ends for another reason than its client. */
+    /** Fails the stream. The last call, unless the client itself closed the stream. */
     void fail(EtcdError error);
 
     void tell(HubPort hub, HubCommand command);
@@ -19,6 +19,6 @@ interface SessionPorts {
     /** Asks for one {@link SessionCommand.RetryDue} a little later. */
     void retryLater();
 
-    /** How many more, or fewer, watchers there are, watchers that catch up, and events that wait for the client. */
+    /** Reports changes in the numbers of watchers, catching-up watchers and queued events. */
     default void changed(int watchers, int slowWatchers, int pendingEvents) {}
 }

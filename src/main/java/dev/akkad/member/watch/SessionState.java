@@ -25,19 +25,19 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything one watch stream knows and decides (semantics 7). No thread, clock or actor: commands come in through
- * {@link #handle}, effects go out through {@link SessionPorts}.
+ * The state and logic of one watch stream (semantics 7). No thread, clock or actor: commands come in through {@link
+ * #handle}, and effects go out through {@link SessionPorts}. {@link #accept} decides when a slow watcher leaves the
+ * hub, and {@link #settle} what it is sent next.
  *
- * <p><b>Where a watcher stands.</b> {@link Watcher#nextRevision} is the first revision that is neither sent nor waiting
- * in the {@link Outbox}. A synced watcher to which nothing was told stands behind {@code hubRevision}, because the hub
- * tells a revision only after everything up to it.
+ * <p><b>A watcher's position.</b> {@link Watcher#nextRevision} is the first revision that is neither sent nor queued in
+ * the {@link Outbox}. A synced watcher without events is up to date to {@code hubRevision}, because the hub reports a
+ * revision only after all events up to it.
  *
- * <p><b>When the actor dies.</b> This object outlives it, and the mailbox does too. If it was killed between two
- * commands, by {@link SessionCommand.Crash}, nothing is lost: the next incarnation calls {@link #restarted}, which
- * drops what only waited to be sent and reads it again from the store. A response counts as sent when {@link
- * SessionPorts#send} returned. If the actor died of anything else, nobody can say whether a command was carried out, in
- * part or not at all; then the stream ends with an error, and its client resumes at the revision it has seen, rather
- * than being given an event twice or never.
+ * <p><b>Actor failure.</b> This object and the mailbox outlive the actor. If {@link SessionCommand.Crash} killed it
+ * between two commands, nothing is lost: the next incarnation calls {@link #restarted}, which drops the queued events
+ * and reads them again. A response counts as sent once {@link SessionPorts#send} has returned. After any other failure
+ * a command may be half done, so the stream fails and the client resumes from its last revision. That avoids duplicate
+ * or missing events.
  */
 final class SessionState {
     enum Next {
@@ -48,7 +48,7 @@ final class SessionState {
     static final int READS_MAX = 4;
     static final int HISTORY_REVISIONS_MAX = 1000;
     static final int HISTORY_BYTES_MAX = 512 * 1024;
-    /** Unsent answers to requests after which a client is taken to have no intention of reading any. */
+    /** With more unsent responses to requests than this, the client is not reading, and the stream fails. */
     static final int ANSWERS_MAX = 100_000;
 
     static final String RANGE_EMPTY = "mvcc: watcher range is empty";
@@ -86,11 +86,11 @@ final class SessionState {
     private final Set<Watcher> lagging = new LinkedHashSet<>();
     /** Tickets that the hub has not answered. */
     private final Set<Long> joins = new HashSet<>();
-    /** Requests to be answered in order with the hub's revision; the first {@code asksUnderWay} wait for a reply. */
+    /** Callbacks that need the hub's revision, in request order. The first {@code asksUnderWay} await a reply. */
     private final Deque<LongConsumer> asks = new ArrayDeque<>();
 
     private int asksUnderWay;
-    /** The latest cancel, and how far its watcher had been told everything; see {@link #progress}. */
+    /** The latest cancel, and the revision up to which its watcher had all events; see {@link #progress}. */
     private long cancelNumber;
 
     private long cancelRevision;
@@ -104,11 +104,11 @@ final class SessionState {
     private long hubRevision;
     private boolean killed;
     private boolean ended;
-    /** What was last told to {@link SessionPorts#changed}. */
-    private int toldWatchers;
+    /** The totals last reported through {@link SessionPorts#changed}. */
+    private int reportedWatchers;
 
-    private int toldSlow;
-    private int toldEvents;
+    private int reportedSlow;
+    private int reportedEvents;
 
     SessionState(HubSubscriber self, Outbox outbox, SessionPorts ports) {
         this.self = self;
@@ -126,7 +126,7 @@ final class SessionState {
         return ended ? Next.STOP : next;
     }
 
-    /** A new incarnation took over; see above. */
+    /** Called by a new incarnation of the actor; see the class comment. */
     Next restarted(SessionPorts newPorts) {
         ports = newPorts;
         if (!killed) {
@@ -144,7 +144,7 @@ final class SessionState {
         return ended ? Next.STOP : Next.GO_ON;
     }
 
-    /** The actor stops for good. */
+    /** The actor has stopped permanently. */
     void stopped() {
         if (!ended) {
             end(EtcdError.STOPPED);
@@ -156,11 +156,11 @@ final class SessionState {
         int watching = ended ? 0 : watchers.size();
         int slow = ended ? 0 : lagging.size() + reads.size();
         int events = ended ? 0 : outbox.queuedEvents();
-        if (watching != toldWatchers || slow != toldSlow || events != toldEvents) {
-            ports.changed(watching - toldWatchers, slow - toldSlow, events - toldEvents);
-            toldWatchers = watching;
-            toldSlow = slow;
-            toldEvents = events;
+        if (watching != reportedWatchers || slow != reportedSlow || events != reportedEvents) {
+            ports.changed(watching - reportedWatchers, slow - reportedSlow, events - reportedEvents);
+            reportedWatchers = watching;
+            reportedSlow = slow;
+            reportedEvents = events;
         }
     }
 
@@ -201,7 +201,7 @@ final class SessionState {
         watcher.nextRevision = watcher.startRevision == 0 ? revision + 1 : resumed(watcher.startRevision);
         if (!watcher.gone) {
             join(watcher);
-            isRevoked(watcher); // rights may have changed since it was asked for
+            isRevoked(watcher); // permissions may have changed since the request
         }
     }
 
@@ -219,8 +219,8 @@ final class SessionState {
         }
         boolean wasSynced = isSynced(watcher, hubRevision);
         forget(watcher);
-        long told = outbox.drop(watcher) || !wasSynced ? 0 : hubRevision;
-        cancelRevision = progressAsked == 0 ? told : Math.min(cancelRevision, told);
+        long delivered = outbox.drop(watcher) || !wasSynced ? 0 : hubRevision;
+        cancelRevision = progressAsked == 0 ? delivered : Math.min(cancelRevision, delivered);
         cancelNumber = ++numbers;
         return confirmCancel(watcher.id);
     }
@@ -234,7 +234,7 @@ final class SessionState {
         return Next.GO_ON;
     }
 
-    /** Ends a watch whose client may not have it any more; what still waits for it is not sent. */
+    /** Cancels a watch that is no longer permitted and drops its queued events; returns whether it did. */
     private boolean isRevoked(Watcher watcher) {
         String refusal = watcher.mode == Watcher.Mode.CREATING ? null : watcher.permit.refusal();
         if (refusal == null) {
@@ -255,32 +255,32 @@ final class SessionState {
         return ask(revision -> progress(number, revision));
     }
 
-    /** About the watchers that were there when it was asked for, one that was cancelled since included. */
+    /** Answers a progress request for the watchers that existed when it was made, including any cancelled since. */
     private void progress(long number, long revision) {
         progressAsked--;
-        boolean isCancelled = number < cancelNumber; // the client has not read that yet
-        long told = isCancelled ? Math.min(revision, cancelRevision) : revision;
+        boolean isCancelled = number < cancelNumber; // the client reads the cancellation after this response
+        long delivered = isCancelled ? Math.min(revision, cancelRevision) : revision;
         List<Watcher> concerned = watchers.values().stream()
                 .filter(watcher -> watcher.number < number || Defect.PROGRESS_AWAITS_NEW_WATCH.isOn())
                 .toList();
-        boolean synced = concerned.stream().allMatch(watcher -> isSynced(watcher, told));
-        if (synced && told > 0 && (isCancelled || !concerned.isEmpty())) {
-            outbox.progress(null, told);
+        boolean synced = concerned.stream().allMatch(watcher -> isSynced(watcher, delivered));
+        if (synced && delivered > 0 && (isCancelled || !concerned.isEmpty())) {
+            outbox.progress(null, delivered);
         }
     }
 
     private Next onProgressDue(SessionCommand.ProgressDue command) {
         List<Watcher> due = new ArrayList<>();
         for (Watcher watcher : watchers.values()) {
-            if (watcher.progressNotify && !watcher.heard) {
+            if (watcher.progressNotify && !watcher.hadEvents) {
                 due.add(watcher);
             }
-            watcher.heard = false;
+            watcher.hadEvents = false;
         }
-        return due.isEmpty() ? Next.GO_ON : ask(revision -> notice(due, revision));
+        return due.isEmpty() ? Next.GO_ON : ask(revision -> notifyProgress(due, revision));
     }
 
-    private void notice(List<Watcher> due, long revision) {
+    private void notifyProgress(List<Watcher> due, long revision) {
         for (Watcher watcher : due) {
             if (!watcher.gone && isSynced(watcher, revision)) {
                 outbox.progress(watcher, revision);
@@ -288,7 +288,7 @@ final class SessionState {
         }
     }
 
-    /** Whether everything up to {@code revision} was told, and the watcher was not already promised more. */
+    /** Whether the watcher has all events up to {@code revision} and is not already past it. */
     private static boolean isSynced(Watcher watcher, long revision) {
         if (Defect.PROGRESS_TOO_EARLY.isOn()) {
             return watcher.mode != Watcher.Mode.CREATING && revision >= watcher.startRevision;
@@ -318,7 +318,7 @@ final class SessionState {
         throw new IllegalStateException(command.reason());
     }
 
-    // The hub's words.
+    // The hub's replies.
 
     private Next onHubStarted(HubStarted started) {
         if (hub != null && hub.token() == started.token()) {
@@ -337,7 +337,7 @@ final class SessionState {
         reads.clear();
         for (Watcher watcher : watchers.values()) {
             watcher.ticket = 0;
-            watcher.historyEnd = 0; // the new hub may stand behind the old one
+            watcher.historyEnd = 0; // the new hub may be behind the old one
             if (watcher.mode == Watcher.Mode.SYNCED || watcher.mode == Watcher.Mode.JOINING) {
                 join(watcher);
             } else if (watcher.mode != Watcher.Mode.CREATING) {
@@ -418,16 +418,16 @@ final class SessionState {
         return hub != null && hub.token() == reply.hub();
     }
 
-    /** Takes whole revisions in, or leaves the hub there when the client does not keep up. */
-    private void accept(WatcherEvents told) {
-        Watcher watcher = byTicket.get(told.ticket());
+    /** Queues whole revisions. If the outbox is full, the watcher leaves the hub and catches up later. */
+    private void accept(WatcherEvents delivered) {
+        Watcher watcher = byTicket.get(delivered.ticket());
         if (watcher == null || isRevoked(watcher)) {
             return;
         }
-        long first = told.events().get(0).event().revision().main();
+        long first = delivered.events().get(0).event().revision().main();
         if (outbox.room(watchers.size()) > 0) {
-            outbox.events(watcher, told.revision(), first, told.events());
-            watcher.nextRevision = told.revision() + 1;
+            outbox.events(watcher, delivered.revision(), first, delivered.events());
+            watcher.nextRevision = delivered.revision() + 1;
         } else {
             watcher.nextRevision = first;
             leaveHub(watcher);
@@ -443,7 +443,7 @@ final class SessionState {
             return Next.GO_ON;
         }
         if (command.result() instanceof HistoryReader.Read read) {
-            took(watcher, read);
+            queueHistory(watcher, read);
         } else if (command.result() instanceof HistoryReader.Compacted compacted) {
             compacted(watcher, compacted.compactRevision());
         } else {
@@ -453,7 +453,7 @@ final class SessionState {
         return Next.GO_ON;
     }
 
-    private void took(Watcher watcher, HistoryReader.Read read) {
+    private void queueHistory(Watcher watcher, HistoryReader.Read read) {
         Checks.check(
                 read.nextRevision() > watcher.nextRevision && read.nextRevision() <= watcher.historyEnd,
                 "%s read to %s (expected: at most %s)",
@@ -487,7 +487,7 @@ final class SessionState {
 
     // After every command.
 
-    /** Sends what may be sent, then fetches what there is room for. */
+    /** Sends what the credit allows, then lets lagging watchers read history or rejoin while the outbox has room. */
     private void settle() {
         for (WatchResponse response = outbox.next(); response != null && !ended; response = outbox.next()) {
             ports.send(response);
@@ -495,7 +495,7 @@ final class SessionState {
         }
         while (!ended
                 && !lagging.isEmpty()
-                && outbox.isHungry(watchers.size())
+                && outbox.wantsMore(watchers.size())
                 && reads.size() < READS_MAX
                 && joins.size() < outbox.room(watchers.size())) {
             Watcher watcher = lagging.iterator().next();
@@ -560,7 +560,7 @@ final class SessionState {
         leaveHub(watcher);
     }
 
-    /** Has {@code answer} called with the hub's revision, after every answer asked for before. */
+    /** Calls {@code answer} with the hub's revision, after all callbacks requested earlier. */
     private Next ask(LongConsumer answer) {
         asks.add(answer);
         if (asksUnderWay == 0) {

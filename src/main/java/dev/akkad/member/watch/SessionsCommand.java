@@ -15,17 +15,17 @@ public sealed interface SessionsCommand
     /** See {@link WatchStreamHandle#open}. */
     record Open(WatchStreamHandle handle, WatchListener listener) implements SessionsCommand {}
 
-    /** Ends every stream with an error, as when the member is removed. */
+    /** Fails every stream, for example when the ActorSystem is replaced. */
     record EndAll(EtcdError error) implements SessionsCommand {}
 
-    /** Rights changed: every session looks at its watches again. */
+    /** Permissions changed: every session rechecks its watches. */
     enum Recheck implements SessionsCommand {
         INSTANCE
     }
 
-    /** Kills the actor, as a fault would; its supervisor starts it again. For fault injection. */
+    /** Fault injection: kills this actor. Its supervisor restarts it. */
     record Crash(String reason) implements SessionsCommand {}
 
-    /** Kills every session, as a fault would; each is started again and resumes. For fault injection. */
+    /** Fault injection: kills every session. Each restarts and resumes. */
     record CrashSessions(String reason) implements SessionsCommand {}
 }

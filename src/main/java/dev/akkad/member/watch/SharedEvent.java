@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One event as all its watchers share it; the version before is looked up at most once, and only if one wants it. */
+/** One event, shared by all its watchers. The previous value is looked up at most once, and only on demand. */
 final class SharedEvent {
     private final Event event;
     private final Function<Event, @Nullable KeyValue> prevKvs;
@@ -24,13 +24,13 @@ final class SharedEvent {
         return event;
     }
 
-    /** What it keeps in memory, the version before as soon as somebody wanted it. */
+    /** The memory that it retains, including the previous value once that is loaded. */
     long bytes() {
         KeyValue prevKv = withPrevKv == null ? null : withPrevKv.get(0).prevKv();
         return ResponseSize.ofKeyValue(event.kv()) + (prevKv == null ? 0 : ResponseSize.ofKeyValue(prevKv));
     }
 
-    /** The event alone in a list, the same list for everyone. */
+    /** The event as a singleton list, the same instance for all watchers. */
     List<WatchEvent> asList(boolean prevKv) {
         if (!prevKv || event.isCreate()) {
             return plain;

@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to {@link WatchSessions}. What is asked of it is kept outside of the actor: one that dies leaves what it had
- * not begun to its next life, or to the actor of the next actor system, for a client waits for each stream, and a
- * session that missed a hub would wait for ever.
+ * The command queue of {@link WatchSessions}. It is kept outside the actor, so that unprocessed commands pass to the
+ * next incarnation or the next ActorSystem: a client waits for each stream, and a session that missed a {@link
+ * HubStarted} would wait forever.
  */
 public final class WatchCommandQueue {
     private final Queue<SessionsCommand> work = new ConcurrentLinkedQueue<>();
@@ -26,7 +26,7 @@ public final class WatchCommandQueue {
         return work;
     }
 
-    /** From now on this one takes the work, and first what has been left. */
+    /** Makes {@code next} the consumer, beginning with the commands already queued. */
     void servedBy(ActorRef<WatchSessions.Next> next) {
         actor = next;
         next.tell(WatchSessions.Next.INSTANCE);

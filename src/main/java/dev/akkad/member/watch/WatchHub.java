@@ -20,17 +20,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers that are up to date, and what is told to their sessions.
+ * Holds the synced watchers and sends new events to their sessions.
  *
- * <p>A plain object of the actor that applies entries: {@link #publish} once for every new main revision, {@link
- * #flush} once a batch, {@link #compacted} at every compaction, {@link #handle} for every {@link HubCommand}. When the
- * state it stands on is replaced (restart, installed snapshot), build a new one and tell {@link WatchSessions} {@link
- * HubStarted}.
+ * <p>A plain object owned by the actor that applies entries. The owner calls {@link #publish} for every new main
+ * revision, {@link #flush} once per batch, {@link #compacted} at every compaction and {@link #handle} for every {@link
+ * HubCommand}. When the machine is replaced (restart, installed snapshot), it creates a new hub and sends {@link
+ * HubStarted} to {@link WatchSessions}.
  *
- * <p>A join that has missed many events waits, and its session's later commands wait behind it. The owner works them
- * off by {@link #takeTurn}, a bounded amount at a time, and applies entries in between.
+ * <p>A join that has missed many events is queued, with its session's later commands behind it. The owner processes
+ * them in bounded steps with {@link #takeTurn}, and applies entries in between.
  *
- * <p>Invariant: before a session is told revision R, it was told every event up to R of its registered watchers.
+ * <p>Invariant: a session receives revision R only after every event up to R of its registered watchers.
  */
 public final class WatchHub {
     private static final Dispatch<WatchHub, HubCommand, Optional<HubReply>> HANDLE =
@@ -41,20 +41,20 @@ public final class WatchHub {
                     .on(HubCommand.Close.class, WatchHub::onClose)
                     .build();
 
-    /** Former values that may be told in one flush; what comes after them is read from history. */
+    /** Limit for the previous values sent in one flush. Watchers that need more read them from history. */
     static final long FORMER_BYTES_MAX = 8L << 20;
 
-    /** A join that has missed no more events is carried out at once. */
+    /** A join that has missed at most this many events is processed at once. */
     static final int IMMEDIATE_EVENTS_MAX = 16;
 
-    /** A turn ends with the command that brings it to so many scanned events. */
+    /** A turn ends after the command that reaches this many scanned events. */
     static final int TURN_EVENTS = 4096;
 
-    /** A session with at least one registered watcher, and what it is to be told next. */
+    /** A session with at least one registered watcher, and its events since the last flush. */
     private static final class Session {
         final HubSubscriber subscriber;
         final Map<Long, Registration> registrations = new HashMap<>();
-        List<WatcherEvents> untold = new ArrayList<>();
+        List<WatcherEvents> unflushed = new ArrayList<>();
 
         Session(HubSubscriber subscriber) {
             this.subscriber = subscriber;
@@ -68,7 +68,7 @@ public final class WatchHub {
         final long fromRevision;
         /** Events of the revision being published. */
         List<WatchEvent> matched = List.of();
-        /** Whether that is too much to be told at once. */
+        /** Whether they are too large to send at once. */
         boolean overrun;
 
         Registration(Session session, long ticket, EventSelection selection, long fromRevision) {
@@ -86,26 +86,26 @@ public final class WatchHub {
     private final RecentRevisions recent;
     private final long formerBytesMax;
     private final List<Registration> matched = new ArrayList<>();
-    private final List<Session> untold = new ArrayList<>();
-    /** Commands that wait, by session; the sessions take turns. */
+    private final List<Session> unflushed = new ArrayList<>();
+    /** Queued commands by session; sessions are served round-robin. */
     private final Map<HubSubscriber, Queue<HubCommand>> waiting = new LinkedHashMap<>();
 
     private long currentRevision;
     private long compactRevision;
-    /** Of the former values that were looked up since the last {@link #flush}. */
+    /** The size of the previous values looked up since the last {@link #flush}. */
     private long formerBytes;
 
     /**
-     * @param currentRevision the store's revision now; {@link #publish} goes on from there
+     * @param currentRevision the store's revision; {@link #publish} continues from it
      * @param compactRevision −1 = never compacted
-     * @param prevKvs the key of an event as it was at the event's main revision − 1; null when it did not exist or is
-     *     compacted. Called on the owner's thread, at most once an event, only when a watcher wants it
+     * @param prevKvs looks up an event's key at the event's main revision − 1; null if it did not exist or is
+     *     compacted. Called on the owner's thread, at most once per event, and only on demand
      */
     public WatchHub(long currentRevision, long compactRevision, Function<Event, @Nullable KeyValue> prevKvs) {
         this(currentRevision, compactRevision, prevKvs, new RecentRevisions(), FORMER_BYTES_MAX);
     }
 
-    /** @param formerBytesMax of former values that one flush may tell */
+    /** @param formerBytesMax limit for the previous values sent in one flush */
     WatchHub(
             long currentRevision,
             long compactRevision,
@@ -119,7 +119,7 @@ public final class WatchHub {
         this.prevKvs = prevKvs;
     }
 
-    /** To be told in {@link HubStarted}. */
+    /** The token for {@link HubStarted}. */
     public HubToken token() {
         return token;
     }
@@ -128,7 +128,7 @@ public final class WatchHub {
         return watchers.size();
     }
 
-    /** A new main revision, its events in order of sub-revision; sessions hear of it at the next {@link #flush}. */
+    /** Adds a main revision, its events in sub-revision order. Sessions receive them at the next {@link #flush}. */
     public void publish(long revision, List<Event> events) {
         Checks.check(revision == currentRevision + 1, "revision %s after %s", revision, currentRevision);
         currentRevision = revision;
@@ -145,22 +145,22 @@ public final class WatchHub {
                 continue;
             }
             Session session = registration.session;
-            if (session.untold.isEmpty()) {
-                untold.add(session);
+            if (session.unflushed.isEmpty()) {
+                unflushed.add(session);
             }
-            session.untold.add(new WatcherEvents(registration.ticket, revision, registration.matched));
+            session.unflushed.add(new WatcherEvents(registration.ticket, revision, registration.matched));
             registration.matched = List.of();
         }
-        leaveBehind();
+        unregisterOverrun();
         matched.clear();
         recent.add(revision, shared);
     }
 
     /**
-     * One small entry may delete a thousand large values, and a watcher may want them all. What is too much at once it
-     * reads from history, piece by piece, as its client takes it.
+     * Unregisters overrun watchers. One small entry may delete a thousand large values, and a {@code prev_kv} watcher
+     * wants them all; it reads them from history instead, at its client's pace.
      */
-    private void leaveBehind() {
+    private void unregisterOverrun() {
         for (Registration registration : matched) {
             if (registration.overrun) {
                 Session session = registration.session;
@@ -171,24 +171,24 @@ public final class WatchHub {
         }
     }
 
-    /** Tells each session concerned one message with everything published since the last flush. */
+    /** Sends each affected session one message with everything published since the last flush. */
     public void flush() {
-        untold.forEach(this::flush);
-        untold.clear();
+        unflushed.forEach(this::flush);
+        unflushed.clear();
         formerBytes = 0;
     }
 
     private void flush(Session session) {
-        List<WatcherEvents> events = session.untold;
+        List<WatcherEvents> events = session.unflushed;
         if (!events.isEmpty()) {
-            session.untold = new ArrayList<>();
+            session.unflushed = new ArrayList<>();
             session.subscriber.tell(new HubReply.EventsPublished(token, currentRevision, events));
         }
     }
 
     /**
-     * History before {@code revision} is gone. Every session learns how far it has come, so that none whose watchers
-     * were merely quiet finds itself behind the compaction when it must join again.
+     * History before {@code revision} is compacted. Sends every session the current revision, so that an idle watcher
+     * is not behind the compaction when it has to rejoin.
      */
     public void compacted(long revision) {
         compactRevision = Math.max(compactRevision, revision);
@@ -199,9 +199,9 @@ public final class WatchHub {
     }
 
     /**
-     * Carries out or queues a command, unless it was meant for an earlier hub.
+     * Processes or queues a command, unless it was meant for an earlier hub.
      *
-     * @return whether it is the first to wait: then the owner must schedule {@link #takeTurn}
+     * @return whether it is the first in the queue; if so, the owner must schedule {@link #takeTurn}
      */
     public boolean handle(HubCommand command) {
         if (command.hub() != token) {
@@ -222,7 +222,11 @@ public final class WatchHub {
         return isFirst;
     }
 
-    /** Carries out some of the commands that wait. @return whether another turn must be scheduled */
+    /**
+     * Processes some of the queued commands.
+     *
+     * @return whether another turn must be scheduled
+     */
     public boolean takeTurn() {
         long end = recent.scanned() + TURN_EVENTS;
         while (!waiting.isEmpty() && recent.scanned() < end) {
@@ -239,7 +243,7 @@ public final class WatchHub {
         return !waiting.isEmpty();
     }
 
-    /** Carries out all commands that wait. */
+    /** Processes all queued commands. */
     public void finishJoins() {
         while (!waiting.isEmpty()) {
             takeTurn();
@@ -278,10 +282,10 @@ public final class WatchHub {
 
     private Optional<HubReply> onJoin(HubCommand.Join join) {
         boolean missed = join.nextRevision() <= currentRevision;
-        boolean isTold = !missed || !isCompacted(join) && recent.reachBackTo(join.nextRevision());
+        boolean isServable = !missed || !isCompacted(join) && recent.reachBackTo(join.nextRevision());
         List<WatcherEvents> events =
-                missed && isTold ? recent.select(join.ticket(), join.selection(), join.nextRevision()) : List.of();
-        if (!isTold || events == null) {
+                missed && isServable ? recent.select(join.ticket(), join.selection(), join.nextRevision()) : List.of();
+        if (!isServable || events == null) {
             return Optional.of(new HubReply.Behind(token, currentRevision, join.ticket(), compactRevision));
         }
         Session session = sessions.computeIfAbsent(join.session(), Session::new);
@@ -295,8 +299,9 @@ public final class WatchHub {
     }
 
     /**
-     * At the compacted revision itself only what was before is gone, though memory may still hold it. To a watcher that
-     * was served before, memory tells what it has, unless it wants former values too.
+     * Whether a compaction rules out serving this join from memory. A resumed watcher may still get compacted revisions
+     * from memory, unless it wants previous values. At the compacted revision itself only the previous values are gone,
+     * so a new watcher that wants them is sent to history, even though memory may still hold them.
      */
     private boolean isCompacted(HubCommand.Join join) {
         boolean prevKv = join.selection().prevKv() && !Defect.WATCH_LOSES_FORMER_VALUES.isOn();

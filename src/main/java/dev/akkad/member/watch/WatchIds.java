@@ -3,9 +3,9 @@ package dev.akkad.member.watch;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The ids that are taken on one stream. That of a watch which compaction ended stays so until it is cancelled. */
+/** The watch ids in use on one stream. The id of a compacted watch stays in use until the client cancels it. */
 final class WatchIds {
-    /** A client that never cancels such watches gets the oldest ids back. */
+    /** Beyond this many compacted watches that were never cancelled, the oldest ids are freed. */
     private static final int COMPACTED_MAX = 100_000;
 
     private final Set<Long> watching;

@@ -2,13 +2,13 @@ package dev.akkad.member.watch;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whether a watcher may be told what it asked for: asked when it is created, and again whenever it is to be told. */
+/** The authorization of one watch. Checked when the watch is created and before each delivery. */
 @FunctionalInterface
 public interface WatchPermit {
-    /** For watches that nobody guards. */
+    /** For watches without authorization. */
     WatchPermit ALWAYS = () -> null;
 
-    /** Why not, or null. On the session's thread; cheap, for it is asked at each event. */
+    /** The reason for refusal, or null. Called on the session's thread for each delivery, so it must be cheap. */
     @Nullable
     String refusal();
 }

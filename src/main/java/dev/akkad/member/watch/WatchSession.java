@@ -16,17 +16,17 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One client's watch stream: the thread, the timers and the ports around {@link SessionState}.
+ * The actor of one watch stream: gives {@link SessionState} its thread, timers and ports.
  *
- * <p>After an exception it starts again with the same state and mailbox.
+ * <p>After an exception it restarts with the same state and mailbox.
  */
 public final class WatchSession extends AbstractBehavior<SessionCommand> {
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     /**
-     * What a session is given.
+     * A session's dependencies.
      *
-     * @param progressInterval of this stream, its random share included
+     * @param progressInterval of this stream, including its random jitter
      */
     record Parts(
             WatchListener listener,

@@ -23,10 +23,10 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parent of a member's {@link WatchSession}s: opens them and tells each which hub to join. Reached by its {@link
- * WatchCommandQueue}.
+ * The parent of a member's {@link WatchSession}s: spawns them and tells each which hub to join. It takes its commands
+ * from the {@link WatchCommandQueue}.
  *
- * <p>Sessions go on while it restarts; what it must remember, the hub, is kept outside its incarnations.
+ * <p>Sessions keep running while it restarts. Its only state, the current hub, is kept outside the incarnation.
  */
 public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     private static final Dispatch<WatchSessions, SessionsCommand, Behavior<Next>> HANDLE =
@@ -39,7 +39,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
                     .on(CrashSessions.class, WatchSessions::onCrashSessions)
                     .build();
 
-    /** There is work. */
+    /** The queue has commands. */
     public enum Next {
         INSTANCE
     }
@@ -69,24 +69,24 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         this.meters = meters;
         this.supervision = supervision;
         this.hub = hub;
-        context.getSelf().tell(Next.INSTANCE); // what a former life has not begun
+        context.getSelf().tell(Next.INSTANCE); // process what the previous incarnation left in the queue
     }
 
     /**
-     * @param random numbers in [0, 1), for the spread of progress notices; used by this actor only
-     * @param supervision guards each session, and this actor
+     * @param random numbers in [0, 1), for the jitter of progress notifications; used by this actor only
+     * @param supervision supervises this actor and each session
      */
     public static ActorRef<Next> spawn(
             ActorContext<?> context,
-            WatchCommandQueue lane,
+            WatchCommandQueue queue,
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
             WatchMeters meters,
             Supervision supervision) {
         ActorRef<Next> sessions =
-                context.spawn(create(lane.work(), history, settings, random, meters, supervision), "watches");
-        lane.servedBy(sessions);
+                context.spawn(create(queue.work(), history, settings, random, meters, supervision), "watches");
+        queue.servedBy(sessions);
         return sessions;
     }
 

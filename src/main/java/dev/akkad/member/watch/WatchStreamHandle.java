@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link WatchStream} for the client port, usable at once, from any thread: it keeps calls until a session runs. */
+/** The client port's {@link WatchStream}. Thread-safe, and usable at once: it queues calls until the session runs. */
 public final class WatchStreamHandle implements WatchStream {
     private final Queue<SessionCommand> early = new ArrayDeque<>();
     private volatile @Nullable ActorRef<SessionCommand> session;
@@ -26,7 +26,7 @@ public final class WatchStreamHandle implements WatchStream {
         tell(new SessionCommand.Create(create));
     }
 
-    /** @param permit asked whenever the watch is to be told something */
+    /** @param permit checked before each delivery */
     public void create(Create create, WatchPermit permit) {
         tell(new SessionCommand.Create(create, permit));
     }

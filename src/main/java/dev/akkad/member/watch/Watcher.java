@@ -2,14 +2,14 @@ package dev.akkad.member.watch;
 
 import dev.akkad.member.WatchStream;
 
-/** One watcher of a stream and where it stands. */
+/** One watcher of a stream and its position. */
 final class Watcher {
     enum Mode {
         /** Its created response waits for the hub's revision. */
         CREATING,
-        /** Asked the hub to register it. */
+        /** Has asked the hub to register it. */
         JOINING,
-        /** Registered: told of every revision. */
+        /** Registered: receives every revision from the hub. */
         SYNCED,
         /** Must read history or join again, once there is room. */
         LAGGING,
@@ -22,27 +22,27 @@ final class Watcher {
     final long id;
     final EventSelection selection;
     final WatchPermit permit;
-    /** As the client asked, 0 = from creation on. */
+    /** As requested by the client; 0 = from its creation on. */
     final long startRevision;
 
     final boolean fragment;
     final boolean progressNotify;
 
-    /** Its place among the stream's requests. */
+    /** Its position in the sequence of the stream's requests. */
     final long number;
 
     Mode mode = Mode.CREATING;
-    /** Name of its registration at the hub, 0 = none. */
+    /** The id of its registration at the hub; 0 = none. */
     long ticket;
-    /** Every event below this main revision is sent, stands in the outbox, or was not wanted. */
+    /** Every event below this main revision is sent, queued in the outbox, or filtered out. */
     long nextRevision;
-    /** History is to be read up to here (exclusive) before it asks to join; at most nextRevision = ask at once. */
+    /** It reads history up to here (exclusive) before it joins the hub; at most nextRevision = join at once. */
     long historyEnd;
     /** Whether the hub or history ever served it. */
     boolean resumed;
     /** Whether it had events since the last progress tick. */
-    boolean heard;
-    /** Cancelled: nothing more is done for it. */
+    boolean hadEvents;
+    /** Cancelled. */
     boolean gone;
 
     Watcher(long id, long number, EventSelection selection, WatchStream.Create create, WatchPermit permit) {

@@ -2,28 +2,28 @@
  * Watches: from a change in the keyspace to the responses on a client's stream.
  *
  * <pre>
- *  KeyspaceActor ── owns ──► WatchHub         who is up to date; told of each new revision
+ *  KeyspaceActor ── owns ──► WatchHub         the synced watchers; receives each new revision
  *        │   ▲                  │
  *        │   └── HubCommand ────┼──────────┐  Join, Leave, ReadRevision, Close
  *        ▼                      ▼          │
- *  HistoryReader ─────────► WatchSession ──┘  one actor a client stream, around the pure SessionState
+ *  HistoryReader ─────────► WatchSession ──┘  one actor per stream, around the pure SessionState
  *     older revisions           │  ▲
  *                 WatchListener ▼  │ WatchStreamHandle
  *                            client port
  * </pre>
  *
- * <p>A watcher of a session is either <em>synced</em>, registered at the hub and told of every revision, or it catches
- * up: it reads history in batches and joins the hub again where the history ended. Everything the hub tells a session
- * travels in one ordered channel and carries the store's revision R, and whatever a registered watcher must see up to R
- * was told before. Progress responses and resuming rest on that alone.
+ * <p>Start with {@link dev.akkad.member.watch.SessionState}, then {@link dev.akkad.member.watch.WatchHub}. A member
+ * spawns {@link dev.akkad.member.watch.WatchSessions}.
  *
- * <p>Three deaths are survived. The hub's: {@code HubStarted} names the new one and each watcher joins it where it
- * stands; every message carries its hub's token, so the dead hub's commands and replies mean nothing any more. The
- * session's: {@link dev.akkad.member.watch.SessionState} outlives the actor that runs it, see there. A reader's: the
- * read is repeated.
+ * <p>A watcher is either <em>synced</em>, registered at the hub, or it is catching up: it reads history in batches and
+ * rejoins the hub where the history ends. A slow client therefore never blocks the applying thread.
  *
- * <p>Starting points: {@link dev.akkad.member.watch.WatchHub}, {@link dev.akkad.member.watch.SessionState}, {@link
- * dev.akkad.member.watch.WatchSessions} for what a member spawns.
+ * <p>All messages from the hub to a session travel in one ordered channel and carry the store's revision R, and every
+ * event up to R precedes them. Progress responses and resuming rely on this alone.
+ *
+ * <p>Streams survive three failures. After the hub's, {@code HubStarted} announces a new one and each watcher rejoins
+ * at its position; messages carry their hub's token, so stale ones are ignored. After the session's, {@code
+ * SessionState} continues in the next incarnation. After a reader's, the read is repeated.
  */
 @NullMarked
 package dev.akkad.member.watch;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who has to go when too many connections say nothing. */
+/** Which connection is closed when too many are unidentified. */
 final class PendingPeersTest {
     private final List<Integer> gone = new ArrayList<>();
     private final List<Runnable> added = new ArrayList<>();
@@ -23,7 +23,7 @@ final class PendingPeersTest {
 
     @Test
     void aCrowdIsLeftAloneForAsLongAsAMemberNeeds() {
-        add(PendingPeers.STRANGERS_MAX);
+        add(PendingPeers.HARD_LIMIT);
         assertThat(gone).isEmpty();
 
         now += PendingPeers.GRACE.toNanos() - 1;
@@ -33,7 +33,7 @@ final class PendingPeersTest {
 
     @Test
     void whoeverHadItsTimeMakesRoomForTheNext() {
-        add(PendingPeers.CROWD);
+        add(PendingPeers.SOFT_LIMIT);
         now += PendingPeers.GRACE.toNanos() - 1;
         add(1);
         assertThat(gone).isEmpty();
@@ -46,7 +46,7 @@ final class PendingPeersTest {
 
     @Test
     void whoeverIsKnownByThenStays() {
-        add(PendingPeers.CROWD);
+        add(PendingPeers.SOFT_LIMIT);
         strangers.remove(added.get(0));
         now += PendingPeers.GRACE.toNanos();
 

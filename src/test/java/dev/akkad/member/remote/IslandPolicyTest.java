@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class IslandPolicyTest {
     private static final SortedSet<Long> THREE = new TreeSet<>(List.of(1L, 2L, 3L));
-    private static final int ENOUGH = IslandPolicy.STRANGER_ROUNDS_MAX;
+    private static final int ENOUGH = IslandPolicy.ELSEWHERE_ROUNDS_MAX;
 
     private final IslandPolicy policy = new IslandPolicy(2);
 

@@ -36,7 +36,7 @@ class JoinPolicyTest {
     void aLeaderThatIsSilentOrUnknownIsWaitedForAndNotForEver() {
         for (long leader : new long[] {0, 2}) {
             policy.leaderChanged();
-            for (int round = 0; round < JoinPolicy.PATIENT_ROUNDS; round++) {
+            for (int round = 0; round < JoinPolicy.LEADER_SILENT_ROUNDS; round++) {
                 policy.answered(3, true);
                 assertThat(policy.decide(THREE, leader, false)).isEqualTo(Plain.WAIT);
                 policy.roundEnded(THREE, leader, false);
@@ -91,7 +91,7 @@ class JoinPolicyTest {
 
     @Test
     void withASilentMemberTheLeaderFoundsAfterAMajorityHasBeenLonelyForSomeRounds() {
-        for (int round = 0; round < JoinPolicy.LONELY_ROUNDS; round++) {
+        for (int round = 0; round < JoinPolicy.NO_CLUSTER_ROUNDS; round++) {
             policy.answered(2, false);
             assertThat(policy.decide(THREE, 1, true)).isEqualTo(Plain.WAIT);
             policy.roundEnded(THREE, 1, true);
@@ -102,14 +102,14 @@ class JoinPolicyTest {
 
     @Test
     void theRoundsStartAgainWhenTheMajorityOrTheLeadershipIsLost() {
-        for (int round = 0; round < JoinPolicy.LONELY_ROUNDS; round++) {
+        for (int round = 0; round < JoinPolicy.NO_CLUSTER_ROUNDS; round++) {
             policy.answered(2, false);
             policy.roundEnded(THREE, 1, true);
         }
         policy.roundEnded(THREE, 1, true);
         assertThat(policy.decide(THREE, 1, true)).isEqualTo(Plain.WAIT);
 
-        for (int round = 0; round < JoinPolicy.LONELY_ROUNDS; round++) {
+        for (int round = 0; round < JoinPolicy.NO_CLUSTER_ROUNDS; round++) {
             policy.answered(2, false);
             policy.roundEnded(THREE, 1, round != 1);
         }

@@ -18,26 +18,26 @@ class OwnAddressTest {
 
     @Test
     void isFollowedWhenItChangesWhileTheMemberRuns() {
-        assertThat(own.news(members("http://m1:1"), 5)).isEmpty();
-        assertThat(own.news(members("http://m1:1"), 6)).isEmpty();
-        assertThat(own.news(members("http://m_1:2"), 7)).contains(new PeerAddress("m_1", 2));
-        assertThat(own.news(members("http://m_1:2"), 8)).isEmpty();
+        assertThat(own.changedAddress(members("http://m1:1"), 5)).isEmpty();
+        assertThat(own.changedAddress(members("http://m1:1"), 6)).isEmpty();
+        assertThat(own.changedAddress(members("http://m_1:2"), 7)).contains(new PeerAddress("m_1", 2));
+        assertThat(own.changedAddress(members("http://m_1:2"), 8)).isEmpty();
     }
 
     @Test
     void isNotFollowedIntoThePast() {
-        own.news(members("http://m1:2"), 7);
+        own.changedAddress(members("http://m1:2"), 7);
 
-        assertThat(own.news(members("http://m1:1"), 6)).isEmpty();
-        assertThat(own.news(members("http://m1:2"), 7)).isEmpty();
+        assertThat(own.changedAddress(members("http://m1:1"), 6)).isEmpty();
+        assertThat(own.changedAddress(members("http://m1:2"), 7)).isEmpty();
     }
 
     @Test
     void staysWhereNobodyCouldFollow() {
-        assertThat(own.news(members("http://[::::]:1"), 5)).isEmpty();
-        assertThat(own.news(members("http://m1:1"), 6)).contains(new PeerAddress("m1", 1));
-        assertThat(own.news(members("http://[::::]:1"), 7)).isEmpty();
-        assertThat(own.news(members(), 8)).isEmpty();
+        assertThat(own.changedAddress(members("http://[::::]:1"), 5)).isEmpty();
+        assertThat(own.changedAddress(members("http://m1:1"), 6)).contains(new PeerAddress("m1", 1));
+        assertThat(own.changedAddress(members("http://[::::]:1"), 7)).isEmpty();
+        assertThat(own.changedAddress(members(), 8)).isEmpty();
     }
 
     private static RemoteSettings flags(String advertised, String listening) {
@@ -58,7 +58,7 @@ class OwnAddressTest {
     /** The first change that is heard of may be the first word about the members at all. */
     @Test
     void isFollowedFromWhatTheStoreSaid() {
-        assertThat(new OwnAddress(1, "http://m1:1").news(members("http://m1:2"), 5))
+        assertThat(new OwnAddress(1, "http://m1:1").changedAddress(members("http://m1:2"), 5))
                 .contains(new PeerAddress("m1", 2));
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is in the place of Akka's own: frames as Akka writes them, and nothing else. */
+/** The replacement of Akka's class accepts frames as Akka writes them, and nothing else. */
 final class TcpFramingTest {
     private final ActorTestKit kit = ActorTestKit.create("framing", ConfigFactory.load());
 
@@ -60,10 +60,10 @@ final class TcpFramingTest {
     }
 
     @Test
-    void whoeverBeginsOtherwiseIsSentAway() {
+    void anInvalidHeaderEndsTheConnection() {
         assertThatThrownBy(() -> read(List.of(ByteString.fromString("GET / HTTP/1.1\r\n"))))
-                .hasMessageContaining("no peer speaks here");
-        assertThatThrownBy(() -> read(List.of(head(4)))).hasMessageContaining("no peer speaks here");
+                .hasMessageContaining("invalid connection header");
+        assertThatThrownBy(() -> read(List.of(head(4)))).hasMessageContaining("invalid connection header");
     }
 
     @Test
