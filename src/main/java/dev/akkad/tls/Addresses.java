@@ -10,6 +10,11 @@ final class Addresses {
 
     private Addresses() {}
 
+    /** Removes the brackets that a URL puts around an IPv6 address. */
+    static String unbracketed(String host) {
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+    }
+
     static boolean isLiteral(String text) {
         return IPV4.matcher(text).matches() || text.indexOf(':') >= 0;
     }

@@ -1,11 +1,9 @@
 package dev.akkad.tls;
 
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +25,7 @@ public final class ClientTls {
         List<X509Certificate> authorities = authority == null ? List.of() : Material.certificates(authority);
         TrustManager trust =
                 PeerCheck.of(settings(authority, trustsAnyServer), PeerCheck.Legacy.REFUSED, authorities, Set.of());
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(own == null ? new KeyManager[0] : new KeyManager[] {own}, new TrustManager[] {trust}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK has no TLS", e);
-        }
+        return Material.context(own, trust);
     }
 
     private static TlsSettings settings(@Nullable Path authority, boolean trustsAnyServer) {

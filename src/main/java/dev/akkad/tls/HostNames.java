@@ -22,7 +22,7 @@ final class HostNames {
 
     /** Whether the certificate is valid for a host: a name, or an address with or without brackets. */
     static boolean matches(X509Certificate certificate, String host) {
-        String wanted = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        String wanted = Addresses.unbracketed(host);
         return Addresses.isLiteral(wanted)
                 ? alternatives(certificate, IP_ADDRESS).stream().anyMatch(name -> sameAddress(name, wanted))
                 : alternatives(certificate, DNS_NAME).stream().anyMatch(name -> covers(name, wanted));

@@ -55,9 +55,14 @@ final class Material {
      * and would bypass a revocation list or authority that has changed since.
      */
     SSLContext context(boolean isClient) {
+        return context(isClient ? clientKey : serverKey, trust);
+    }
+
+    /** @param own null = present no certificate */
+    static SSLContext context(@Nullable OwnKey own, TrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new OwnKey[] {isClient ? clientKey : serverKey}, new TrustManager[] {trust}, null);
+            context.init(own == null ? new OwnKey[0] : new OwnKey[] {own}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK has no TLS", e);
@@ -112,7 +117,7 @@ final class Material {
 
     private static void addSerials(Path file, byte[] der, Set<BigInteger> serials) throws TlsException {
         try {
-            CRL list = factory().generateCRL(new ByteArrayInputStream(der));
+            CRL list = CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
             @Nullable Set<? extends X509CRLEntry> entries = ((X509CRL) list).getRevokedCertificates();
             if (entries != null) {
                 entries.forEach(entry -> serials.add(entry.getSerialNumber()));
@@ -120,10 +125,6 @@ final class Material {
         } catch (GeneralSecurityException | RuntimeException e) {
             throw new TlsException("x509: malformed crl in " + file + ": " + e.getMessage(), e);
         }
-    }
-
-    private static CertificateFactory factory() throws GeneralSecurityException {
-        return CertificateFactory.getInstance("X.509");
     }
 
     private static byte[] bytes(Path file) throws TlsException {

@@ -29,8 +29,8 @@ final class PeerCheck extends X509ExtendedTrustManager {
         LOGGED
     }
 
-    private static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
-    private static final String CLIENT_USE = "1.3.6.1.5.5.7.3.2";
+    static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
+    static final String CLIENT_USE = "1.3.6.1.5.5.7.3.2";
 
     private final Authorities authorities;
     private final Set<BigInteger> revoked;

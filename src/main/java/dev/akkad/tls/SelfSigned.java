@@ -84,14 +84,14 @@ public final class SelfSigned {
     private byte[] certificate(KeyPair pair) throws GeneralSecurityException {
         byte[] organization = Der.sequence(Der.tagged(Der.SET, Der.sequence(Der.oid("2.5.4.10"), Der.text("akkad"))));
         byte[] signed = Der.sequence(
-                Der.tagged(0xa0, Der.integer(BigInteger.TWO)),
+                Der.tagged(Der.FIELD, Der.integer(BigInteger.TWO)),
                 Der.integer(new BigInteger(SERIAL_BITS, random)),
                 ECDSA_WITH_SHA256,
                 organization,
                 Der.sequence(time(from), time(until)),
                 organization,
                 pair.getPublic().getEncoded(),
-                Der.tagged(0xa3, extensions()));
+                Der.tagged(Der.FIELD + 3, extensions()));
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(pair.getPrivate(), random);
         signature.update(signed);
@@ -99,7 +99,7 @@ public final class SelfSigned {
     }
 
     private byte[] extensions() {
-        byte[] serverAndClient = Der.sequence(Der.oid("1.3.6.1.5.5.7.3.1"), Der.oid("1.3.6.1.5.5.7.3.2"));
+        byte[] serverAndClient = Der.sequence(Der.oid(PeerCheck.SERVER_USE), Der.oid(PeerCheck.CLIENT_USE));
         return Der.sequence(
                 // Digital signature and key encipherment.
                 Der.sequence(Der.oid("2.5.29.15"), TRUE, Der.octets(Der.bits(5, new byte[] {(byte) 0xa0}))),

@@ -74,9 +74,7 @@ public final class TlsContext {
 
     /** For one outbound connection; the server's certificate must match {@code host}. */
     public SSLEngine clientEngine(String host, int port) {
-        boolean isBracketed = host.startsWith("[") && host.endsWith("]");
-        String name = isBracketed ? host.substring(1, host.length() - 1) : host;
-        SSLEngine engine = current().context(true).createSSLEngine(name, port);
+        SSLEngine engine = current().context(true).createSSLEngine(Addresses.unbracketed(host), port);
         engine.setUseClientMode(true);
         configure(engine);
         return engine;

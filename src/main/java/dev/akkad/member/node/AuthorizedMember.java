@@ -63,6 +63,10 @@ final class AuthorizedMember implements Member {
                 () -> reply.complete(new Outcome.Done(new Response.Done(node.revision()))));
     }
 
+    private void asRoot(Reply<Outcome> reply, Runnable then) {
+        guarded((machine, principal) -> machine.refusal(principal, Privilege.ROOT), reply, then);
+    }
+
     /** Identifies the caller, then runs {@code then} unless {@code rule} returns an error. */
     private void guarded(
             BiFunction<Machine, Principal, @Nullable EtcdError> rule, Reply<Outcome> reply, Runnable then) {
@@ -83,18 +87,12 @@ final class AuthorizedMember implements Member {
 
     @Override
     public void addUser(String name, String password, boolean noPassword, Reply<Outcome> reply) {
-        guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
-                reply,
-                () -> node.authenticator().addUser(caller, name, password, noPassword, reply));
+        asRoot(reply, () -> node.authenticator().addUser(caller, name, password, noPassword, reply));
     }
 
     @Override
     public void changePassword(String name, String password, Reply<Outcome> reply) {
-        guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
-                reply,
-                () -> node.authenticator().changePassword(caller, name, password, reply));
+        asRoot(reply, () -> node.authenticator().changePassword(caller, name, password, reply));
     }
 
     @Override
@@ -155,46 +153,33 @@ final class AuthorizedMember implements Member {
 
     @Override
     public void hashKv(long revision, Reply<Outcome> reply) {
-        guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
-                reply,
-                () -> node.hashKv(revision, reply));
+        asRoot(reply, () -> node.hashKv(revision, reply));
     }
 
     @Override
     public void hash(Reply<Outcome> reply) {
-        guarded((machine, principal) -> machine.refusal(principal, Privilege.ROOT), reply, () -> node.hash(reply));
+        asRoot(reply, () -> node.hash(reply));
     }
 
     @Override
     public void defragment(Reply<Outcome> reply) {
-        guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
-                reply,
-                () -> node.defragment(reply));
+        asRoot(reply, () -> node.defragment(reply));
     }
 
     @Override
     public void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
-        guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
-                reply,
-                () -> node.membership().change(kind, memberId, peerUrls, reply));
+        asRoot(reply, () -> node.membership().change(kind, memberId, peerUrls, reply));
     }
 
     @Override
     public void moveLeader(long memberId, Reply<Outcome> reply) {
-        guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
-                reply,
-                () -> node.membership().moveLeader(memberId, reply));
+        asRoot(reply, () -> node.membership().moveLeader(memberId, reply));
     }
 
     @Override
     public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
         SnapshotStreamHandle handle = node.snapshotStreamHandle(listener);
-        guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+        asRoot(
                 outcome -> {
                     if (outcome instanceof Outcome.Refused refused) {
                         handle.fail(refused.error());

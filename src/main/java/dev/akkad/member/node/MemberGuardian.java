@@ -10,7 +10,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Credentials;
@@ -106,7 +105,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final InFlight inFlight;
     private final PeerState peerState;
     private final MemberPorts ports;
-    private final Member requests;
     private final Supervision supervision;
     private final Readers readers;
     private final ActorRef<RaftCommand> raft;
@@ -142,7 +140,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.inFlight = member.inFlight();
         this.peerState = member.peerState();
         this.ports = ports;
-        this.requests = node;
         this.supervision = supervision;
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         WatchSettings watchSettings = WatchSettings.of(
@@ -190,13 +187,13 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             supervision.spawn(
                     context,
                     "compactor",
-                    AutoCompactor.create(env, raftState, machineState, requests.as(Credentials.SELF)::submit),
+                    AutoCompactor.create(env, raftState, machineState, node.as(Credentials.SELF)::submit),
                     DEFAULT);
         }
         supervision.spawn(
                 context,
                 "publisher",
-                Publisher.create(env, raftState, machineState, peerState, requests.as(Credentials.SELF), node::ready),
+                Publisher.create(env, raftState, machineState, peerState, node.as(Credentials.SELF), node::ready),
                 DEFAULT);
         supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
         this.forwarder = supervision.spawn(
@@ -435,18 +432,15 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
      */
     private void answerAmIKnown(long asker) {
         var machine = machineState.opened;
-        if (machine != null && machine.removedMembers().contains(asker)) { // its member record is gone
-            peerState
-                    .transport()
-                    .send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreRemoved()));
-        } else if (machine != null) {
-            boolean started = machine.members().stream()
-                    .anyMatch(record ->
-                            record.id() == asker && !record.clientUrls().isEmpty());
-            peerState
-                    .transport()
-                    .send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.YouAreKnown(started)));
+        if (machine == null) {
+            return;
         }
+        PeerMessage answer = machine.removedMembers().contains(asker) // its member record is gone
+                ? new PeerMessage.YouAreRemoved()
+                : new PeerMessage.YouAreKnown(machine.members().stream()
+                        .anyMatch(record ->
+                                record.id() == asker && !record.clientUrls().isEmpty()));
+        peerState.transport().send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(answer));
     }
 
     private Behavior<GuardianCommand> onKill(Kill kill) {

@@ -130,7 +130,9 @@ public final class WatchHub {
 
     /** Adds a main revision, its events in sub-revision order. Sessions receive them at the next {@link #flush}. */
     public void publish(long revision, List<Event> events) {
-        Checks.check(revision == currentRevision + 1, "revision %s after %s", revision, currentRevision);
+        if (revision != currentRevision + 1) { // not Checks.check, which would box both numbers on every write
+            throw new AssertionError("revision " + revision + " after " + currentRevision);
+        }
         currentRevision = revision;
         List<SharedEvent> shared = new ArrayList<>(events.size());
         for (Event event : events) {
