@@ -183,19 +183,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 SnapshotReceiver.create(env, peerState, member.identities(), ports.incoming(), raft),
                 BLOCKING);
         this.snapshotStreams = new SnapshotStreams(context, env, machineState, supervision, BLOCKING);
-        if (env.settings().autoCompaction().retention() > 0) {
-            supervision.spawn(
-                    context,
-                    "compactor",
-                    AutoCompactor.create(env, raftState, machineState, node.as(Credentials.SELF)::submit),
-                    DEFAULT);
-        }
-        supervision.spawn(
-                context,
-                "publisher",
-                Publisher.create(env, raftState, machineState, peerState, node.as(Credentials.SELF), node::ready),
-                DEFAULT);
-        supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
+        spawnPeriodicActors(context, node);
         this.forwarder = supervision.spawn(
                 context,
                 "membership",
@@ -211,6 +199,23 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 supervision.spawn(context, "peer-probe", PeerProbe.create(env, machineState, peerState), DEFAULT));
         peerState.transport().receiver(router);
         resolvePeers(env.settings().founding());
+    }
+
+    /** The actors that are driven by their own timers and need no messages from the guardian. */
+    private void spawnPeriodicActors(ActorContext<GuardianCommand> context, MemberNode node) {
+        if (env.settings().autoCompaction().retention() > 0) {
+            supervision.spawn(
+                    context,
+                    "compactor",
+                    AutoCompactor.create(env, raftState, machineState, node.as(Credentials.SELF)::submit),
+                    DEFAULT);
+        }
+        supervision.spawn(
+                context,
+                "publisher",
+                Publisher.create(env, raftState, machineState, peerState, node.as(Credentials.SELF), node::ready),
+                DEFAULT);
+        supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
     }
 
     private ActorRef<KeyspaceCommand> spawnKeyspace() {
