@@ -10,12 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All users and roles at one auth revision: immutable, so that a check sees one state from beginning to end.
+ * All users and roles at one auth revision. Immutable, so that a permission check sees one consistent state.
  *
- * <p>What a user may do is worked out when it is first asked for, and kept with the state it holds for.
+ * <p>A user's effective permissions are computed on first use and cached in this instance.
  */
 public final class Accounts {
-    /** Of a cluster in which no user or role was ever changed. */
+    /** The auth revision of a cluster in which no user or role was ever changed. */
     public static final long FIRST_REVISION = 1;
 
     private final boolean enabled;
@@ -33,7 +33,6 @@ public final class Accounts {
         this.roles = roles;
     }
 
-    /** Of records in any order. */
     public static Accounts of(boolean enabled, long revision, List<User> users, List<Role> roles) {
         SortedMap<String, User> userByName = new TreeMap<>();
         users.forEach(user -> userByName.put(user.name(), user));
@@ -58,12 +57,12 @@ public final class Accounts {
         return roles.get(name);
     }
 
-    /** In order. */
+    /** Sorted. */
     public List<String> userNames() {
         return List.copyOf(users.keySet());
     }
 
-    /** In order. */
+    /** Sorted. */
     public List<String> roleNames() {
         return List.copyOf(roles.keySet());
     }
@@ -72,7 +71,7 @@ public final class Accounts {
         return List.copyOf(users.values());
     }
 
-    /** Whether a user may do {@code wanted} with every key of the interval; {@code end} as in {@link Permission}. */
+    /** Whether a user has {@code wanted} on every key of the interval; {@code end} as in {@link Permission}. */
     public boolean permits(User user, Bytes key, Bytes end, Permission.Type wanted) {
         if (user.isRoot()) {
             return true;
@@ -93,7 +92,7 @@ public final class Accounts {
         return new Rights(KeySet.of(all, Permission.Type.READ), KeySet.of(all, Permission.Type.WRITE));
     }
 
-    // What comes after a change; each of the machine's commands is one new revision.
+    // Modified copies.
 
     public Accounts enabled(boolean changed) {
         return new Accounts(changed, revision, users, roles);

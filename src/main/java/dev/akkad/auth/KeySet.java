@@ -6,10 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A union of keys and intervals, kept as disjoint pieces: what touches or overlaps is one piece, so [a,c) and [c,e)
- * together cover [b,d) (semantics 11.4). Immutable once built.
- */
+/** The keys that a set of permissions covers. Immutable. */
 final class KeySet {
     /** The end of an interval that has no upper bound, as requests write it. */
     static final Bytes OPEN_END = Bytes.of(0);
@@ -36,7 +33,10 @@ final class KeySet {
         return end.equals(OPEN_END) ? null : end;
     }
 
-    /** Whether every key of the interval is in the set; an interval without keys must still lie inside one piece. */
+    /**
+     * Whether every key of the interval is in the set. As in etcd, both ends of an empty interval must lie in one
+     * range.
+     */
     boolean covers(Bytes key, Bytes end) {
         Bytes to = endOf(key, end);
         Map.Entry<Bytes, @Nullable Bytes> piece = endOfStart.floorEntry(key);

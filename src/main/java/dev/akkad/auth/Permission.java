@@ -11,7 +11,7 @@ import java.util.List;
  * @param end empty = the single key, one zero byte = all keys from {@code key} on, else half open [key, end)
  */
 public record Permission(Type type, Bytes key, Bytes end) implements Comparable<Permission> {
-    /** By its number on the wire. As in etcd, any other than these three is kept and permits nothing. */
+    /** The type's wire number. As in etcd, an unknown number is stored and permits nothing. */
     public record Type(int number) {
         public static final Type READ = new Type(0);
         public static final Type WRITE = new Type(1);
@@ -31,19 +31,19 @@ public record Permission(Type type, Bytes key, Bytes end) implements Comparable<
         }
     }
 
-    /** What the role {@code root} is shown to permit. */
+    /** The permission that RoleGet reports for the role {@code root}. */
     public static final Permission EVERYTHING = new Permission(Type.READWRITE, Bytes.EMPTY, KeySet.OPEN_END);
 
     private static final int TYPE = 1;
     private static final int KEY = 2;
     private static final int END = 3;
 
-    /** Whether it names at least one key: etcd refuses the others. */
+    /** Whether it covers at least one key; etcd rejects other permissions. */
     public boolean isValid() {
         return !key.isEmpty() && (end.isEmpty() || end.equals(KeySet.OPEN_END) || key.compareTo(end) < 0);
     }
 
-    /** Whether both stand for the same keys, whatever they permit there. */
+    /** Whether this permission has exactly that key and range end, regardless of its type. */
     boolean isOn(Bytes otherKey, Bytes otherEnd) {
         return key.equals(otherKey) && end.equals(otherEnd);
     }

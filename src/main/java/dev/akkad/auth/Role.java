@@ -10,10 +10,10 @@ import java.util.List;
 /**
  * A role, stored as etcd's {@code authpb.Role}.
  *
- * @param permissions by key and end; at most one for each pair of them
+ * @param permissions sorted by key and end; at most one for each such pair
  */
 public record Role(String name, List<Permission> permissions) {
-    /** Who has it may do everything; it permits everything whether it is stored or not. */
+    /** This role permits everything, whether or not it is stored. */
     public static final String ROOT = "root";
 
     private static final int NAME = 1;
@@ -23,7 +23,7 @@ public record Role(String name, List<Permission> permissions) {
         permissions = List.copyOf(permissions);
     }
 
-    /** With one more permission; one on the same keys is replaced. */
+    /** Returns a copy with the permission added, replacing one on the same range. */
     public Role granting(Permission permission) {
         List<Permission> granted = new ArrayList<>(permissions);
         granted.removeIf(each -> each.isOn(permission.key(), permission.end()));
@@ -32,7 +32,7 @@ public record Role(String name, List<Permission> permissions) {
         return new Role(name, granted);
     }
 
-    /** Without the permission on exactly these keys; the same role when there is none. */
+    /** Returns a copy without the permission on exactly this range; an equal role if there is none. */
     public Role revoking(Bytes key, Bytes end) {
         return new Role(
                 name, permissions.stream().filter(each -> !each.isOn(key, end)).toList());

@@ -10,9 +10,9 @@ import java.util.List;
 /**
  * A user, stored as etcd's {@code authpb.User}.
  *
- * @param hash bcrypt text of the password; empty for a user without one
- * @param roles their names in order
- * @param noPassword known by certificates only
+ * @param hash bcrypt hash of the password; empty for a user without one
+ * @param roles role names, sorted
+ * @param noPassword the user authenticates by certificate only
  */
 public record User(String name, Bytes hash, List<String> roles, boolean noPassword) {
     /** The user that must exist before authentication can be enabled. */
@@ -39,7 +39,7 @@ public record User(String name, Bytes hash, List<String> roles, boolean noPasswo
         return new User(name, hash, more, noPassword);
     }
 
-    /** Without the role; the same user when it has not got it. */
+    /** Returns a copy without the role; an equal user if it was not granted. */
     public User revoked(String role) {
         return new User(
                 name, hash, roles.stream().filter(each -> !each.equals(role)).toList(), noPassword);
@@ -54,7 +54,7 @@ public record User(String name, Bytes hash, List<String> roles, boolean noPasswo
         roles.forEach(role -> writer.stringElement(ROLE, role));
         Bytes options =
                 new ProtoWriter(2).varint(NO_PASSWORD, noPassword ? 1 : 0).toBytes();
-        return writer.message(OPTIONS, options).toBytes(); // there even when empty, as in etcd
+        return writer.message(OPTIONS, options).toBytes(); // written even when empty, as in etcd
     }
 
     public static User decode(Bytes encoded) {
@@ -88,7 +88,7 @@ public record User(String name, Bytes hash, List<String> roles, boolean noPasswo
         return noPassword;
     }
 
-    /** Without the hash: who can read a log must not learn it. */
+    /** Omits the hash, which must not appear in logs. */
     @Override
     public String toString() {
         return "user " + name + " " + roles;

@@ -1,4 +1,10 @@
-/** Users, roles and what roles permit: values without time, disk or network (semantics 11). */
+/**
+ * Users, roles and permissions as immutable values, stored in etcd's format. No clock, disk or network.
+ *
+ * <p>Start with {@link dev.akkad.auth.Accounts}: all users and roles at one auth revision, and the check whether a user
+ * may access a key range. Which permission a request needs is decided in {@code machine.AuthRules}; passwords and
+ * tokens are handled in {@code member.auth}.
+ */
 @NullMarked
 package dev.akkad.auth;
 

@@ -1,7 +1,7 @@
 package dev.akkad.lease;
 
 /**
- * How long a lease has left at most, for the leader of the next term.
+ * An upper bound on the remaining TTL of a lease, recorded for the leader of the next term.
  *
  * @param remainingSeconds 0 clears the checkpoint of this lease
  */

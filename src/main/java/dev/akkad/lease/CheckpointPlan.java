@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
- * A leader's bookkeeping of lease checkpoints in one term: which are due, and which may be in the log.
+ * Tracks a leader's lease checkpoints within one term: which are due, and which may already be in the log.
  *
- * <p>A checkpoint counts only for the next term. So a leader proposes the inherited ones again, and has to clear only
- * its own before it acknowledges a renewal.
+ * <p>A checkpoint is valid for the next term only. A leader therefore proposes inherited checkpoints again, and has to
+ * clear only its own before it acknowledges a renewal.
  */
 public final class CheckpointPlan {
     /** When each lease was last armed, renewed or checkpointed, oldest first. */
     private final Map<Long, Long> idleSince = new LinkedHashMap<>();
-    /** Inherited seconds that are still to be proposed in this term. */
+    /** Inherited checkpoints (seconds by lease) that still have to be proposed in this term. */
     private final TreeMap<Long, Long> carried = new TreeMap<>();
     /** Leases that may have a checkpoint in the log, with the round that last proposed one. */
     private final Map<Long, Long> proposed = new HashMap<>();
@@ -31,10 +31,11 @@ public final class CheckpointPlan {
     private long round;
 
     /**
-     * All leases are about to be armed.
+     * Called just before all leases are armed.
      *
-     * @param inherited remaining seconds that the previous term left
-     * @return those that still hold; none the second time, for renewals since the first are not remembered
+     * @param inherited remaining seconds by lease, from the previous term
+     * @return the inherited checkpoints that are still valid; empty on a second call, because renewals since the first
+     *     call are not tracked
      */
     public Map<Long, Long> arm(Collection<Long> leases, Map<Long, Long> inherited, long nowMillis) {
         idleSince.clear();
@@ -73,10 +74,10 @@ public final class CheckpointPlan {
     }
 
     /**
-     * Up to {@code max} checkpoints, which count as proposed from now on: the inherited ones, then those of leases that
-     * went a whole interval without a renewal or a checkpoint.
+     * Returns up to {@code max} checkpoints and marks them as proposed: first the inherited ones, then those of leases
+     * that were neither renewed nor checkpointed for a whole interval.
      *
-     * @param isRenewing leases that wait for another interval
+     * @param isRenewing leases to skip until the next interval
      */
     public List<Checkpoint> due(
             LeaseClock clock, long nowMillis, long intervalMillis, int max, LongPredicate isRenewing) {
@@ -102,12 +103,12 @@ public final class CheckpointPlan {
         return due;
     }
 
-    /** Counts the calls of {@link #due}. */
+    /** The number of calls of {@link #due} so far. */
     public long round() {
         return round;
     }
 
-    /** An entry was applied that clears this lease's checkpoints up to that {@link #round}. */
+    /** Records that an applied entry cleared this lease's checkpoints up to the given {@link #round}. */
     public void cleared(long id, long upToRound) {
         proposed.computeIfPresent(id, (same, last) -> last <= upToRound ? null : last);
     }

@@ -1,23 +1,23 @@
 package dev.akkad.lease;
 
 /**
- * The time in which renewals can be heard, in milliseconds.
+ * A millisecond clock that excludes pauses of the whole process.
  *
- * <p>A member that stood still, for a long collection of garbage or for want of processor time, finds the renewals of
- * that time waiting in its sockets. So it does not count against a lease.
+ * <p>During a long GC pause or CPU starvation, renewals pile up unread in the member's sockets. That time must not
+ * count against a lease.
  */
 public final class HeardTime {
     private final long stepMillis;
     private long lastMillis;
     private long lostMillis;
 
-    /** @param stepMillis {@link #at} is called at least so often while all is well */
+    /** @param stepMillis the longest interval between calls of {@link #at} in normal operation */
     public HeardTime(long nowMillis, long stepMillis) {
         this.stepMillis = stepMillis;
         this.lastMillis = nowMillis;
     }
 
-    /** @param nowMillis of a clock that never goes back */
+    /** @param nowMillis from a monotonic clock */
     public long at(long nowMillis) {
         long gap = nowMillis - lastMillis;
         if (gap > 2 * stepMillis) {

@@ -5,12 +5,12 @@ import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
 
 /**
- * One lease as the log knows it; its stored form is etcd's {@code leasepb.Lease}.
+ * The replicated state of one lease, stored as etcd's {@code leasepb.Lease}.
  *
  * @param id any number but 0
- * @param ttlSeconds granted
- * @param remainingTtlSeconds what a checkpoint of etcd's left of it, 0 = no checkpoint. It counts for nothing here: the
- *     lease may have been renewed since
+ * @param ttlSeconds the granted TTL
+ * @param remainingTtlSeconds a checkpoint imported from etcd, 0 = none. Ignored, because the lease may have been
+ *     renewed since
  */
 public record Lease(long id, long ttlSeconds, long remainingTtlSeconds) {
     private static final int ID = 1;

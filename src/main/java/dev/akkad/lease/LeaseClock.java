@@ -13,25 +13,24 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When each lease runs out, in logical milliseconds that the caller passes in.
+ * Decides when each lease expires. The caller passes the time in, as logical milliseconds.
  *
- * <p>Only the leader decides that a lease ran out. Everywhere else leases never do: a follower keeps the facts ready
- * and arms every lease anew, with its whole TTL or from a checkpoint, when it is promoted. Running out is not the end
- * of a lease; it ends with its revocation, which goes through the log. Until then {@link #expired} names it again after
- * a while.
+ * <p>Leases expire only on the leader. A follower tracks which leases exist and, when promoted, arms each with its full
+ * TTL or its checkpoint. An expired lease still exists until its revocation has gone through the log; until then
+ * {@link #expired} returns it again at intervals.
  */
 public final class LeaseClock {
-    /** Answer of {@link #renew} and {@link #remainingSeconds} where no such lease is known. */
+    /** Returned by {@link #renew} and {@link #remainingSeconds} for an unknown lease. */
     public static final long UNKNOWN = -1;
-    /** Answer of {@link #renew} for a lease that ran out: wait for its revocation, then answer TTL 0. */
+    /** Returned by {@link #renew} for an expired lease: wait for its revocation, then respond with TTL 0. */
     public static final long RAN_OUT = 0;
 
-    /** After this long without a revocation an expired lease is named again. */
+    /** An expired lease that is not revoked within this time is returned by {@link #expired} again. */
     static final long RETRY_MILLIS = 3_000;
-    /** Revocations per second that the log is asked to take when very many leases are armed together. */
+    /** The revocation rate to which a burst of expiries is spread out. */
     static final int EXPIRIES_PER_SECOND = 750;
-    /** More leases than this running out within one second are spread out. */
-    static final int CROWD = 1_000;
+    /** More expiries than this within one second count as a burst. */
+    static final int BURST = 1_000;
 
     private static final long NEVER = Long.MAX_VALUE;
     private static final long MILLIS_PER_SECOND = 1_000;
@@ -39,9 +38,9 @@ public final class LeaseClock {
     private static final class Timer {
         private final Lease lease;
         private long expiresAtMillis = NEVER;
-        /** When to name the lease; later than its expiry once it was named. */
+        /** When {@code expired} next returns the lease; later than the expiry once it has been returned. */
         private long dueMillis = NEVER;
-        /** Its one valid turn in the queue, never after {@code dueMillis}. */
+        /** The time of its one valid queue entry, never after {@code dueMillis}. */
         private long queuedAtMillis = NEVER;
 
         private Timer(Lease lease) {
@@ -63,7 +62,7 @@ public final class LeaseClock {
             .thenComparingLong(timer -> timer.lease.id());
 
     private final Map<Long, Timer> timers = new TreeMap<>();
-    /** Renewed and revoked leases stay in here until their old turn comes, and are sorted out then. */
+    /** Entries of renewed and revoked leases are removed lazily, when they reach the head. */
     private final PriorityQueue<Due> queue = new PriorityQueue<>(SOONEST);
 
     private boolean promoted;
@@ -80,12 +79,12 @@ public final class LeaseClock {
         timers.remove(id);
     }
 
-    /** This member leads now: every lease is armed with its whole TTL plus {@code extensionMillis}. */
+    /** Call on becoming leader: arms every lease with its full TTL plus {@code extensionMillis}. */
     public void promote(long nowMillis, long extensionMillis) {
         promote(nowMillis, extensionMillis, Map.of());
     }
 
-    /** @param checkpoints by lease, the seconds that count instead of its whole TTL */
+    /** @param checkpoints seconds by lease, used instead of the full TTL */
     public void promote(long nowMillis, long extensionMillis, Map<Long, Long> checkpoints) {
         demote();
         promoted = true;
@@ -100,7 +99,7 @@ public final class LeaseClock {
         armed.forEach(timer -> arm(timer, timer.expiresAtMillis));
     }
 
-    /** These have run out already, as who was promoted before knows: they are named next, and not renewed any more. */
+    /** Marks leases as expired because their revocation is already proposed; they cannot be renewed any more. */
     public void runOut(Collection<Long> ids, long nowMillis) {
         for (long id : ids) {
             Timer timer = timers.get(id);
@@ -110,7 +109,7 @@ public final class LeaseClock {
         }
     }
 
-    /** This member does not lead any more: nothing runs out here. */
+    /** Call on losing leadership: disarms every lease. */
     public void demote() {
         promoted = false;
         queue.clear();
@@ -127,7 +126,7 @@ public final class LeaseClock {
         return timer != null && timer.expiresAtMillis <= nowMillis ? RAN_OUT : renewInTime(id, nowMillis);
     }
 
-    /** Renews a lease that was alive when this was asked for, and has been held since: see {@link #expired}. */
+    /** Renews a lease even if it has expired by now, because the request arrived in time. See {@link #expired}. */
     public long renewInTime(long id, long nowMillis) {
         Timer timer = timers.get(id);
         if (timer == null) {
@@ -139,16 +138,17 @@ public final class LeaseClock {
         return timer.lease.ttlSeconds();
     }
 
-    /** Whether a lease is known and has not run out. */
+    /** Whether a lease is known and has not expired. */
     public boolean isAlive(long id, long nowMillis) {
         Timer timer = timers.get(id);
         return timer != null && timer.expiresAtMillis > nowMillis;
     }
 
     /**
-     * Names up to {@code max} leases that ran out, the longest overdue first; each again only after a while.
+     * Returns up to {@code max} expired leases, the most overdue first. A lease is returned again only after
+     * {@link #RETRY_MILLIS}.
      *
-     * @param isHeld leases that are not to be named now, for their renewal is under way
+     * @param isHeld leases to skip because a renewal is in flight
      */
     public List<Long> expired(long nowMillis, int max, LongPredicate isHeld) {
         List<Long> expired = new ArrayList<>();
@@ -173,13 +173,13 @@ public final class LeaseClock {
         return expired;
     }
 
-    /** When {@link #expired} is worth asking again, {@link Long#MAX_VALUE} = never as things stand. */
+    /** The earliest time at which {@link #expired} may return a lease; {@link Long#MAX_VALUE} if none is armed. */
     public long nextDueMillis() {
         Due due = queue.peek();
         return due == null ? NEVER : due.atMillis();
     }
 
-    /** Whole seconds left, at least 0; {@link #UNKNOWN} lease; the granted TTL where nothing runs out. */
+    /** Whole seconds left, at least 0; {@link #UNKNOWN} for an unknown lease; the granted TTL if it is not armed. */
     public long remainingSeconds(long id, long nowMillis) {
         Timer timer = timers.get(id);
         if (timer == null) {
@@ -206,7 +206,7 @@ public final class LeaseClock {
         return timer == null ? null : timer.lease;
     }
 
-    /** All leases, the next to run out first. */
+    /** All lease ids, ordered by expiry. */
     public List<Long> byExpiry() {
         return timers.values().stream()
                 .sorted(BY_EXPIRY)
@@ -217,7 +217,7 @@ public final class LeaseClock {
     private void arm(Timer timer, long expiresAtMillis) {
         timer.expiresAtMillis = expiresAtMillis;
         timer.dueMillis = expiresAtMillis;
-        // A renewal usually keeps the earlier turn; it is put off when that comes.
+        // A renewal usually keeps the earlier queue entry, which is rescheduled when it comes due.
         if (expiresAtMillis < timer.queuedAtMillis) {
             enqueue(timer);
         }
@@ -232,12 +232,9 @@ public final class LeaseClock {
         return seconds * MILLIS_PER_SECOND;
     }
 
-    /**
-     * Where a crowd would run out within one second, the later ones are put off, so that their revocations do not fill
-     * the log: no second takes more than {@link #EXPIRIES_PER_SECOND}.
-     */
+    /** Delays expiries in a burst to at most {@link #EXPIRIES_PER_SECOND}, so that revocations do not flood the log. */
     private static void spread(List<Timer> byExpiry) {
-        if (!isCrowded(byExpiry)) {
+        if (!hasBurst(byExpiry)) {
             return;
         }
         for (int i = EXPIRIES_PER_SECOND; i < byExpiry.size(); i++) {
@@ -247,9 +244,9 @@ public final class LeaseClock {
         }
     }
 
-    private static boolean isCrowded(List<Timer> byExpiry) {
-        for (int i = CROWD; i < byExpiry.size(); i++) {
-            if (byExpiry.get(i).expiresAtMillis - byExpiry.get(i - CROWD).expiresAtMillis < MILLIS_PER_SECOND) {
+    private static boolean hasBurst(List<Timer> byExpiry) {
+        for (int i = BURST; i < byExpiry.size(); i++) {
+            if (byExpiry.get(i).expiresAtMillis - byExpiry.get(i - BURST).expiresAtMillis < MILLIS_PER_SECOND) {
                 return true;
             }
         }

@@ -12,18 +12,18 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which leases exist and which keys hang on them: facts of the log, the same on every member, without any time.
+ * The existing leases and their attached keys: replicated state, identical on every member, without any timing.
  *
  * <p>One thread writes; {@link #find}, {@link #all} and {@link #keys} may be called from any thread.
  */
 public final class Leases {
-    /** Longest TTL that may be granted, in seconds (semantics 8.1). */
+    /** Longest TTL that may be granted, in seconds. */
     public static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
     private record Holder(Lease lease, ConcurrentSkipListSet<Bytes> keys, long startIndex) {}
 
     private final ConcurrentNavigableMap<Long, Holder> holders = new ConcurrentSkipListMap<>();
-    /** Only looked up, never walked. */
+    /** Never iterated, so its order cannot affect determinism. */
     private final Map<Bytes, Long> leaseOfKey = new HashMap<>();
 
     public void grant(Lease lease) {
@@ -36,7 +36,7 @@ public final class Leases {
         Checks.check(before == null, "lease %d granted twice", lease.id());
     }
 
-    /** The entry at {@code index} tells of a renewal. */
+    /** Records that the entry at {@code index} reports a renewal. */
     public void renewed(long id, long index) {
         holders.computeIfPresent(id, (same, holder) -> new Holder(holder.lease(), holder.keys(), index));
     }
@@ -53,7 +53,7 @@ public final class Leases {
         holders.remove(id);
     }
 
-    /** Hangs {@code key} on {@code lease} instead of the one before; 0 = none. */
+    /** Attaches {@code key} to {@code lease} (0 = none), detaching it from its previous lease. */
     public void attach(Bytes key, long lease) {
         if (lease == 0) {
             detach(key);
@@ -70,8 +70,8 @@ public final class Leases {
     }
 
     /**
-     * As {@link #attach}, for versions read back from the store, oldest first: an old one may name a lease that was
-     * revoked since, and its delete is still to come.
+     * Like {@link #attach}, for versions loaded from the store, oldest first. An old version may refer to a lease that
+     * has since been revoked; its tombstone follows later.
      */
     public void restore(Bytes key, long lease) {
         attach(key, contains(lease) ? lease : 0);
@@ -87,7 +87,7 @@ public final class Leases {
         }
     }
 
-    /** The lease that {@code key} hangs on, 0 = none. Only for the writer. */
+    /** The lease that {@code key} is attached to, 0 = none. Writer thread only. */
     public long leaseOf(Bytes key) {
         return leaseOfKey.getOrDefault(key, 0L);
     }
@@ -108,7 +108,7 @@ public final class Leases {
         return all;
     }
 
-    /** The keys on a lease in key order; none for an unknown lease. */
+    /** The keys attached to a lease, in key order; empty for an unknown lease. */
     public List<Bytes> keys(long id) {
         Holder holder = holders.get(id);
         return holder == null ? List.of() : List.copyOf(holder.keys());
@@ -117,7 +117,7 @@ public final class Leases {
     private Holder holder(long id) {
         Holder holder = holders.get(id);
         if (holder == null) {
-            throw new AssertionError("lease " + id + " is needed but does not exist");
+            throw new AssertionError("lease " + id + " does not exist");
         }
         return holder;
     }

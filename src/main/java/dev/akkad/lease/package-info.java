@@ -1,4 +1,18 @@
-/** Leases over logical time: the facts (id, TTL, keys), and when each runs out. No clock: time comes in as a number. */
+/**
+ * Lease state and lease expiry, as pure data structures.
+ *
+ * <p>Start with {@link dev.akkad.lease.LeaseClock}, which decides when a lease expires. {@link dev.akkad.lease.Leases}
+ * is the replicated part: ids, TTLs and attached keys. {@link dev.akkad.lease.CheckpointPlan} decides which remaining
+ * TTLs a leader writes to the log. {@code member.keyspace.LeaseManager} drives the clock and the plan.
+ *
+ * <p>Rules:
+ *
+ * <ul>
+ *   <li>Nothing here reads a clock; the caller passes the time in.
+ *   <li>Only the leader expires leases, and a lease ends only when its revocation is applied.
+ *   <li>A leader change or a restart may extend a lease, but never shortens it.
+ * </ul>
+ */
 @NullMarked
 package dev.akkad.lease;
 

@@ -4,13 +4,13 @@ import dev.akkad.mvcc.Event;
 import java.util.List;
 
 /**
- * What applying one entry brought about.
+ * The result of applying one entry.
  *
- * @param outcome for the client that asked
- * @param revision store revision afterwards
- * @param events changes of that revision in sub order; empty when the entry changed no key
+ * @param outcome the response for the client
+ * @param revision the store revision afterwards
+ * @param events changes of that revision in sub-revision order; empty if the entry changed no key
  * @param leaseChanges leases granted and revoked, in order
- * @param authChanges what holders of tokens and rights must know, in order
+ * @param authChanges changes of tokens and permissions, in order
  */
 public record Applied(
         Outcome outcome,
@@ -18,7 +18,7 @@ public record Applied(
         List<Event> events,
         List<LeaseChange> leaseChanges,
         List<AuthChange> authChanges) {
-    /** For an entry that was applied before: nobody waits for its outcome any more. */
+    /** For an entry that was already applied; no client waits for it. */
     static Applied nothing(long revision) {
         return new Applied(new Outcome.Done(new Response.Done(revision)), revision, List.of(), List.of(), List.of());
     }

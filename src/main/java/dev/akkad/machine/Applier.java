@@ -1,6 +1,6 @@
 package dev.akkad.machine;
 
-/** One layer of what a committed request passes through: refuse it, or hand it to the layer below. */
+/** One layer of the apply chain: rejects a committed request or passes it to the next layer. */
 @FunctionalInterface
 interface Applier {
     Outcome apply(Request request);

@@ -14,9 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes users and roles, and keeps them in the store as etcd keeps them in its own (semantics 11.2 and 16): one
- * writer, read by any thread as {@link #accounts}. A record and the auth revision are staged in the same batch as the
- * applied index.
+ * Applies changes of users and roles and stores them in etcd's format. One writer; any thread may read
+ * {@link #accounts}. A record and the auth revision are staged in the same batch as the applied index.
  */
 final class AuthApplier {
     private static final Bytes ENABLED = Bytes.utf8("authEnabled");
@@ -68,7 +67,7 @@ final class AuthApplier {
         return accounts;
     }
 
-    /** The entry that is being applied: part of a token. */
+    /** Sets the index of the entry being applied, which becomes part of a simple token. */
     void at(long entryIndex) {
         index = entryIndex;
     }
@@ -77,7 +76,7 @@ final class AuthApplier {
         return APPLY.apply(this, change);
     }
 
-    /** What happened since the last call. */
+    /** Returns and clears the changes since the last call. */
     List<AuthChange> drainChanges() {
         if (changes.isEmpty()) {
             return List.of();
@@ -87,7 +86,7 @@ final class AuthApplier {
         return drained;
     }
 
-    // The switch, and tokens.
+    // Enabling, disabling and tokens.
 
     private Outcome enable() {
         if (accounts.isEnabled()) {
@@ -115,7 +114,7 @@ final class AuthApplier {
         return changed(accounts.enabled(false));
     }
 
-    /** The password was compared before. Who changed it meanwhile changed the revision, which the proposer looks at. */
+    /** The proposer has verified the password, and detects a concurrent password change by the auth revision. */
     private Outcome authenticate(AuthRequest.Authenticate request) {
         if (!accounts.isEnabled()) {
             return refused(EtcdError.AUTH_NOT_ENABLED);
@@ -252,7 +251,7 @@ final class AuthApplier {
         return changed(accounts.with(role));
     }
 
-    /** Every change is a new revision: whoever was let in before it is looked at again. */
+    /** Every change increments the auth revision, so that callers authorized earlier are checked again. */
     private Outcome changed(Accounts changed) {
         long revision = accounts.revision() + 1;
         store.put(Bucket.AUTH, REVISION, bigEndian(revision));
@@ -285,7 +284,7 @@ final class AuthApplier {
         return new Outcome.Refused(error);
     }
 
-    /** What a query gives; null when the request is none. */
+    /** Answers an auth query; null if the request is not one. */
     @Nullable
     Outcome query(Request request, Accounts at) {
         long revision = keyspace.revision();
@@ -317,7 +316,7 @@ final class AuthApplier {
         return role.name().equals(Role.ROOT) ? List.of(Permission.EVERYTHING) : role.permissions();
     }
 
-    /** Go's order; Java's differs beyond U+FFFF. */
+    /** Sorts by UTF-8 bytes, as Go does. Java's string order differs beyond U+FFFF. */
     private static List<String> byBytes(List<String> names) {
         return names.stream()
                 .sorted(Comparator.comparing(name -> Bytes.utf8(name)))

@@ -1,8 +1,8 @@
 package dev.akkad.machine;
 
-/** What an entry changed for those who hold tokens, or watch. */
+/** An effect of an entry on tokens or on the permissions of open watches. */
 public sealed interface AuthChange {
-    /** A simple token is good from now on, for {@code user}. */
+    /** A simple token is now valid for {@code user}. */
     record TokenIssued(String token, String user) implements AuthChange {
         @Override
         public String toString() {
@@ -10,12 +10,12 @@ public sealed interface AuthChange {
         }
     }
 
-    /** No token of {@code user} is good any more. */
+    /** All tokens of {@code user} are invalid. */
     record TokensRevoked(String user) implements AuthChange {}
 
-    /** No simple token is good any more. */
+    /** All simple tokens are invalid. */
     record AllTokensRevoked() implements AuthChange {}
 
-    /** Somebody may have fewer rights than before. */
+    /** Some user may have lost permissions. */
     record RightsChanged() implements AuthChange {}
 }

@@ -1,6 +1,6 @@
 package dev.akkad.machine;
 
-/** Lets nobody do what they may not. */
+/** Rejects requests that their principal is not permitted to make. */
 final class AuthLayer implements Applier {
     private final AuthApplier auth;
     private final AuthRules rules;
@@ -13,8 +13,8 @@ final class AuthLayer implements Applier {
         this.below = below;
     }
 
-    /** Who asks for what is applied next. */
-    void asking(Principal next) {
+    /** Sets the principal of the next request. */
+    void setPrincipal(Principal next) {
         principal = next;
     }
 

@@ -3,7 +3,7 @@ package dev.akkad.machine;
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
 
-/** Requests of the Auth service, named as in etcd's API (contract api.md 9). No password is ever part of one. */
+/** Requests of the Auth service, named as in etcd's API. None contains a plaintext password. */
 public sealed interface AuthRequest extends Request.Auth {
     /** Goes through the log. */
     sealed interface Change extends AuthRequest {}
@@ -16,9 +16,9 @@ public sealed interface AuthRequest extends Request.Auth {
     record Disable() implements Change {}
 
     /**
-     * A password was found right; a simple token is to be known to every member.
+     * Registers a simple token on every member, after the password was verified.
      *
-     * @param token its random part; the index of the entry follows
+     * @param token the token's random part; the entry's index is appended to it
      */
     record Authenticate(String name, String token) implements Change {
         @Override
@@ -27,7 +27,7 @@ public sealed interface AuthRequest extends Request.Auth {
         }
     }
 
-    /** @param hash bcrypt text; empty for a user without password */
+    /** @param hash the bcrypt hash; empty for a user without a password */
     record UserAdd(String name, Bytes hash, boolean noPassword) implements Change {
         @Override
         public String toString() {

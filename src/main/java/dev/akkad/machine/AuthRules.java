@@ -10,10 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what (semantics 11.4): each check gives null, or why not.
+ * The permission rules. Each check returns null if the operation is allowed, otherwise the error.
  *
- * <p>It is asked when an entry is applied, and when a read is answered; the same rules for both. Not final: tests break
- * one rule at a time, to see that its test notices.
+ * <p>The same rules apply to log entries and to reads. Not final, because tests override one rule at a time to verify
+ * that its test fails.
  */
 class AuthRules {
     private final Leases leases;
@@ -23,13 +23,13 @@ class AuthRules {
         this.leases = leases;
     }
 
-    /** Entries are judged as by the first release: an empty range needs a permission around both its ends. */
+    /** Checks entries as the first release did: an empty range needs a permission that covers both its ends. */
     final AuthRules forLog() {
         isForLog = true;
         return this;
     }
 
-    /** Whether {@code principal} has shown a name: that of a certificate or of an old token will do, as in etcd. */
+    /** Requires a user name. As in etcd, one from a certificate or an outdated token is enough. */
     @Nullable
     EtcdError named(Accounts accounts, Principal principal) {
         return accounts.isEnabled() && !principal.isSelf() && principal.authRevision() == 0
@@ -38,27 +38,27 @@ class AuthRules {
     }
 
     /**
-     * In whose name a request goes into the log. Members of all releases must decide alike when they apply it, so what
-     * touches no key, and only earlier releases refuse, goes in the name of the cluster.
+     * The principal to record in the log entry. Members of all releases must apply an entry alike, so a permitted
+     * request that touches no key, but that earlier releases would reject, is proposed as {@link Principal#SELF}.
      */
     final Principal proposer(Accounts accounts, Principal principal, Request request) {
         boolean isHarmless = request instanceof Request.LeaseGrant
-                ? named(accounts, principal) == null && somebody(accounts, principal) != null
+                ? named(accounts, principal) == null && existingUser(accounts, principal) != null
                 : request instanceof Request.DeleteRange delete
                         && delete.range().isEmpty()
                         && op(accounts, principal, delete) == null;
         return isHarmless ? Principal.SELF : principal;
     }
 
-    /** Whether {@code principal} may renew a lease. */
+    /** Checks that {@code principal} may renew a lease. */
     final @Nullable EtcdError renew(Accounts accounts, Principal principal, long leaseId) {
         EtcdError error = leaseWrite(accounts, principal, leaseId);
         return error != null && leases.keys(leaseId).isEmpty() ? named(accounts, principal) : error;
     }
 
-    /** Whether {@code principal} is a user, known at the present revision. */
+    /** Requires an existing user, authenticated at the current auth revision. */
     @Nullable
-    EtcdError somebody(Accounts accounts, Principal principal) {
+    EtcdError existingUser(Accounts accounts, Principal principal) {
         if (!accounts.isEnabled() || principal.isSelf()) {
             return null;
         }
@@ -66,7 +66,7 @@ class AuthRules {
         return error == null && accounts.user(principal.user()) == null ? EtcdError.PERMISSION_DENIED : error;
     }
 
-    /** Whether {@code principal} may administer. */
+    /** Requires the root role. */
     final @Nullable EtcdError root(Accounts accounts, Principal principal) {
         if (!accounts.isEnabled() || principal.isSelf()) {
             return null;
@@ -88,7 +88,7 @@ class AuthRules {
         return isOld(accounts, principal) ? EtcdError.AUTH_OLD_REVISION : null;
     }
 
-    /** Whether rights may have changed since it was found out who asks. */
+    /** Whether permissions may have changed since {@code principal} was authenticated. */
     boolean isOld(Accounts accounts, Principal principal) {
         return principal.authRevision() < accounts.revision();
     }
@@ -118,7 +118,7 @@ class AuthRules {
         return permitted(accounts, principal, range, Permission.Type.WRITE);
     }
 
-    /** A watch tells what a read would. */
+    /** A watch reveals as much as a read. */
     @Nullable
     EtcdError watch(Accounts accounts, Principal principal, KeyRange range) {
         return read(accounts, principal, range);
@@ -150,12 +150,12 @@ class AuthRules {
         if (request instanceof Request.SetDowngrade) {
             return root(accounts, principal);
         }
-        return null; // members speak of themselves: no client can ask for it
+        return null; // internal requests, which no client can send
     }
 
     @Nullable
     EtcdError leaseGrant(Accounts accounts, Principal principal) {
-        return somebody(accounts, principal);
+        return existingUser(accounts, principal);
     }
 
     @Nullable
@@ -186,7 +186,7 @@ class AuthRules {
         KeyRange key = KeyRange.single(put.key());
         EtcdError error = write(accounts, principal, key);
         if (error == null && put.lease() != 0) {
-            // Who could not revoke the lease must not attach more keys to it.
+            // Attaching a key to a lease needs the same permissions as revoking the lease.
             error = leaseWrite(accounts, principal, put.lease());
         }
         return error == null && put.prevKv() ? read(accounts, principal, key) : error;
@@ -203,7 +203,7 @@ class AuthRules {
         return error == null ? branch(accounts, principal, txn.failure()) : error;
     }
 
-    /** Whichever branch runs, both must be allowed: else the outcome would tell what may not be read. */
+    /** Both branches must be permitted, or the outcome could reveal data that the caller may not read. */
     private @Nullable EtcdError branch(Accounts accounts, Principal principal, List<Request.Op> ops) {
         for (Request.Op op : ops) {
             EtcdError error = inTxn(accounts, principal, op);
@@ -214,28 +214,28 @@ class AuthRules {
         return null;
     }
 
-    /** Inside a transaction an op needs all that it needs alone. */
+    /** An op needs the same permissions inside a transaction as on its own. */
     @Nullable
     EtcdError inTxn(Accounts accounts, Principal principal, Request.Op op) {
         return op(accounts, principal, op);
     }
 
-    /** To revoke or renew a lease, or to attach to it, is to decide about its keys. */
+    /** Revoking, renewing or attaching to a lease affects its keys, so it needs write permission on all of them. */
     @Nullable
     EtcdError leaseWrite(Accounts accounts, Principal principal, long leaseId) {
         if (root(accounts, principal) == null) {
             return null;
         }
-        EtcdError error = somebody(accounts, principal);
+        EtcdError error = existingUser(accounts, principal);
         for (Bytes key : error == null ? leases.keys(leaseId) : List.<Bytes>of()) {
             error = error == null ? write(accounts, principal, KeyRange.single(key)) : error;
         }
         return error;
     }
 
-    /** Whether {@code principal} may hear of these keys, as of those on a lease. */
+    /** Checks that {@code principal} may see these key names, such as those attached to a lease. */
     @Nullable
-    EtcdError hear(Accounts accounts, Principal principal, List<Bytes> keys) {
+    EtcdError listKeys(Accounts accounts, Principal principal, List<Bytes> keys) {
         if (root(accounts, principal) == null) {
             return null;
         }

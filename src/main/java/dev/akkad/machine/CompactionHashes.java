@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes of what the last compactions found (semantics 14): HashKV answers them, and members are compared by them.
- * Lost with the process, as in etcd. Any thread.
+ * The hashes computed at the most recent compactions, used by HashKV and the corruption check. Kept in memory only, as
+ * in etcd. Thread-safe.
  */
 final class CompactionHashes {
     private static final int KEPT_MAX = 10;
@@ -16,7 +16,7 @@ final class CompactionHashes {
 
     private List<Kept> newestFirst = List.of();
 
-    /** @param comparable whether members may be compared by it */
+    /** @param comparable whether the corruption check may use it */
     synchronized void add(KeyspaceHash hash, boolean comparable) {
         List<Kept> more = new ArrayList<>(KEPT_MAX + 1);
         more.add(new Kept(hash, comparable));

@@ -6,7 +6,7 @@ import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 
-/** How far history was cut: stored at the request, and again when the removal is through (semantics 6). */
+/** Persists the compact revision: once when a compaction is applied, and again when its deletions are finished. */
 final class CompactionRecords {
     private static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
     private static final Bytes FINISHED = Bytes.utf8("finishedCompactRev");
@@ -17,7 +17,7 @@ final class CompactionRecords {
         this.store = store;
     }
 
-    /** What a restart has to go on with. */
+    /** The compaction state to resume from after a restart. */
     Keyspace.Compacted load() {
         long finished = load(FINISHED);
         return new Keyspace.Compacted(Math.max(load(SCHEDULED), finished), finished);

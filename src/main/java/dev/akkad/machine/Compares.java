@@ -9,7 +9,7 @@ import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
 import java.util.List;
 
-/** Judges the guards of transactions on the state at one revision (semantics 5.2). */
+/** Evaluates a transaction's compares against the state at one revision. */
 final class Compares {
     private final Keyspace keyspace;
 
@@ -41,7 +41,7 @@ final class Compares {
         if (Defect.COMPARE_MISSING_HOLDS.isOn()) {
             return true;
         }
-        // A missing key has no value that any comparison could be true of; its numbers count as 0.
+        // For a missing key, every value comparison is false and the numeric targets are 0.
         return compare.target() != Target.VALUE && judge(compare, byNumber(compare, 0));
     }
 
@@ -56,7 +56,7 @@ final class Compares {
         };
     }
 
-    /** A version that a compaction took away meanwhile: any answer will do, the reader begins again. */
+    /** If a concurrent compaction removed the version, any value will do, because the read is retried. */
     private KeyValue load(KeyVersion version) {
         KeyValue kv = keyspace.load(version);
         return kv == null ? new KeyValue(version.key(), 0, 0, 0, Bytes.EMPTY, 0) : kv;

@@ -2,7 +2,7 @@ package dev.akkad.machine;
 
 import dev.akkad.machine.Request.AlarmType;
 
-/** While members are known to differ, no data may change (semantics 10). */
+/** Rejects all changes of data while a CORRUPT alarm is active. */
 final class CorruptLayer implements Applier {
     private final Alarms alarms;
     private final Applier below;

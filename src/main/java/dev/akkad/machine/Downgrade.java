@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the cluster is to go back to an older version (semantics 13.4).
+ * The state of a cluster downgrade.
  *
- * @param enabled while it is, the leader holds the cluster version at the target
+ * @param enabled while true, the leader holds the cluster version at the target
  * @param targetVersion such as {@code 3.6.0}; empty when cancelled
  */
 public record Downgrade(boolean enabled, String targetVersion) {
@@ -16,7 +16,11 @@ public record Downgrade(boolean enabled, String targetVersion) {
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})(?:\\.\\d{1,9}(?:[-+].*)?)?");
 
-    /** To {@code version}, of which only the first two numbers count. @throws IllegalArgumentException if it is none */
+    /**
+     * A downgrade to the major and minor number of {@code version}.
+     *
+     * @throws IllegalArgumentException if the version is malformed
+     */
     public static Downgrade to(String version) {
         Matcher matcher = VERSION.matcher(version);
         if (!matcher.matches()) {
@@ -26,10 +30,10 @@ public record Downgrade(boolean enabled, String targetVersion) {
     }
 
     /**
-     * Why a cluster cannot go back to {@code version} now, or null.
+     * Why the cluster cannot be downgraded to {@code version} now, or null.
      *
-     * @param clusterVersion such as {@code 3.7.0}, empty when not known yet
-     * @param current null when nobody ever asked for a downgrade
+     * @param clusterVersion such as {@code 3.7.0}; empty if not yet known
+     * @param current null if no downgrade was ever requested
      */
     public static @Nullable EtcdError refusal(String clusterVersion, @Nullable Downgrade current, String version) {
         Matcher own = VERSION.matcher(clusterVersion);

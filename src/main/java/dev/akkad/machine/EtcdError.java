@@ -1,8 +1,8 @@
 package dev.akkad.machine;
 
 /**
- * Every refusal a client can see: code and exact text (contract errors.md). The text is the real key: clients compare
- * it letter by letter.
+ * Every error that a client can see, with its code and exact text. Clients match errors by their text, so etcd's texts
+ * must not change.
  */
 public enum EtcdError {
     EMPTY_KEY(Code.INVALID_ARGUMENT, "etcdserver: key is not provided"),
@@ -17,18 +17,16 @@ public enum EtcdError {
     COMPACTED(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted"),
     FUTURE_REVISION(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision"),
     NO_SPACE(Code.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"),
-    /** Ours: etcd goes on until it is out of memory. */
+    /** akkad only: etcd continues until it runs out of memory. */
     ANSWERS_TOO_LARGE(
-            Code.RESOURCE_EXHAUSTED,
-            "akkad: no memory is left for so large an answer; ask for fewer keys at once, or later"),
-    /** Ours: what was asked for took effect, on every member; only this one has no room to tell what it found. */
+            Code.RESOURCE_EXHAUSTED, "akkad: response exceeds available memory; request fewer keys or retry later"),
+    /** akkad only: the request took effect on every member, but this one has no memory for the response. */
     DONE_WITHOUT_ANSWER(
-            Code.RESOURCE_EXHAUSTED,
-            "akkad: the request was carried out, but no memory is left for so large an answer"),
-    /** Ours: etcd gives the text of its database. */
-    NOT_DEFRAGMENTED(Code.UNKNOWN, "akkad: the store cannot be rewritten now, its log says why"),
-    /** Ours: the disk failed under a snapshot. */
-    COPY_FAILED(Code.INTERNAL, "akkad: the store could not be copied, see the log of the member"),
+            Code.RESOURCE_EXHAUSTED, "akkad: the request was applied, but its response exceeds available memory"),
+    /** akkad only: etcd returns its database's error text. */
+    NOT_DEFRAGMENTED(Code.UNKNOWN, "akkad: defragmentation failed; see the member's log"),
+    /** akkad only: a disk error while streaming a snapshot. */
+    COPY_FAILED(Code.INTERNAL, "akkad: snapshot failed; see the member's log"),
     TOO_MANY_REQUESTS(Code.UNKNOWN, "etcdserver: too many requests"),
 
     LEASE_NOT_FOUND(Code.NOT_FOUND, "etcdserver: requested lease not found"),
@@ -83,7 +81,7 @@ public enum EtcdError {
     INVALID_AUTH_MANAGEMENT(Code.INVALID_ARGUMENT, "etcdserver: invalid auth management"),
     AUTH_OLD_REVISION(Code.INVALID_ARGUMENT, "etcdserver: revision of auth store is old");
 
-    /** The gRPC codes by name; only the wire floor knows their numbers. */
+    /** The gRPC codes by name; their numbers are in {@code wire}. */
     public enum Code {
         UNKNOWN,
         INVALID_ARGUMENT,

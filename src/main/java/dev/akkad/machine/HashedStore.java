@@ -4,9 +4,9 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import org.jspecify.annotations.Nullable;
 
-/** A store that tells {@link StateHashes} of each small record that changes. */
+/** A store decorator that reports every changed bucket record to {@link StateHashes}. */
 record HashedStore(MachineStore store, StateHashes hashes) implements MachineStore {
-    /** With what the store holds already. */
+    /** Wraps a store and hashes the records that it already holds. */
     static HashedStore over(MachineStore store, StateHashes hashes) {
         for (Bucket bucket : Bucket.values()) {
             store.scan(bucket, (key, value) -> {

@@ -2,7 +2,10 @@ package dev.akkad.machine;
 
 import dev.akkad.base.Checks;
 
-/** Reads the little JSON that etcd stores, token by token; damage is an {@link IllegalArgumentException}. */
+/**
+ * A minimal pull parser for the JSON records that etcd stores; hand-written because the core uses no libraries.
+ * Malformed input throws {@link IllegalArgumentException}.
+ */
 final class JsonReader {
     private static final int DEPTH_MAX = 100;
 
@@ -21,7 +24,7 @@ final class JsonReader {
         expect('[');
     }
 
-    /** Also steps over the comma or the closing brace. */
+    /** Also consumes the comma or the closing brace. */
     boolean hasNextInObject() {
         return hasNext('{', '}');
     }
@@ -48,7 +51,7 @@ final class JsonReader {
         }
     }
 
-    /** The digits of a number as they stand. */
+    /** Returns a number as unparsed text. */
     String number() {
         skipSpace();
         int start = position;
@@ -65,7 +68,7 @@ final class JsonReader {
         return value;
     }
 
-    /** Steps over {@code null}. @return whether there was one */
+    /** Consumes {@code null}. @return whether it was there */
     boolean skipNull() {
         if (peek() != 'n') {
             return false;

@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out puts, deletes and transactions on the keyspace, as its one writer (semantics 4 and 5.2). */
+/** Applies puts, deletes and transactions to the keyspace. Runs on the applying thread. */
 final class KvApplier {
     private final Keyspace keyspace;
     private final Leases leases;
     private final RangeReader ranges;
     private final Compares compares;
 
-    private ReadBudget room = ReadBudget.ENDLESS;
-    private boolean isCut;
+    private ReadBudget budget = ReadBudget.ENDLESS;
+    private boolean isOverBudget;
 
     KvApplier(Keyspace keyspace, Leases leases) {
         this.keyspace = keyspace;
@@ -28,30 +28,30 @@ final class KvApplier {
         this.compares = new Compares(keyspace);
     }
 
-    /** Whose memory the answer to what is applied next may take. */
-    void answering(ReadBudget next) {
-        room = next;
-        isCut = false;
+    /** Sets the memory budget for the response to the next request. */
+    void setBudget(ReadBudget next) {
+        budget = next;
+        isOverBudget = false;
     }
 
     private Outcome done(Response response) {
-        return isCut ? new Outcome.Refused(EtcdError.DONE_WITHOUT_ANSWER) : new Outcome.Done(response);
+        return isOverBudget ? new Outcome.Refused(EtcdError.DONE_WITHOUT_ANSWER) : new Outcome.Done(response);
     }
 
-    /** Whether the answer may take more. Once it may not, it is given up whole, and nothing more is read for it. */
-    private boolean tells(KeyValue kv) {
-        if (!room.take(ReadBudget.bytes(kv))) {
-            cut();
+    /** Reserves memory for a key-value. Once that fails, the whole response is abandoned and nothing more is read. */
+    private boolean reserve(KeyValue kv) {
+        if (!budget.take(ReadBudget.bytes(kv))) {
+            abandonResponse();
         }
-        return !isCut;
+        return !isOverBudget;
     }
 
-    private void cut() {
-        isCut = true;
-        room = ReadBudget.NOBODY;
+    private void abandonResponse() {
+        isOverBudget = true;
+        budget = ReadBudget.NOBODY;
     }
 
-    private Response.Range untold() {
+    private Response.Range emptyRange() {
         return new Response.Range(keyspace.writeRevision(), List.of(), false, 0);
     }
 
@@ -65,7 +65,7 @@ final class KvApplier {
     }
 
     Outcome range(Request.Range range) {
-        return room == ReadBudget.NOBODY ? done(untold()) : ranges.read(range, keyspace.writeRevision(), room);
+        return budget == ReadBudget.NOBODY ? done(emptyRange()) : ranges.read(range, keyspace.writeRevision(), budget);
     }
 
     Outcome txn(Request.Txn txn) {
@@ -86,7 +86,7 @@ final class KvApplier {
         }
     }
 
-    // Checks on the state before the request: a transaction takes effect as a whole or not at all.
+    // Checks against the state before the request, so that a transaction is applied completely or not at all.
 
     private @Nullable EtcdError checkLease(Request.Put put) {
         return put.lease() != 0 && !leases.contains(put.lease()) ? EtcdError.LEASE_NOT_FOUND : null;
@@ -123,7 +123,7 @@ final class KvApplier {
         return null;
     }
 
-    /** Inside a transaction only 0 means latest: any other revision must lie within history, negative ones too. */
+    /** Inside a transaction only 0 means latest; any other revision, even a negative one, must be within history. */
     static @Nullable EtcdError checkRevision(long revision, long current, long compacted) {
         if (revision > current) {
             return EtcdError.FUTURE_REVISION;
@@ -155,29 +155,29 @@ final class KvApplier {
         if (op instanceof Request.Range range) {
             return execute(range);
         }
-        throw new AssertionError("an op that was checked cannot run: " + op);
+        throw new AssertionError("cannot execute a validated op: " + op);
     }
 
     private Response execute(Request.Range range) {
-        if (room != ReadBudget.NOBODY && range(range) instanceof Outcome.Done done) {
+        if (budget != ReadBudget.NOBODY && range(range) instanceof Outcome.Done done) {
             return done.response();
         }
-        if (room != ReadBudget.NOBODY) {
-            cut(); // its revision was checked: there was no room for it
+        if (budget != ReadBudget.NOBODY) {
+            abandonResponse(); // the revision was validated, so the budget was exceeded
         }
-        return untold();
+        return emptyRange();
     }
 
     private Response.Put execute(Request.Put put) {
-        boolean tellsBefore = put.prevKv() && room != ReadBudget.NOBODY;
-        boolean needsBefore = tellsBefore || put.ignoreValue();
+        boolean wantsPrevKv = put.prevKv() && budget != ReadBudget.NOBODY;
+        boolean needsBefore = wantsPrevKv || put.ignoreValue();
         KeyValue before = needsBefore ? keyspace.get(put.key(), keyspace.writeRevision()) : null;
         Bytes value = put.ignoreValue() && before != null ? before.value() : put.value();
         long lease = put.ignoreLease() ? leases.leaseOf(put.key()) : put.lease();
         KeyValue kv = keyspace.put(put.key(), value, lease);
         leases.attach(kv.key(), lease);
-        boolean isTold = tellsBefore && before != null && tells(before);
-        return new Response.Put(keyspace.writeRevision(), isTold ? before : null);
+        boolean returnsPrevKv = wantsPrevKv && before != null && reserve(before);
+        return new Response.Put(keyspace.writeRevision(), returnsPrevKv ? before : null);
     }
 
     private Response.DeleteRange execute(Request.DeleteRange delete) {
@@ -187,9 +187,9 @@ final class KvApplier {
         List<KeyValue> before = new ArrayList<>();
         keyspace.visit(range, at, version -> {
             keys.add(version.key());
-            if (delete.prevKv() && room != ReadBudget.NOBODY) {
+            if (delete.prevKv() && budget != ReadBudget.NOBODY) {
                 KeyValue kv = loaded(version);
-                if (tells(kv)) {
+                if (reserve(kv)) {
                     before.add(kv);
                 }
             }

@@ -9,7 +9,7 @@ import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Grants and revokes leases, and keeps them in the store (semantics 8.1 and 8.4). */
+/** Grants and revokes leases, and keeps them in the store. */
 final class LeaseApplier {
     private final MachineStore store;
     private final Keyspace keyspace;
@@ -61,7 +61,7 @@ final class LeaseApplier {
                 : new Outcome.Refused(EtcdError.LEADER_CHANGED);
     }
 
-    /** What happened since the last call. */
+    /** Returns and clears the changes since the last call. */
     List<LeaseChange> drainChanges() {
         if (changes.isEmpty()) {
             return List.of();

@@ -2,9 +2,9 @@ package dev.akkad.machine;
 
 import dev.akkad.lease.Lease;
 
-/** What an entry did to the leases, for whoever keeps their time. */
+/** A lease granted or revoked by an entry; the lease timers follow these. */
 public sealed interface LeaseChange {
-    /** Of the lease. */
+    /** The lease id. */
     long id();
 
     record Granted(Lease lease) implements LeaseChange {

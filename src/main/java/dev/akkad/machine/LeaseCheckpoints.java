@@ -10,32 +10,33 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The remaining times of leases that the leader of one term leaves to the leader of the next (semantics 8.5).
+ * The remaining lease TTLs that the leader of one term records for the leader of the next.
  *
- * <p>Dropping a checkpoint only prolongs a lease, so it is dropped whenever a renewal may have gone unrecorded: after
- * one further term, whose leader may not use checkpoints, and when the first release, which ignores them, has applied
- * entries to this store. Members may therefore differ here. The records are in {@link Bucket#META}, outside all hashes
- * and snapshot files, and not in the lease's own record, where the first release would trust them for ever.
+ * <p>Dropping a checkpoint only extends a lease, so one is dropped whenever a renewal may have gone unrecorded: after
+ * one further term, whose leader may not use checkpoints, and after the first release, which ignores checkpoints, has
+ * applied entries to this store. Members may therefore differ here, so the records are in {@link Bucket#META} and
+ * excluded from hashes and snapshot files. They are not in the lease's own record, which the first release would trust
+ * forever.
  */
 public final class LeaseCheckpoints {
-    /** Followed by the id of a lease. */
+    /** Followed by the lease id. */
     private static final String PREFIX = "akkad_lease_checkpoint/";
     /** The applied index up to which the records were maintained. */
     private static final Bytes VALID_AT = Bytes.utf8(PREFIX);
 
     private final MachineStore store;
     private final Leases leases;
-    /** Records to delete with the next entry: opening a store writes nothing. */
+    /** Records to delete with the next entry, because opening a store must not write. */
     private final List<Bytes> obsolete = new ArrayList<>();
 
     private Map<Long, Long> current = new TreeMap<>();
-    /** From this index on, all entries were of this term and were seen here. */
+    /** All entries from this index on belong to the current term and were applied by this instance. */
     private long knownFrom;
 
     private long index;
     private long validAt;
 
-    // Changed under this object's lock, by the thread that applies.
+    // Written by the applying thread, under this object's lock.
     private Map<Long, Long> inherited = new TreeMap<>();
     private long term;
 
@@ -61,7 +62,7 @@ public final class LeaseCheckpoints {
         return key.utf8().startsWith(PREFIX);
     }
 
-    /** Before each entry is applied. */
+    /** Call before applying each entry. */
     void advance(long entryIndex, long entryTerm) {
         index = entryIndex;
         if (entryTerm != term) {
@@ -81,12 +82,12 @@ public final class LeaseCheckpoints {
         inherited.keySet().forEach(id -> obsolete.add(key(id)));
     }
 
-    /** Of the entry that is being applied. */
+    /** The index of the entry being applied. */
     long index() {
         return index;
     }
 
-    /** @return whether the request is known to come from the leader of this term; clearing is done in any case */
+    /** @return whether the request is known to come from this term's leader; clears are applied regardless */
     boolean apply(Request.LeaseCheckpoint request) {
         boolean isOfThisTerm = request.seenIndex() >= knownFrom;
         for (Checkpoint checkpoint : request.checkpoints()) {
@@ -119,7 +120,7 @@ public final class LeaseCheckpoints {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     synchronized Map<Long, Long> inheritedBy(long leaderTerm) {
         return leaderTerm == term ? new TreeMap<>(inherited) : Map.of();
     }

@@ -22,11 +22,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated machine: folds committed entries into keys, leases, alarms and members, the same on every member.
+ * The replicated state machine: applies committed entries to keys, leases, users, alarms and members, identically on
+ * every member.
  *
- * <p>One thread applies ({@link #apply}, {@link #applyMemberChange}, {@link #skip}, {@link #applied}, {@link
- * #compactSome}); everything under "any thread" may be called meanwhile from any other. Entries come in log order;
- * those at or below the index that the store already holds have no effect, so that a restart may hand them in again.
+ * <p>One thread applies ({@link #apply}, {@link #applyMemberChange}, {@link #skip}, {@link #applied},
+ * {@link #compactSome}); the methods in the "Any thread" sections may be called concurrently. Entries must arrive in
+ * log order. Those at or below the applied index are ignored, so they can be replayed after a restart.
  */
 public final class Machine {
     private final MachineStore store;
@@ -78,15 +79,15 @@ public final class Machine {
     }
 
     /**
-     * Rebuilds everything that is kept in memory from the store: a few seconds for a million keys.
+     * Rebuilds the in-memory state from the store; takes a few seconds for a million keys.
      *
-     * @throws NewerProtocolException when the members of this cluster write what this program cannot read
+     * @throws NewerProtocolException if the cluster uses a protocol that this release does not support
      */
     public static Machine open(MachineStore store, MachineSettings settings) {
         return new Machine(store, settings, AuthRules::new);
     }
 
-    /** With other rules: for tests that break one. */
+    /** For tests that override a permission rule. */
     static Machine open(MachineStore store, MachineSettings settings, Function<Leases, AuthRules> rules) {
         return new Machine(store, settings, rules);
     }
@@ -98,7 +99,7 @@ public final class Machine {
         return stored > 0 && Defect.ENTRY_FORGOTTEN.isOn() ? stored + 1 : stored;
     }
 
-    // The thread that applies.
+    // Applying thread only.
 
     /** Applies one committed request. Its changes are staged in the store; {@link #applied} ends the batch. */
     public Applied apply(long index, long term, Principal principal, Request request) {
@@ -106,24 +107,24 @@ public final class Machine {
     }
 
     /**
-     * The same, with a limit for what is read to answer it. That changes the answer alone: without room for it the
-     * request takes effect like anywhere else, and the outcome is {@link EtcdError#DONE_WITHOUT_ANSWER}.
+     * The same, with a memory budget for the response. The budget never changes the effect: if it is exceeded, the
+     * request is still applied and the outcome is {@link EtcdError#DONE_WITHOUT_ANSWER}.
      *
-     * @param room {@link ReadBudget#NOBODY} when nobody waits: then nothing is read, and the answer tells nothing
+     * @param budget {@link ReadBudget#NOBODY} if no client waits; then nothing is read and the response is empty
      */
-    public Applied apply(long index, long term, Principal principal, Request request, ReadBudget room) {
-        guard.asking(principal);
-        kv.answering(room);
+    public Applied apply(long index, long term, Principal principal, Request request, ReadBudget budget) {
+        guard.setPrincipal(principal);
+        kv.setBudget(budget);
         auth.at(index);
         return applyOnce(index, term, () -> applier.apply(request));
     }
 
-    /** The same for nobody in particular. */
+    /** The same for an anonymous principal. */
     public Applied apply(long index, long term, Request request) {
         return apply(index, term, Principal.NOBODY, request);
     }
 
-    /** Records a committed change of the membership, or refuses it as every other member does. */
+    /** Applies a committed membership change, or rejects it as every other member does. */
     public Applied applyMemberChange(long index, long term, MemberChange change) {
         return applyOnce(index, term, () -> {
             EtcdError error = members.check(change);
@@ -135,7 +136,7 @@ public final class Machine {
         });
     }
 
-    /** Moves over an entry that is nothing to the machine, such as a new leader's empty one. */
+    /** Advances past an entry without effect, such as a new leader's empty entry. */
     public void skip(long index, long term) {
         if (index > appliedIndex) {
             advance(index, term);
@@ -143,22 +144,22 @@ public final class Machine {
         }
     }
 
-    /** Ends the batch: what was staged is the effect of everything applied so far. */
+    /** Ends the batch: the staged changes now reflect exactly the entries applied so far. */
     public void applied() {
         leaseCheckpoints.endBatch();
         store.applied(appliedIndex, appliedTerm);
     }
 
-    /** Records the members that found the cluster; only while there are none. */
+    /** Records the initial members. Allowed only while there are none. */
     public void bootstrapMembers(List<MemberRecord> founders) {
         members.bootstrap(founders);
         stateHashes.applied(appliedIndex);
     }
 
     /**
-     * Goes on removing what compactions made invisible, in the next batch.
+     * Deletes some more compacted revisions, as part of the next batch.
      *
-     * @param revisionsMax about how many revisions to remove before giving way to requests
+     * @param revisionsMax roughly how many revisions to delete before yielding to requests
      * @return whether there is more to do
      */
     public boolean compactSome(int revisionsMax) {
@@ -180,7 +181,7 @@ public final class Machine {
         return keyspace.isCompacting();
     }
 
-    /** The last compaction whose removal is through; a physical compaction is answered when this reaches it. */
+    /** The last compaction whose deletions are finished. */
     public long finishedCompactRevision() {
         return keyspace.finishedCompactRevision();
     }
@@ -210,17 +211,17 @@ public final class Machine {
 
     // Any thread: before a request goes into the log.
 
-    /** What is wrong with a request by itself: to be answered before it is proposed, or read. */
+    /** Stateless validation, to run before a request is proposed or read. */
     public Optional<EtcdError> validate(Request request) {
         return RequestRules.validate(request, settings.maxTxnOps());
     }
 
-    /** Why a change of the membership would be refused as things stand here. */
+    /** Why a membership change would be rejected in the current local state, if at all. */
     public Optional<EtcdError> validate(MemberChange change) {
         return Optional.ofNullable(members.validate(change));
     }
 
-    /** Whether enough members have started for a change of the membership (etcd's strict check). */
+    /** Whether enough members have started for a membership change (etcd's strict reconfiguration check). */
     public boolean hasEnoughStarted(MemberChange change) {
         return StartedMembers.areEnough(members.all(), change);
     }
@@ -253,13 +254,13 @@ public final class Machine {
         return read(request, ReadBudget.ENDLESS);
     }
 
-    /** The same, refused when its answer takes more than there is room for. */
-    public Outcome read(Request request, ReadBudget room) {
-        return read(Principal.NOBODY, request, room);
+    /** The same, but fails if the response exceeds the budget. */
+    public Outcome read(Request request, ReadBudget budget) {
+        return read(Principal.NOBODY, request, budget);
     }
 
-    /** The same, if {@code principal} may; and if it may no more when the answer is there, it must ask again. */
-    public Outcome read(Principal principal, Request request, ReadBudget room) {
+    /** The same with a permission check. Fails with AUTH_OLD_REVISION if users or roles changed during the read. */
+    public Outcome read(Principal principal, Request request, ReadBudget budget) {
         Accounts accounts = auth.accounts();
         EtcdError error = rules.request(accounts, principal, request);
         if (error != null) {
@@ -269,7 +270,7 @@ public final class Machine {
         if (answer != null) {
             return answer;
         }
-        Outcome outcome = reads.read(request, room);
+        Outcome outcome = reads.read(request, budget);
         boolean isOld = principal.authRevision() != 0
                 && !principal.isSelf()
                 && principal.authRevision() != auth.accounts().revision();
@@ -277,40 +278,40 @@ public final class Machine {
     }
 
     /**
-     * Hashes what a compaction found and keeps the hash for {@link #hashKv}; reads the whole history. To be called
-     * after the compaction was applied and before {@link #compactSome} removes anything of it.
+     * Computes a compaction's hash and caches it for {@link #hashKv}; reads the whole history. Call after the
+     * compaction is applied and before {@link #compactSome} deletes any of its revisions.
      *
-     * @param previous compact revision before it
+     * @param previous the compact revision before it
      */
     public void hashCompaction(long previous, long revision) {
         boolean comparable = isAnyKeyAt(revision);
         compactionHashes.add(keyspace.hashOfCompaction(previous, revision), comparable);
     }
 
-    /** What the last compactions found, newest first, without those by which members cannot be compared. */
+    /** The hashes of recent compactions that the corruption check may use, newest first. */
     public List<KeyspaceHash> compactionHashes() {
         return compactionHashes.comparable();
     }
 
     /**
-     * Whether there is any key at {@code revision}. Where there is none, etcd hashes what compactions have left as it
-     * is, and otherwise before a compaction than after it: members must not be compared there.
+     * Whether any key exists at {@code revision}. If none does, etcd's hash depends on how far compaction has
+     * progressed, so members must not be compared at that revision.
      */
     public boolean isAnyKeyAt(long revision) {
         return keyspace.isAnyVisible(revision);
     }
 
     /**
-     * {@code Response.HashKv} at {@code revision}, 0 = current; reads the whole history, unless a compaction at that
-     * revision has left its hash.
+     * Returns {@code Response.HashKv} at {@code revision}, 0 = current. Reads the whole history unless the hash of a
+     * compaction at that revision is cached.
      */
     public Outcome hashKv(long revision) {
         return reads.hashKv(revision);
     }
 
     /**
-     * The same to compare members by: after a compaction at the very revision there are two hashes, what it found and
-     * what it left, and only those with the same compact revision can be compared.
+     * The same for the corruption check. A compacted revision has two hashes, from before and after the compaction;
+     * only hashes with the same compact revision are comparable.
      */
     public Outcome hashToCompare(long revision, long compactRevision) {
         return reads.hashToCompare(revision, compactRevision);
@@ -321,7 +322,7 @@ public final class Machine {
         return stateHashes.newest();
     }
 
-    /** The same as of an earlier entry; null when that is too long ago, or not applied yet. */
+    /** The same as of an earlier entry; null if that entry is too old or not yet applied. */
     public @Nullable StateHash stateHashAt(long index) {
         return stateHashes.at(index);
     }
@@ -331,33 +332,33 @@ public final class Machine {
         return new Outcome.Done(new Response.Hash(keyspace.revision(), StoreHash.of(store)));
     }
 
-    /** The version that an event replaced, or null: created by it, or compacted. */
+    /** The version that an event replaced; null if the event created the key or that version is compacted. */
     public @Nullable KeyValue prevKv(Event event) {
         return keyspace.before(event);
     }
 
     /**
-     * Visits past requests with {@code fromMain} ≤ main &lt; {@code toMain}, each with all its events.
+     * Visits the revisions with {@code fromMain} ≤ main &lt; {@code toMain}, each with all its events.
      *
-     * @return false when compaction took away what comes after the last request visited
+     * @return false if a compaction removed the revisions after the last one visited
      */
     public boolean history(long fromMain, long toMain, HistoryVisitor visitor) {
         return keyspace.history(fromMain, toMain, visitor);
     }
 
-    // Any thread: who may do what.
+    // Any thread: permissions.
 
     /** Users and roles as applied here. */
     public Accounts accounts() {
         return auth.accounts();
     }
 
-    /** Why {@code principal} may not do what needs a privilege, or null. */
+    /** Why {@code principal} lacks a privilege, or null. */
     public @Nullable EtcdError refusal(Principal principal, Privilege privilege) {
         return privilege == Privilege.ROOT ? rules.root(accounts(), principal) : rules.named(accounts(), principal);
     }
 
-    /** Why {@code principal} may not carry out {@code request} as things stand here, or null. */
+    /** Why {@code principal} may not execute {@code request} in the current local state, or null. */
     public @Nullable EtcdError refusal(Principal principal, Request request) {
         return rules.request(accounts(), principal, request);
     }
@@ -372,14 +373,14 @@ public final class Machine {
         return rules.renew(accounts(), principal, leaseId);
     }
 
-    /** In whose name a request of {@code principal} goes into the log. */
+    /** The principal to record in the log entry for a request of {@code principal}. */
     public Principal proposer(Principal principal, Request request) {
         return rules.proposer(accounts(), principal, request);
     }
 
-    /** Why {@code principal} may not hear which keys hang on a lease, or null. */
+    /** Why {@code principal} may not list these keys of a lease, or null. */
     public @Nullable EtcdError hearRefusal(Principal principal, List<Bytes> keys) {
-        return rules.hear(accounts(), principal, keys);
+        return rules.listKeys(accounts(), principal, keys);
     }
 
     public long revision() {
@@ -407,22 +408,22 @@ public final class Machine {
         return members.all();
     }
 
-    /** Who was a member once and must not come back. */
+    /** Ids of removed members, which must not rejoin. */
     public SortedSet<Long> removedMembers() {
         return members.removed();
     }
 
-    /** Such as {@code 3.7.0}; empty until the leader fixed it. */
+    /** Such as {@code 3.7.0}; empty until the leader has set it. */
     public String clusterVersion() {
         return members.clusterVersion();
     }
 
-    /** What the log says that every member speaks; it never goes back. */
+    /** The protocol that, according to the log, every member supports. Never decreases. */
     public Protocol protocol() {
         return members.protocol();
     }
 
-    /** Null when nobody ever asked for one. */
+    /** Null if no downgrade was ever requested. */
     public @Nullable Downgrade downgrade() {
         return members.downgrade();
     }
@@ -436,12 +437,12 @@ public final class Machine {
         return leases.find(id);
     }
 
-    /** Remaining seconds by lease from the term before; none unless the last entry applied is of {@code term}. */
+    /** The previous term's checkpoints (seconds by lease); empty unless the last applied entry is of {@code term}. */
     public Map<Long, Long> inheritedCheckpoints(long term) {
         return leaseCheckpoints.inheritedBy(term);
     }
 
-    /** The keys on a lease in key order. */
+    /** The keys attached to a lease, in key order. */
     public List<Bytes> leaseKeys(long id) {
         return leases.keys(id);
     }

@@ -3,11 +3,11 @@ package dev.akkad.machine;
 import dev.akkad.base.Checks;
 
 /**
- * What an operator may set about the machine.
+ * The machine's configuration.
  *
- * @param maxTxnOps largest number of compares, success or failure ops of a transaction (default 128)
- * @param quotaBytes size of the store from which growth is refused, 0 = no quota (default 2 GiB, already resolved)
- * @param learnersMax learners that may be members at a time (default 1)
+ * @param maxTxnOps most compares, success ops or failure ops in a transaction (default 128)
+ * @param quotaBytes store size at which growth is rejected, 0 = no quota (default 2 GiB)
+ * @param learnersMax most learners at a time (default 1)
  */
 public record MachineSettings(int maxTxnOps, long quotaBytes, int learnersMax) {
     public static final MachineSettings DEFAULT = new MachineSettings(128, 2L << 30, 1);

@@ -5,14 +5,13 @@ import dev.akkad.mvcc.RevisionStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoint of the fold over committed entries: revisions, and small records in named buckets.
+ * The machine's persistent state: revisions, and small records in named buckets.
  *
- * <p>Everything staged between two {@link #applied} calls belongs to one batch; a batch becomes durable as a whole or
- * not at all, and batches become durable in order, so what is on disk is always an exact prefix of the log. Staged
- * records are visible to reads at once.
+ * <p>Everything staged between two {@link #applied} calls is one batch. Batches become durable atomically and in order,
+ * so the disk always holds an exact prefix of the log. Staged records are visible to reads immediately.
  */
 public interface MachineStore extends RevisionStore {
-    /** Buckets, named as etcd names them in its own database (semantics 16). */
+    /** The buckets of etcd's database, except that of the revisions. */
     enum Bucket {
         META("meta"),
         LEASE("lease"),
@@ -56,7 +55,7 @@ public interface MachineStore extends RevisionStore {
 
     long appliedTerm();
 
-    /** Bytes of records, never 0: those in use, and removed ones that the disk still holds as far as that is known. */
+    /** Bytes of all records, never 0: those in use, plus deleted ones known to be still on disk. */
     long sizeBytes();
 
     long sizeInUseBytes();

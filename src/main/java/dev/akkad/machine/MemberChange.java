@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One change of the membership as the machine records it; Raft keeps its own account of who votes.
+ * A membership change as the machine records it. Raft tracks the voters separately.
  *
- * @param memberId whom it concerns
- * @param peerUrls of a new member, or the new ones on UPDATE; else empty
+ * @param memberId the affected member
+ * @param peerUrls of a new member, or the new URLs for UPDATE; otherwise empty
  */
 public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
     private static final int PEER_URL = 1;
     private static final int REQUEST_ID = 2;
 
-    /** Order as in Raft's own kinds of change. */
+    /** Mirrors {@code raft.ConfigChange.Type}; the two packages do not depend on each other. */
     public enum Kind {
         ADD,
         ADD_LEARNER,
@@ -30,9 +30,9 @@ public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
     }
 
     /**
-     * What travels through the log beside kind and id: a protobuf message with repeated string 1, int64 2.
+     * Encodes the rest of the log entry, besides kind and id: a protobuf message with repeated string 1 and int64 2.
      *
-     * @param requestId joins the entry to whoever waits for its outcome, 0 = nobody
+     * @param requestId links the entry to the waiting request, 0 = none
      */
     public Bytes context(long requestId) {
         ProtoWriter writer = new ProtoWriter(64);
@@ -40,7 +40,7 @@ public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
         return writer.varint(REQUEST_ID, requestId).toBytes();
     }
 
-    /** The id that {@link #context} was given. */
+    /** Extracts the request id from a {@link #context}. */
     public static long requestId(Bytes context) {
         ProtoReader reader = new ProtoReader(context);
         while (reader.next()) {
@@ -52,15 +52,15 @@ public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
         return 0;
     }
 
-    /** Whether it alters who votes. */
+    /** Whether it adds a voter or a learner. */
     public boolean isAddition() {
         return kind == Kind.ADD || kind == Kind.ADD_LEARNER;
     }
 
     /**
-     * The change that {@link #context} was taken from.
+     * The inverse of {@link #context}.
      *
-     * @throws NewerProtocolException when a part of it is not known to this release
+     * @throws NewerProtocolException if the context has a field that this release does not know
      */
     public static MemberChange of(Kind kind, long memberId, Bytes context) {
         List<String> peerUrls = new ArrayList<>();
@@ -70,8 +70,7 @@ public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
                 case PEER_URL -> peerUrls.add(reader.string());
                 case REQUEST_ID -> reader.skip();
                 default ->
-                    throw new NewerProtocolException(
-                            "the log holds a change of the membership with a field " + reader.field());
+                    throw new NewerProtocolException("the log holds a membership change with field " + reader.field());
             }
         }
         return new MemberChange(kind, memberId, peerUrls);

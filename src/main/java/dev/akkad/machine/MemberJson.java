@@ -71,7 +71,7 @@ final class MemberJson {
         json.append(']');
     }
 
-    /** Escapes as Go's encoder does, with its care for HTML and JavaScript. */
+    /** Escapes exactly as Go's encoder does, including the characters that are unsafe in HTML and JavaScript. */
     private static void appendString(StringBuilder json, String text) {
         json.append('"');
         for (int i = 0; i < text.length(); i++) {

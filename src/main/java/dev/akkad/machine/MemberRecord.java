@@ -4,11 +4,11 @@ import dev.akkad.base.Bytes;
 import java.util.List;
 
 /**
- * One member of the cluster as the log knows it.
+ * The replicated record of one cluster member.
  *
  * @param id an unsigned number
- * @param name empty until the member made itself known after its first start
- * @param clientUrls empty until then too
+ * @param name empty until the member has published itself after its first start
+ * @param clientUrls also empty until then
  */
 public record MemberRecord(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
     public MemberRecord {
@@ -16,7 +16,7 @@ public record MemberRecord(long id, String name, List<String> peerUrls, List<Str
         clientUrls = List.copyOf(clientUrls);
     }
 
-    /** As etcd stores it; {@link IllegalArgumentException} when it is no member. */
+    /** Parses etcd's stored JSON; throws {@link IllegalArgumentException} if it is malformed. */
     public static MemberRecord decode(Bytes stored) {
         return MemberJson.decode(stored);
     }

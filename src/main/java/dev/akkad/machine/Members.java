@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Who belongs to the cluster, who did once, and its version: one writer, read by any thread. */
+/** The current and removed members and the cluster version. One writer; any thread may read. */
 final class Members {
     private static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
     private static final Bytes DOWNGRADE = Bytes.utf8("downgrade");
@@ -49,35 +49,34 @@ final class Members {
         return members;
     }
 
-    /** Who was a member once. */
     SortedSet<Long> removed() {
         return removed;
     }
 
-    /** Such as {@code 3.7.0}, empty until the leader fixed it. */
+    /** Such as {@code 3.7.0}; empty until the leader has set it. */
     String clusterVersion() {
         return clusterVersion;
     }
 
-    /** What every member speaks, or has spoken once: it never goes back. */
+    /** The highest protocol that all members have supported at some point. Never decreases. */
     Protocol protocol() {
         return protocol;
     }
 
-    /** Null when nobody ever asked for one. */
+    /** Null if no downgrade was ever requested. */
     @Nullable
     Downgrade downgrade() {
         return downgrade;
     }
 
     void bootstrap(List<MemberRecord> founders) {
-        Checks.check(members.isEmpty(), "the cluster was founded before: %s", members);
+        Checks.check(members.isEmpty(), "the cluster already has members: %s", members);
         founders.forEach(this::save);
     }
 
     void publish(Request.PublishMember publish) {
         MemberRecord member = find(publish.memberId());
-        // A member may be removed while its own announcement is on its way.
+        // The member may have been removed while its publish request was in flight.
         if (member != null) {
             save(member.published(publish.name(), publish.clientUrls()));
         }
@@ -105,7 +104,7 @@ final class Members {
         downgrade = wanted;
     }
 
-    /** Why {@code change} is refused as things stand, or null; one more learner may be too many. */
+    /** Why {@code change} would be rejected now, or null. Includes the limit on learners. */
     @Nullable
     EtcdError validate(MemberChange change) {
         EtcdError error = check(change);
@@ -114,7 +113,7 @@ final class Members {
         return error == null && tooMany ? EtcdError.TOO_MANY_LEARNERS : error;
     }
 
-    /** The same without what depends on a member's own settings. */
+    /** The same without the checks that depend on local settings, so that every member gets the same result. */
     @Nullable
     EtcdError check(MemberChange change) {
         if (removed.contains(change.memberId())) {
@@ -198,7 +197,7 @@ final class Members {
 
     private void remove(long id) {
         store.delete(Bucket.MEMBERS, key(id));
-        // Remembered for ever: whoever was removed must not come back under the same id.
+        // Kept forever: a removed member must not rejoin under the same id.
         store.put(Bucket.MEMBERS_REMOVED, key(id), REMOVED);
         SortedSet<Long> gone = new TreeSet<>(removed);
         gone.add(id);

@@ -1,8 +1,8 @@
 package dev.akkad.machine;
 
 /**
- * The log, or what came from it, holds something that only a newer release knows. A member that left it out would
- * differ from the others in silence, so it must end.
+ * Thrown when the log or the store holds something that only a newer release understands. Skipping it would make this
+ * member diverge silently, so the member must exit.
  */
 public final class NewerProtocolException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package dev.akkad.machine;
 
 import dev.akkad.machine.Request.AlarmType;
 
-/** While any member is out of space, nothing may grow (semantics 10). */
+/** Rejects requests that could grow the store while any member has a NOSPACE alarm. */
 final class NoSpaceLayer implements Applier {
     private final Alarms alarms;
     private final Applier below;

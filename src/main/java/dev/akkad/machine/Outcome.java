@@ -1,6 +1,6 @@
 package dev.akkad.machine;
 
-/** How a request ended: done, or refused for a reason that every member gives alike. */
+/** The result of a request: a response or an error. */
 public sealed interface Outcome {
     record Done(Response response) implements Outcome {}
 

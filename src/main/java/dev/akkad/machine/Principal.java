@@ -1,18 +1,18 @@
 package dev.akkad.machine;
 
 /**
- * Who asks, as it stands in a log entry beside the request.
+ * The identity on whose behalf a request runs; recorded in its log entry.
  *
- * @param user name of the user, empty = nobody
- * @param authRevision of the users and roles when it was found out who asks, 0 = nobody
+ * @param user the user name, empty = anonymous
+ * @param authRevision the auth revision at which the user was authenticated, 0 = anonymous
  */
 public record Principal(String user, long authRevision) {
-    /** Says nothing about itself: may do everything while authentication is off, and next to nothing afterwards. */
+    /** An anonymous caller: may do everything while authentication is disabled, and almost nothing otherwise. */
     public static final Principal NOBODY = new Principal("", 0);
 
     /**
-     * The cluster itself, such as a leader that revokes what ran out: may do everything. No client can be it, for the
-     * members alone write who asks, and revisions count up from 1.
+     * The cluster itself, such as a leader revoking an expired lease; may do everything. No client can claim it,
+     * because only members write the principal and real auth revisions start at 1.
      */
     public static final Principal SELF = new Principal("", -1);
 

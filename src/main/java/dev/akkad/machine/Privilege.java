@@ -1,9 +1,9 @@
 package dev.akkad.machine;
 
-/** What a call needs that is about no keys. */
+/** The permission required by a call that involves no keys. */
 public enum Privilege {
-    /** To have shown a name. */
+    /** The caller has presented a user name. */
     AUTHENTICATED,
-    /** To have the role root. */
+    /** The caller has the root role. */
     ROOT
 }

@@ -4,28 +4,33 @@ import dev.akkad.base.Bytes;
 import java.util.Optional;
 
 /**
- * What members write for each other, as entries of the log and as messages: each member reads its own protocol and all
- * before it. Whatever an older member cannot read, or would apply differently, belongs to a later one, and is neither
- * proposed nor sent before every member has told that it speaks it.
+ * The version of the log entries and messages that members exchange. A member reads its own protocol and all earlier
+ * ones. Each member announces its protocol once a second; when all support a newer one, the leader records that in the
+ * log, where it never decreases.
  *
- * <p>Constants are added at the end, one for each release that needs one.
+ * <p>To add something that an older member cannot read or would apply differently, append a constant (one per release
+ * that needs it) and check before use:
+ *
+ * <ul>
+ *   <li>before proposing an entry: {@code protocols.allSpeak};
+ *   <li>before sending a message: {@code protocols.speaks};
+ *   <li>a new last field of an existing message needs no check if it is marked {@code @LaterField}: older members skip
+ *       it, and it reads as 0, false or empty when they omit it.
+ * </ul>
  */
 public enum Protocol {
-    /** Of the first release. Its members tell no number. */
+    /** The first release, whose members announce no protocol. */
     FIRST("3.7.0"),
-    /**
-     * Members tell their protocol, the log says which one all speak, transactions may be 128 levels deep, and leases
-     * may have checkpoints.
-     */
+    /** Adds protocol announcements and their log record, transactions nested 128 deep, and lease checkpoints. */
     SECOND("3.7.0"),
 
-    /** Permissions may have any number as their type. */
+    /** Adds permissions of unknown types. */
     THIRD("3.7.0");
 
-    /** What this program speaks. */
+    /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];
 
-    /** Where {@link MachineStore.Bucket#META} holds the number that all members speak. etcd has no such record. */
+    /** The key in {@link MachineStore.Bucket#META} of the protocol that all members support. Not in etcd. */
     public static final Bytes RECORD = Bytes.utf8("akkad_protocol");
 
     private final String clusterVersion;
@@ -39,17 +44,17 @@ public enum Protocol {
         return clusterVersion;
     }
 
-    /** On the wire and on disk; 0 stands for the first as well. */
+    /** The number on the wire and on disk; 0 also means the first. */
     public int number() {
         return ordinal() + 1;
     }
 
-    /** Empty when only a newer program knows it. */
+    /** Empty if the number belongs to a newer release. */
     public static Optional<Protocol> of(int number) {
         return number > CURRENT.number() ? Optional.empty() : Optional.of(values()[Math.max(number, 1) - 1]);
     }
 
-    /** What the log says when all speak this. The third is rarely used, and saying it would bar the way back. */
+    /** The protocol to record in the log. THIRD is rarely needed, and recording it would prevent every rollback. */
     public Protocol logged() {
         return this == THIRD ? SECOND : this;
     }

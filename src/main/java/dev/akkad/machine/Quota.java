@@ -2,7 +2,7 @@ package dev.akkad.machine;
 
 import java.util.List;
 
-/** What a request may add to the store at most, as etcd estimates it (semantics 10). */
+/** What a request may add to the store at most, as etcd estimates it. */
 final class Quota {
     private static final long PUT_OVERHEAD_BYTES = 256;
     private static final long LEASE_BYTES = 64;

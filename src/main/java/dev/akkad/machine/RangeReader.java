@@ -19,11 +19,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers one range at a fixed revision (semantics 2.3).
+ * Executes one range request at a fixed revision.
  *
- * <p>What is wanted as the index gives it is loaded as it is met, so that a long list stands in memory once. Everything
- * else is collected, filtered, sorted and cut first: filters and all sort orders but the one by value need only the
- * index, so values are loaded for what is returned.
+ * <p>In key order and without filters, key-values are loaded during the index scan, so that a large result is in memory
+ * only once. Otherwise the versions are collected, filtered, sorted and truncated first. That needs only the index,
+ * except for sorting by value, so only the returned values are loaded.
  */
 final class RangeReader {
     private static final Outcome TOO_LARGE = new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE);
@@ -35,10 +35,10 @@ final class RangeReader {
     }
 
     /**
-     * @param current what "latest" means, and what goes into the header
-     * @param room asked for what the answer takes
+     * @param current the latest revision, also used in the header
+     * @param budget charged for the response's memory
      */
-    Outcome read(Request.Range request, long current, ReadBudget room) {
+    Outcome read(Request.Range request, long current, ReadBudget budget) {
         if (request.revision() > current) {
             return new Outcome.Refused(EtcdError.FUTURE_REVISION);
         }
@@ -50,11 +50,11 @@ final class RangeReader {
             return new Outcome.Done(new Response.Range(current, List.of(), false, keyspace.count(request.range(), at)));
         }
         if (!isInKeyOrder(request.options())) {
-            return list(request.range(), at, current, request.options(), room);
+            return list(request.range(), at, current, request.options(), budget);
         }
         return request.range().isSingle()
-                ? single(request.range(), at, current, request.options(), room)
-                : walk(request.range(), at, current, request.options(), room);
+                ? single(request.range(), at, current, request.options(), budget)
+                : walk(request.range(), at, current, request.options(), budget);
     }
 
     private static boolean isInKeyOrder(RangeOptions options) {
@@ -63,53 +63,53 @@ final class RangeReader {
                 && options.filter().equals(RevisionFilter.NONE);
     }
 
-    private Outcome single(KeyRange range, long at, long current, RangeOptions options, ReadBudget room) {
+    private Outcome single(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
         KeyVersion version = keyspace.find(range.key(), at);
-        List<KeyValue> kvs = version == null ? List.of() : cut(List.of(version), options, room);
+        List<KeyValue> kvs = version == null ? List.of() : cut(List.of(version), options, budget);
         return kvs == null
                 ? TOO_LARGE
                 : new Outcome.Done(new Response.Range(current, kvs, false, version == null ? 0 : 1));
     }
 
-    private Outcome walk(KeyRange range, long at, long current, RangeOptions options, ReadBudget room) {
-        Walk walk = new Walk(options, room);
+    private Outcome walk(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
+        Walk walk = new Walk(options, budget);
         keyspace.visit(range, at, walk);
         if (walk.isRefused) {
             return TOO_LARGE;
         }
         // The rest of the interval is only counted.
-        long count = walk.more ? keyspace.count(range, at) : walk.met;
+        long count = walk.more ? keyspace.count(range, at) : walk.scanned;
         return new Outcome.Done(new Response.Range(current, walk.kvs.build(), walk.more, count));
     }
 
-    /** Loads versions as they are met, up to the limit. */
+    /** Loads versions during the scan, up to the limit. */
     private final class Walk implements VersionVisitor {
         private final StoredKeyValues.Builder kvs = new StoredKeyValues.Builder();
         private final boolean keysOnly;
         private final long limit;
-        private final ReadBudget room;
-        private long met;
+        private final ReadBudget budget;
+        private long scanned;
         private boolean more;
         private boolean isRefused;
 
-        Walk(RangeOptions options, ReadBudget room) {
+        Walk(RangeOptions options, ReadBudget budget) {
             this.keysOnly = options.keysOnly();
             this.limit = options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
-            this.room = room;
+            this.budget = budget;
         }
 
         @Override
         public boolean visit(KeyVersion version) {
-            more = met == limit;
+            more = scanned == limit;
             if (more) {
                 return false;
             }
-            met++;
+            scanned++;
             Bytes encoded = keysOnly ? KeyValueCodec.encode(withoutValue(version)) : keyspace.stored(version);
             if (encoded == null) {
-                return true; // taken away by a compaction: the reader will notice, and begin again
+                return true; // removed by a concurrent compaction; the read will be retried
             }
-            isRefused = !room.take(StoredKeyValues.ENTRY_BYTES + encoded.length());
+            isRefused = !budget.take(StoredKeyValues.ENTRY_BYTES + encoded.length());
             if (!isRefused) {
                 kvs.add(encoded);
             }
@@ -117,7 +117,7 @@ final class RangeReader {
         }
     }
 
-    private Outcome list(KeyRange range, long at, long current, RangeOptions options, ReadBudget room) {
+    private Outcome list(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
         long fetchMax = fetchMax(options);
         List<KeyVersion> found = new ArrayList<>();
         long count;
@@ -132,7 +132,8 @@ final class RangeReader {
             count = found.size() < fetchMax ? found.size() : keyspace.count(range, at);
         }
         boolean byValue = options.target() == SortTarget.VALUE;
-        List<KeyValue> kvs = byValue ? sortedByValue(found, options, room) : cut(sorted(found, options), options, room);
+        List<KeyValue> kvs =
+                byValue ? sortedByValue(found, options, budget) : cut(sorted(found, options), options, budget);
         boolean more = options.limit() > 0 && found.size() > options.limit();
         return kvs == null ? TOO_LARGE : new Outcome.Done(new Response.Range(current, kvs, more, count));
     }
@@ -150,8 +151,8 @@ final class RangeReader {
     }
 
     /**
-     * How many versions to fetch before sorting. One more than the limit tells whether there is more. Without an order
-     * etcd cuts before it sorts, whatever the target; clients see that, so it is kept.
+     * How many versions to fetch before sorting; one more than the limit, to set {@code more}. Without a sort order
+     * etcd truncates before it sorts, whatever the sort target. Clients can observe that, so we do the same.
      */
     private static long fetchMax(RangeOptions options) {
         boolean limited = options.limit() > 0 && options.limit() < Long.MAX_VALUE;
@@ -185,13 +186,15 @@ final class RangeReader {
         return found;
     }
 
-    private @Nullable List<KeyValue> cut(List<KeyVersion> sorted, RangeOptions options, ReadBudget room) {
+    private @Nullable List<KeyValue> cut(List<KeyVersion> sorted, RangeOptions options, ReadBudget budget) {
         List<KeyVersion> wanted = sorted.subList(0, size(sorted, options));
-        return options.keysOnly() ? load(wanted, RangeReader::withoutValue, room) : load(wanted, keyspace::load, room);
+        return options.keysOnly()
+                ? load(wanted, RangeReader::withoutValue, budget)
+                : load(wanted, keyspace::load, budget);
     }
 
-    private @Nullable List<KeyValue> sortedByValue(List<KeyVersion> found, RangeOptions options, ReadBudget room) {
-        List<KeyValue> kvs = load(found, keyspace::load, room);
+    private @Nullable List<KeyValue> sortedByValue(List<KeyVersion> found, RangeOptions options, ReadBudget budget) {
+        List<KeyValue> kvs = load(found, keyspace::load, budget);
         if (kvs == null) {
             return null;
         }
@@ -206,18 +209,18 @@ final class RangeReader {
     }
 
     /**
-     * A version that a compaction took away meanwhile is left out: the reader will notice, and begin again.
+     * Skips versions removed by a concurrent compaction; the read is then retried.
      *
-     * @return null when there is no room for all
+     * @return null if the budget is exceeded
      */
-    private static @Nullable List<KeyValue> load(List<KeyVersion> versions, Loader loader, ReadBudget room) {
+    private static @Nullable List<KeyValue> load(List<KeyVersion> versions, Loader loader, ReadBudget budget) {
         List<KeyValue> kvs = new ArrayList<>(versions.size());
         for (KeyVersion version : versions) {
             KeyValue kv = loader.load(version);
             if (kv == null) {
                 continue;
             }
-            if (!room.take(ReadBudget.bytes(kv))) {
+            if (!budget.take(ReadBudget.bytes(kv))) {
                 return null;
             }
             kvs.add(kv);
@@ -231,7 +234,7 @@ final class RangeReader {
         KeyValue load(KeyVersion version);
     }
 
-    /** From the index alone, which does not know leases. */
+    /** Built from the index alone, which has no leases; etcd omits the lease here too. */
     private static KeyValue withoutValue(KeyVersion version) {
         return new KeyValue(
                 version.key(), version.createRevision(), version.modRevision(), version.version(), Bytes.EMPTY, 0);

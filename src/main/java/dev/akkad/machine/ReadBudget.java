@@ -4,12 +4,12 @@ import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.StoredKeyValues;
 import java.util.List;
 
-/** Where a read asks for the memory of what it loads, so that a few long lists cannot take all there is. */
+/** The memory budget of a response, so that a few large ranges cannot exhaust the heap. */
 public interface ReadBudget {
-    /** What a key-value takes beyond its bytes: three objects, a place in a list, and its frame on the wire. */
+    /** Overhead per key-value: three objects, a list slot, and its framing on the wire. */
     long OBJECT_BYTES = 128;
 
-    /** For whoever has memory enough. */
+    /** No limit. */
     ReadBudget ENDLESS = new ReadBudget() {
         @Override
         public boolean take(long bytes) {
@@ -20,7 +20,7 @@ public interface ReadBudget {
         public void giveBack() {}
     };
 
-    /** Nobody waits for the answer: nothing needs to be read for it. */
+    /** No client waits for the response, so nothing needs to be read. */
     ReadBudget NOBODY = new ReadBudget() {
         @Override
         public boolean take(long bytes) {
@@ -31,18 +31,18 @@ public interface ReadBudget {
         public void giveBack() {}
     };
 
-    /** @return false: there is not so much left, and the read is refused */
+    /** Reserves memory. @return false if not enough is left; the read then fails */
     boolean take(long bytes);
 
-    /** Nothing of what was taken until now is needed any more. */
+    /** Releases everything reserved so far. */
     void giveBack();
 
-    /** About what a key-value takes in memory while it is part of an answer. */
+    /** The approximate heap size of a key-value in a response. */
     static long bytes(KeyValue kv) {
         return OBJECT_BYTES + kv.key().length() + kv.value().length();
     }
 
-    /** About what the key-values of an answer take. */
+    /** The approximate heap size of a response's key-values. */
     static long bytes(List<KeyValue> kvs) {
         return kvs instanceof StoredKeyValues stored
                 ? stored.heldBytes()

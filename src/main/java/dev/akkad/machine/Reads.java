@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Answers what does not go through the log, on any thread while the writer goes on.
+ * Serves requests that bypass the log, on any thread and concurrently with the writer.
  *
- * <p>A compaction may take away what an answer is being made of. It shows before it removes anything, so an answer
- * during which the compact revision did not move is whole; otherwise the request is judged again from the start.
+ * <p>A compaction may delete revisions during a read. It raises the compact revision before it deletes anything, so a
+ * response is complete if the compact revision did not change meanwhile. Otherwise the read is retried.
  */
 final class Reads {
     private final Keyspace keyspace;
@@ -24,30 +24,30 @@ final class Reads {
         this.compares = new Compares(keyspace);
     }
 
-    Outcome read(Request request, ReadBudget room) {
+    Outcome read(Request request, ReadBudget budget) {
         while (true) {
-            // In this order: the newest revision is never below a compaction seen before it.
+            // Read in this order, so that current is never below compacted.
             long compacted = keyspace.compactRevision();
             long current = keyspace.revision();
-            Outcome outcome = attempt(request, current, compacted, room);
+            Outcome outcome = attempt(request, current, compacted, budget);
             if (keyspace.compactRevision() == compacted) {
                 return outcome;
             }
-            room.giveBack();
+            budget.giveBack();
         }
     }
 
-    private Outcome attempt(Request request, long current, long compacted, ReadBudget room) {
+    private Outcome attempt(Request request, long current, long compacted, ReadBudget budget) {
         if (request instanceof Request.Range range) {
-            return ranges.read(range, current, room);
+            return ranges.read(range, current, budget);
         }
         if (request instanceof Request.Txn txn) {
-            return readTxn(txn, current, compacted, room);
+            return readTxn(txn, current, compacted, budget);
         }
         throw new IllegalArgumentException("request: " + request + " (expected: one that only reads)");
     }
 
-    private Outcome readTxn(Request.Txn txn, long current, long compacted, ReadBudget room) {
+    private Outcome readTxn(Request.Txn txn, long current, long compacted, ReadBudget budget) {
         TxnPath path = TxnPath.choose(txn, compares, current);
         for (Request.Op op : path.ops()) {
             EtcdError error = op instanceof Request.Range range
@@ -59,7 +59,7 @@ final class Reads {
         }
         List<Response> responses = new ArrayList<>(path.ops().size());
         for (Request.Op op : path.ops()) {
-            Outcome outcome = ranges.read((Request.Range) op, current, room);
+            Outcome outcome = ranges.read((Request.Range) op, current, budget);
             if (!(outcome instanceof Outcome.Done done)) {
                 return outcome;
             }
@@ -68,7 +68,7 @@ final class Reads {
         return new Outcome.Done(new Response.Txn(current, path.succeeded(), responses));
     }
 
-    /** @param revision 0 = current; before the first one there is nothing to hash, and no compaction either */
+    /** @param revision 0 = current; a negative one hashes nothing and never counts as compacted */
     Outcome hashKv(long revision) {
         KeyspaceHash kept = revision == 0 ? null : compactionHashes.find(revision);
         return kept != null ? hashed(kept) : hashKvNow(revision);

@@ -5,9 +5,9 @@ import dev.akkad.lease.Checkpoint;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 
-/** What a client can ask of the replicated machine; names and fields as in etcd's API (contract api.md 4–8). */
+/** A request to the state machine; names and fields as in etcd's API. */
 public sealed interface Request {
-    /** An operation that may stand inside a {@link Txn}. */
+    /** An operation that may appear inside a {@link Txn}. */
     sealed interface Op extends Request {}
 
     enum SortOrder {
@@ -24,7 +24,7 @@ public sealed interface Request {
         VALUE
     }
 
-    /** Which part of a range answer is wanted. {@code limit} and the revision filters: 0 = off. */
+    /** The options of a range request. For {@code limit} and the revision filters, 0 = off. */
     record RangeOptions(
             long limit,
             SortOrder order,
@@ -51,13 +51,13 @@ public sealed interface Request {
 
     record Txn(List<Compare> compares, List<Op> success, List<Op> failure) implements Op {
         /**
-         * Transactions in each other at most. etcd's usual limit of 128 operations allows as many, and an empty one in
-         * the last; a higher limit of operations allows no more here, for each level takes a part of a thread's stack.
+         * Maximum nesting depth. etcd's default limit of 128 operations allows 128 levels plus an empty innermost one.
+         * A higher {@code --max-txn-ops} does not raise this limit, because each level uses stack.
          */
         public static final int LEVELS_MAX = 129;
     }
 
-    /** An op of a transaction in which no request was set: always refused, but it must keep its place until then. */
+    /** A transaction op with no request set. Always rejected, but keeps its position so that errors come in order. */
     record Missing() implements Op {}
 
     /**
@@ -67,7 +67,7 @@ public sealed interface Request {
      * @param bytes the value compared with for VALUE
      */
     record Compare(Result result, Target target, KeyRange range, long number, Bytes bytes) {
-        /** UNRECOGNIZED: a number outside the enum; compares as always true (semantics 5.2). */
+        /** UNRECOGNIZED: a number outside the enum; compares as always true. */
         public enum Result {
             EQUAL,
             GREATER,
@@ -76,7 +76,7 @@ public sealed interface Request {
             UNRECOGNIZED
         }
 
-        /** UNRECOGNIZED: a number outside the enum; compares as equal (semantics 5.2). */
+        /** UNRECOGNIZED: a number outside the enum; compares as equal. */
         public enum Target {
             VERSION,
             CREATE,
@@ -87,7 +87,7 @@ public sealed interface Request {
         }
     }
 
-    /** @param physical answer only when the old revisions are gone from the store */
+    /** @param physical respond only after the old revisions are deleted from the store */
     record Compact(long revision, boolean physical) implements Request {}
 
     /** @param id chosen by the client, or by the member that proposes (never 0 in a committed entry) */
@@ -96,9 +96,9 @@ public sealed interface Request {
     record LeaseRevoke(long id) implements Request {}
 
     /**
-     * Sets or clears remaining times of leases. Only a leader proposes it.
+     * Sets or clears lease checkpoints. Only a leader proposes it.
      *
-     * @param seenIndex up to which the leader knew the log: a lease that was granted or renewed later is not meant
+     * @param seenIndex the leader's applied index; leases granted or renewed after it are not affected
      */
     record LeaseCheckpoint(long seenIndex, List<Checkpoint> checkpoints) implements Request {}
 
@@ -122,20 +122,20 @@ public sealed interface Request {
     /** About users, roles and tokens; see {@link AuthRequest}. */
     sealed interface Auth extends Request permits AuthRequest {}
 
-    /** A member makes its name and client URLs known after its start. */
+    /** A member publishes its name and client URLs after it starts. */
     record PublishMember(long memberId, String name, List<String> clientUrls) implements Request {}
 
     /**
-     * The leader fixes the version that all members support, e.g. {@code 3.7.0}, and the protocol that they all speak;
-     * an earlier protocol than before changes nothing.
+     * The leader sets the version (such as {@code 3.7.0}) and the protocol that all members support. A protocol lower
+     * than the current one is ignored.
      */
     record SetClusterVersion(String version, Protocol protocol) implements Request {
-        /** Without a word about the protocol. */
+        /** Leaves the protocol unchanged. */
         public SetClusterVersion(String version) {
             this(version, Protocol.FIRST);
         }
     }
 
-    /** An administrator wants older members to be able to take over, or no longer. */
+    /** Enables or cancels a downgrade. */
     record SetDowngrade(Downgrade downgrade) implements Request {}
 }

@@ -3,7 +3,7 @@ package dev.akkad.machine;
 import dev.akkad.base.Dispatch;
 import dev.akkad.mvcc.Keyspace;
 
-/** The lowest layer: every kind of request with what it does. */
+/** The last layer of the apply chain: dispatches each kind of request. */
 final class RequestApplier implements Applier {
     private static final Dispatch<RequestApplier, Request, Outcome> APPLY =
             Dispatch.<RequestApplier, Request, Outcome>over(Request.class)
@@ -55,7 +55,7 @@ final class RequestApplier implements Applier {
     }
 
     private static Outcome notForTheLog(AuthRequest.Query query) {
-        throw new AssertionError("a query is no entry: " + query);
+        throw new AssertionError("a query must not be in the log: " + query);
     }
 
     private Outcome compact(Request.Compact compact) {

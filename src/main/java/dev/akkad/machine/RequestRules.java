@@ -5,7 +5,7 @@ import dev.akkad.lease.Leases;
 import java.util.List;
 import java.util.Optional;
 
-/** What is wrong with a request by itself, whatever the state: checked first (semantics 2.2, 4, 5.1). */
+/** Stateless validation and classification of requests. */
 final class RequestRules {
     private RequestRules() {}
 
@@ -31,8 +31,8 @@ final class RequestRules {
     }
 
     /**
-     * Whether a read may be answered from local state. A transaction without ops still compares, and has no way to ask
-     * for less than the newest state: it is not serializable.
+     * Whether a read may be served from local state. A transaction without ops still evaluates its compares and has no
+     * serializable flag, so it is linearizable.
      */
     static boolean isSerializable(Request request) {
         if (request instanceof Request.Range range) {
@@ -63,7 +63,7 @@ final class RequestRules {
         return true;
     }
 
-    /** What may still stand at a level; nested levels get what it leaves. */
+    /** The ops and nesting levels still allowed at one level; nested transactions get the remainder. */
     private record Budget(int ops, int levels) {
         Budget below(int opsUsed) {
             return new Budget(ops - opsUsed, levels - 1);

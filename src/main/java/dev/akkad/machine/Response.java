@@ -6,11 +6,11 @@ import dev.akkad.mvcc.KeyValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the machine answers. {@code revision} is the store revision for the response header. */
+/** A response of the state machine. {@code revision} is the store revision for the response header. */
 public sealed interface Response {
     long revision();
 
-    /** @param count live keys in the interval at the read revision, whatever limit and filters say */
+    /** @param count live keys in the interval at the read revision, regardless of limit and filters */
     record Range(long revision, List<KeyValue> kvs, boolean more, long count) implements Response {}
 
     record Put(long revision, @Nullable KeyValue prevKv) implements Response {}
@@ -44,21 +44,21 @@ public sealed interface Response {
 
     record Hash(long revision, int hash) implements Response {}
 
-    /** What only the Auth service says; where it has nothing to say it is {@link Done}. */
+    /** Responses of the Auth service. Its methods that return only a header use {@link Done}. */
     sealed interface Auth extends Response {}
 
     record Authenticated(long revision, String token) implements Auth {}
 
     record AuthStatus(long revision, boolean enabled, long authRevision) implements Auth {}
 
-    /** Of users, or of roles, in order. */
+    /** User or role names, sorted. */
     record Names(long revision, List<String> names) implements Auth {}
 
     record Permissions(long revision, List<Permission> permissions) implements Auth {}
 
-    /** All members after a change; {@code memberId}: whom it concerned. */
+    /** All members after a change; {@code memberId} is the affected one. */
     record Members(long revision, long memberId, List<MemberRecord> members) implements Response {}
 
-    /** The request took effect and there is nothing more to say. */
+    /** A response that consists of a header only. */
     record Done(long revision) implements Response {}
 }

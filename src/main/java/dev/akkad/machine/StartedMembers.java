@@ -3,8 +3,8 @@ package dev.akkad.machine;
 import java.util.List;
 
 /**
- * Etcd's strict check of a change: a majority of those who will vote must have started, or the change could leave the
- * cluster without one (semantics 12.2). A member that never came up shows no name.
+ * etcd's strict reconfiguration check: a majority of the future voters must have started, or the change could cost the
+ * cluster its quorum. A member that has never started has no name.
  */
 final class StartedMembers {
     private StartedMembers() {}
@@ -17,14 +17,14 @@ final class StartedMembers {
         int voters = others.size();
         return switch (change.kind()) {
             case ADD -> isOnlyOneToBecomeTwo(started, voters) || isMajority(started, voters + 1);
-            // A learner that is promoted has taken part in the log: it counts as started.
+            // A learner being promoted has replicated the log, so it counts as started.
             case PROMOTE -> isMajority(started + 1, voters + 1);
             case REMOVE -> isLearner(members, change.memberId()) || isMajority(started, voters);
             case ADD_LEARNER, UPDATE -> true;
         };
     }
 
-    /** The only way to grow from one member: nothing works until the second one has started. */
+    /** Allowed as the only way to grow from one member, although there is no quorum until the second starts. */
     private static boolean isOnlyOneToBecomeTwo(int started, int voters) {
         return started == 1 && voters == 1;
     }

@@ -1,10 +1,10 @@
 package dev.akkad.machine;
 
 /**
- * A hash over everything but the keys: leases, alarms, users, roles and members, as they were when the entry at
- * {@code index} had been applied. Equal on all members at the same index.
+ * A hash of everything except the keys (leases, alarms, users, roles and members) after the entry at {@code index} was
+ * applied. Equal on all members at the same index.
  */
 public record StateHash(long index, long hash) {
-    /** Of no state at all. */
+    /** No hash available. */
     public static final StateHash NONE = new StateHash(0, 0);
 }

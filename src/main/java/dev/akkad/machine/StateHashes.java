@@ -10,34 +10,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hash of all small records, kept while they change, and what it was after each of the last changes: members ask
- * each other for it at one index, when most of them have applied more by then.
+ * Maintains the hash of all bucket records incrementally, and remembers its recent values by index, because most
+ * members have applied further entries by the time a peer asks for the hash at one index.
  *
- * <p>It is the sum of the records' hashes, so that a change costs no more than the record that it changes. Every
- * release must write these records alike, or members of different releases would be taken for damaged.
+ * <p>The hash is the sum of the records' hashes, so a change rehashes only one record. Every release must encode these
+ * records identically, or a mixed cluster would look corrupt.
  *
- * <p>One thread writes; any may ask.
+ * <p>One thread writes; any thread may read.
  */
 final class StateHashes {
-    /** Compactions are recorded when their work is done, which is not at the same index everywhere. */
+    /** Excluded because each member records the end of a compaction at a different index. */
     private static final Set<Bucket> LEFT_OUT = EnumSet.of(Bucket.META);
 
-    private static final int FIRST_ROOM = 256;
+    private static final int INITIAL_CAPACITY = 256;
     private static final int KEPT_MAX = 1 << 16;
     private static final long PRIME = 0x100000001b3L;
 
-    // Of the thread that writes.
+    // Writer thread only.
     private long sum;
     private long lastSum;
     private boolean isNew = true;
 
-    // Guarded by this: the changes, oldest at next - count.
-    private long[] indexes = new long[FIRST_ROOM];
-    private long[] hashes = new long[FIRST_ROOM];
+    // Guarded by this: a ring buffer of changes, the oldest at next - count.
+    private long[] indexes = new long[INITIAL_CAPACITY];
+    private long[] hashes = new long[INITIAL_CAPACITY];
     private int next;
     private int count;
 
-    /** Set when what the entry changed is there to be found. */
+    /** Updated after the entry's change is in the ring buffer. */
     private volatile long applied;
 
     void change(Bucket bucket, Bytes key, @Nullable Bytes before, @Nullable Bytes after) {
@@ -48,13 +48,13 @@ final class StateHashes {
 
     private static long hash(Bucket bucket, Bytes key, Bytes value) {
         long hash = add(add(bucket.ordinal() + 1L, key), bucket == Bucket.MEMBERS ? replicated(value) : value);
-        // Or the sum of many alike records would have little to say.
+        // Mix the bits, or the sum of many similar records would collide easily.
         hash = (hash ^ hash >>> 33) * 0xff51afd7ed558ccdL;
         hash = (hash ^ hash >>> 33) * 0xc4ceb9fe1a85ec53L;
         return hash ^ hash >>> 33;
     }
 
-    /** Until a founder has published itself, its name comes from each member's own flags, which need not agree. */
+    /** Until an initial member has published itself, its name comes from each member's flags, which may differ. */
     private static Bytes replicated(Bytes member) {
         MemberRecord record = MemberRecord.decode(member);
         return record.clientUrls().isEmpty() ? record.published("", List.of()).encode() : member;
@@ -68,7 +68,7 @@ final class StateHashes {
         return sum;
     }
 
-    /** All changes up to here are made. Nearly every entry changes none of these records, and costs nothing. */
+    /** Call after each entry. Most entries change no bucket record, and then this takes no lock. */
     void applied(long index) {
         if (isNew || sum != lastSum) {
             add(index);
@@ -80,7 +80,7 @@ final class StateHashes {
 
     private synchronized void add(long index) {
         if (count == indexes.length && count < KEPT_MAX) {
-            // Full for the first time, so the oldest stands first.
+            // The ring has not wrapped yet, so the oldest is at position 0.
             indexes = Arrays.copyOf(indexes, 2 * count);
             hashes = Arrays.copyOf(hashes, 2 * count);
             next = count;
@@ -96,7 +96,7 @@ final class StateHashes {
         return newest == null ? StateHash.NONE : newest;
     }
 
-    /** Null when that is too long ago, or not applied yet. */
+    /** Null if the index is too old or not yet applied. */
     synchronized @Nullable StateHash at(long index) {
         if (index > applied) {
             return null;

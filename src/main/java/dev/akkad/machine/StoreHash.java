@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
-/** CRC-32C over everything in the store, bucket by bucket in the order of etcd's bucket names (semantics 14). */
+/** CRC-32C over everything in the store, bucket by bucket in the order of etcd's bucket names. */
 final class StoreHash {
     private static final Set<Bytes> LEFT_OUT =
             Set.of(Bytes.utf8("consistent_index"), Bytes.utf8("term"), Bytes.utf8("storageVersion"), Protocol.RECORD);

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Refuses transactions that would write a key twice (semantics 5.1, rule 3).
+ * Rejects transactions that would write a key twice.
  *
- * <p>For one list of ops: first its own deletes are gathered, then the nested transactions one after the other, then
- * its own puts. Whatever is gathered counts for what comes after, which gives etcd's exact and slightly lopsided rule:
- * a nested put before a sibling's delete passes, after it is refused.
+ * <p>For each list of ops it collects the deletes, then the nested transactions in order, then the puts, and checks
+ * each put against what was collected before. This reproduces etcd's slightly asymmetric rule: a nested put is accepted
+ * before a sibling's delete, but rejected after it.
  */
 final class TxnOverlap {
     private final Set<Bytes> puts = new HashSet<>();

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which branch of a transaction runs, nested ones included: decided as a whole on the state before its first op.
+ * The branches that a transaction and its nested transactions take, all decided on the state before its first op.
  *
- * @param ops of the branch that runs
- * @param nested the same for each op that is a transaction, null for the others
+ * @param ops of the chosen branch
+ * @param nested the path of each op that is a transaction, null for the others
  */
 record TxnPath(boolean succeeded, List<Op> ops, List<@Nullable TxnPath> nested) {
     static TxnPath choose(Request.Txn txn, Compares compares, long at) {

@@ -1,9 +1,21 @@
 /**
- * The replicated machine: every committed entry is a {@link dev.akkad.machine.Request}; applying it gives an {@link
- * dev.akkad.machine.Outcome}, the same on every member.
+ * The replicated state machine: keys, leases, users, alarms and members. Applying a committed
+ * {@link dev.akkad.machine.Request} yields an {@link dev.akkad.machine.Outcome} and the same state on every member.
  *
- * <p>A refused request is a value, never an exception: replicas must not differ in what they throw. All texts a client
- * can see are in {@link dev.akkad.machine.EtcdError}.
+ * <p>Start with {@link dev.akkad.machine.Machine}. A request passes {@code CorruptLayer}, {@code NoSpaceLayer} and
+ * {@code AuthLayer}, then {@code RequestApplier} dispatches it. {@code RequestRules} validates it before it is
+ * proposed, {@code AuthRules} holds the permission rules, and {@code Reads} serves what bypasses the log.
+ *
+ * <p>Rules:
+ *
+ * <ul>
+ *   <li>No clock, thread, file or socket; storage is behind {@link dev.akkad.machine.MachineStore}.
+ *   <li>A rejected request is a value ({@link dev.akkad.machine.EtcdError}), never an exception.
+ *   <li>Permissions are checked when an entry is applied, so every member decides alike and no request uses a
+ *       permission that an earlier entry revoked.
+ *   <li>The memory available for a response ({@link dev.akkad.machine.ReadBudget}) never changes an entry's effect.
+ *   <li>Anything that an older release would apply differently needs a new {@link dev.akkad.machine.Protocol}.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.machine;

@@ -4,14 +4,14 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The removal of what a compaction made invisible, in slices small enough to fit between requests.
+ * Deletes compacted revisions, in steps small enough to run between requests.
  *
- * <p>One walk over the index finds, for every key, the revisions to drop; they leave the index at once and the store
- * slot by slot. Per key the oldest go first, so that a removal cut short by a crash leaves a history without gaps; the
- * next start simply walks again.
+ * <p>One pass over the index finds each key's obsolete revisions. They are removed from the index at once, and from the
+ * store one by one, oldest first. So a crash in between leaves a history without gaps, and the next start repeats the
+ * pass.
  */
 final class Compaction {
-    /** Looking at a key costs about this fraction of removing a revision from the store. */
+    /** Examining this many keys costs about as much as deleting one revision from the store. */
     private static final int KEYS_PER_REVISION = 8;
 
     private final KeyIndex index;

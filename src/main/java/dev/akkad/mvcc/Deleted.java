@@ -2,7 +2,7 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
 
-/** Deletes as watchers see them: the key and the revision of the delete, nothing else. */
+/** Builds delete events, which carry only the key and the revision of the delete. */
 final class Deleted {
     private Deleted() {}
 

@@ -13,7 +13,7 @@ public record Event(Type type, KeyValue kv, Revision revision) {
         DELETE
     }
 
-    /** Whether the put began a generation. */
+    /** Whether this put created the key. */
     public boolean isCreate() {
         return type == Type.PUT && kv.createRevision() == kv.modRevision();
     }

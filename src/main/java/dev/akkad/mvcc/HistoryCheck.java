@@ -6,36 +6,36 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks what {@link KeyspaceLoader} checks, that each version of a key follows from the one before, in bounded memory:
- * it holds the last version of a share of the keys, and walks over the store once for each share.
+ * Verifies, like {@link KeyspaceLoader} but in bounded memory, that each version of a key follows from the previous
+ * one. It partitions the keys and scans the store once per partition.
  */
 public final class HistoryCheck {
     private static final int KEY_OVERHEAD_BYTES = 128;
-    private static final int SHARES_MAX = 1 << 10;
+    private static final int PARTITIONS_MAX = 1 << 10;
     private static final Last DELETED = new Last(0, 0);
 
     private record Last(long createRevision, long version) {}
 
     private final Map<Bytes, Last> last = new HashMap<>();
-    private final int share;
-    private final int shares;
+    private final int partition;
+    private final int partitions;
     private long bytesLeft;
 
-    private HistoryCheck(int share, int shares, long bytesMax) {
-        this.share = share;
-        this.shares = shares;
-        this.bytesLeft = shares < SHARES_MAX ? bytesMax : Long.MAX_VALUE;
+    private HistoryCheck(int partition, int partitions, long bytesMax) {
+        this.partition = partition;
+        this.partitions = partitions;
+        this.bytesLeft = partitions < PARTITIONS_MAX ? bytesMax : Long.MAX_VALUE;
     }
 
-    /** @throws AssertionError where a member would, when it opens this store */
+    /** @throws AssertionError if a member would fail to open this store */
     public static void run(RevisionStore store, long bytesMax) {
         run(store, 0, 1, bytesMax);
     }
 
-    private static void run(RevisionStore store, int share, int shares, long bytesMax) {
-        if (!new HistoryCheck(share, shares, bytesMax).fitsIntoMemory(store)) {
-            run(store, share, 2 * shares, bytesMax);
-            run(store, share + shares, 2 * shares, bytesMax);
+    private static void run(RevisionStore store, int partition, int partitions, long bytesMax) {
+        if (!new HistoryCheck(partition, partitions, bytesMax).fitsIntoMemory(store)) {
+            run(store, partition, 2 * partitions, bytesMax);
+            run(store, partition + partitions, 2 * partitions, bytesMax);
         }
     }
 
@@ -49,8 +49,8 @@ public final class HistoryCheck {
             return true;
         }
         KeyValue kv = KeyValueCodec.decodeWithoutValue(encoded);
-        // The upper bits of a product: the map needs the lower ones of the hash.
-        if ((kv.key().hashCode() * 0x9E3779B9 >>> 22) % shares != share) {
+        // Partition by the upper bits of a multiplicative hash, because the map uses the lower bits.
+        if ((kv.key().hashCode() * 0x9E3779B9 >>> 22) % partitions != partition) {
             return true;
         }
         Last now = tombstone ? DELETED : new Last(kv.createRevision(), kv.version());

@@ -2,7 +2,7 @@ package dev.akkad.mvcc;
 
 import java.util.List;
 
-/** Receives past changes, one request at a time, oldest first. */
+/** Receives past changes, one main revision at a time, oldest first. */
 @FunctionalInterface
 public interface HistoryVisitor {
     /**

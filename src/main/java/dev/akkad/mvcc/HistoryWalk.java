@@ -4,12 +4,12 @@ import dev.akkad.base.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One walk over past changes, cutting the stored revisions into requests. */
+/** One scan of the history, which groups the stored changes by main revision. */
 final class HistoryWalk {
     private final Keyspace keyspace;
     private final RevisionStore store;
     private List<Event> group = new ArrayList<>();
-    /** The first request not handed over yet. */
+    /** The first main revision not yet passed to the visitor. */
     private long next;
 
     private boolean stopped;
@@ -20,28 +20,28 @@ final class HistoryWalk {
         this.store = store;
     }
 
-    /** @return false when history was compacted away before or under the walk */
+    /** @return false if the history was compacted before or during the scan */
     boolean walk(long fromMain, long toMain, HistoryVisitor visitor) {
         next = fromMain;
         store.scanRevisions(
                 fromMain, toMain, (revision, tombstone, encoded) -> add(revision, tombstone, encoded, visitor));
         if (!stopped) {
-            handOver(visitor);
+            flush(visitor);
         }
-        return !compacted && (stopped || next >= toMain || !isCut());
+        return !compacted && (stopped || next >= toMain || !isOvertaken());
     }
 
     /**
-     * Whether a compaction passed the first request not handed over yet. Revisions have no holes, so whatever the walk
-     * did not find was compacted; and compaction shows before it removes, so what was read before it showed is whole.
+     * Whether a compaction has passed {@link #next}. Revisions have no gaps, so anything the scan missed was compacted.
+     * The compact revision is raised before anything is deleted, so what was read before that is complete.
      */
-    private boolean isCut() {
+    private boolean isOvertaken() {
         return keyspace.compactRevision() > next;
     }
 
     private boolean add(Revision revision, boolean tombstone, Bytes encoded, HistoryVisitor visitor) {
         if (!group.isEmpty() && group.get(0).revision().main() != revision.main()) {
-            handOver(visitor);
+            flush(visitor);
         }
         if (stopped) {
             return false;
@@ -54,12 +54,12 @@ final class HistoryWalk {
         return true;
     }
 
-    private void handOver(HistoryVisitor visitor) {
+    private void flush(HistoryVisitor visitor) {
         if (group.isEmpty()) {
             return;
         }
         long main = group.get(0).revision().main();
-        compacted = isCut();
+        compacted = isOvertaken();
         stopped = compacted || !visitor.visit(main, group);
         next = main + 1;
         group = new ArrayList<>();

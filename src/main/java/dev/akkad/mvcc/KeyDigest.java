@@ -5,15 +5,14 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * The sorted keys of one tree node in few, adjacent words: the prefix that all share, and of each key the eight bytes
- * behind it. Keys of one node are neighbours, so these bytes nearly always tell them apart.
+ * A cache-friendly summary of one tree node's sorted keys: their common prefix, and the next eight bytes of each. The
+ * keys of a node are neighbours, so these bytes almost always distinguish them; that saves a cache miss per comparison.
  *
- * <p>It never changes, and does not hold the keys: whoever asks passes a way to look one up, which is used only where
- * eight bytes leave a doubt.
+ * <p>Immutable. It does not hold the keys: the caller passes a lookup function, which is used only to break ties.
  */
 final class KeyDigest {
     private final Bytes prefix;
-    /** Big endian with the top bit turned over, so that signed order is the order of the unsigned bytes. */
+    /** Big endian with the top bit flipped, so that signed comparison gives unsigned byte order. */
     private final long[] words;
 
     private KeyDigest(Bytes prefix, long[] words) {
@@ -31,12 +30,12 @@ final class KeyDigest {
         return new KeyDigest(prefix, words);
     }
 
-    /** With {@code key} at {@code at}. @param keys with it already in place */
+    /** Returns a copy with {@code key} inserted at {@code at}. @param keys already including it */
     KeyDigest with(int at, Bytes key, IntFunction<Bytes> keys) {
         if (!key.startsWith(prefix)) {
             return of(words.length + 1, keys);
         }
-        // The prefix may be shorter than it could be; a split makes it as long as possible again.
+        // The prefix may be shorter than possible; the next split recomputes it.
         long[] more = new long[words.length + 1];
         System.arraycopy(words, 0, more, 0, at);
         more[at] = word(key, prefix.length());
@@ -70,7 +69,7 @@ final class KeyDigest {
         return Bytes.wrap(mismatch < 0 ? a : Arrays.copyOf(a, mismatch));
     }
 
-    /** Eight bytes from {@code from} on, zeros behind the end; signed order is the order of the bytes. */
+    /** Eight bytes starting at {@code from}, zero-padded, encoded like {@link #words}. */
     static long word(Bytes key, int from) {
         byte[] bytes = key.unsafeArray();
         long word = 0;

@@ -6,16 +6,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every revision of one key, oldest first, cut into generations: a generation ends at the delete that closed it.
+ * Every revision of one key, oldest first, divided into generations; each delete ends a generation.
  *
  * <pre>
  * put(2) put(3) delete(4) put(5)  ⇒  [2, 3, 4†] [5];   compact(3) leaves [3, 4†] [5]; compact(5) leaves [5]
  * </pre>
  *
- * <p>One thread writes, any thread reads, without a lock. All revisions lie in one array that only ever gets longer, so
+ * <p>One thread writes, any thread reads, without a lock. All revisions are in one append-only array, so
  * a reader that fixes its main revision first (see {@link Keyspace#revision}) finds everything up to it complete:
  * slots not yet used hold {@link Long#MAX_VALUE}, slots used meanwhile hold later revisions, and both are beyond it.
- * Compaction drops a prefix, by putting a shorter copy in place.
+ * Compaction drops a prefix, by swapping in a shorter copy.
  *
  * <p>Layout: {@code [create of slot 0, version of slot 0, main 0, detail 0, main 1, detail 1 …]}. A detail is the sub
  * revision (upper half), a tombstone bit, and how many slots back the generation began (31 bits, saturating). That
@@ -30,7 +30,7 @@ final class KeyHistory {
 
     private final Bytes key;
     private volatile long[] cells;
-    /** Slots in use; only the writer may look. */
+    /** Slots in use; writer thread only. */
     private int size;
 
     private KeyHistory(Bytes key, long create, long version, Revision first, boolean tombstone) {
@@ -54,7 +54,7 @@ final class KeyHistory {
         return key;
     }
 
-    // The writer's side.
+    // Writer thread only.
 
     void append(Revision revision, boolean tombstone) {
         long[] current = cells;
@@ -81,7 +81,10 @@ final class KeyHistory {
         return versionAt(cells, size - 1);
     }
 
-    /** Slots that a compaction at {@code compactMain} drops: all before the newest one at or below it that is kept. */
+    /**
+     * How many slots a compaction drops: all before the newest one at or below {@code compactMain}, and that one too if
+     * it is an older tombstone.
+     */
     int droppable(long compactMain) {
         int newest = find(cells, compactMain);
         if (newest < 0) {
@@ -92,7 +95,7 @@ final class KeyHistory {
         return goesToo ? newest + 1 : newest;
     }
 
-    /** Drops the oldest {@code count} slots. @return what was dropped, for the store to follow */
+    /** Drops the oldest {@code count} slots. @return the revisions to delete from the store */
     Dropped dropFirst(int count) {
         long[] before = cells;
         int kept = size - count;
@@ -111,7 +114,7 @@ final class KeyHistory {
         return size == 0;
     }
 
-    /** Revisions taken out of the index that still lie in the store. */
+    /** Revisions removed from the index but not yet from the store. */
     static final class Dropped {
         private final long[] cells;
         private final int count;
@@ -126,14 +129,14 @@ final class KeyHistory {
             return next < count;
         }
 
-        /** Hands the oldest remaining one to the store's removal. */
+        /** Deletes the oldest remaining revision from the store. */
         void removeNext(RevisionStore store) {
             store.deleteRevision(revisionOf(cells, next), isTombstone(cells, next));
             next++;
         }
     }
 
-    // The readers' side: one look at the array, then everything from it.
+    // Any thread: read the volatile array once, then use only that reference.
 
     boolean isLiveAt(long atMain) {
         long[] seen = cells;

@@ -6,10 +6,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of every key, in key order. One thread writes, any thread reads, without a lock.
+ * The history of every key, in key order. One thread writes; any thread may read without a lock.
  *
- * <p>A reader walks while keys come and go; a key that came or went after the reader's revision is invisible to it
- * either way, so it does not matter whether the walk meets it.
+ * <p>Keys may be added or removed during a scan. They are invisible at the reader's revision either way, so it does not
+ * matter whether the scan sees them.
  */
 final class KeyIndex {
     private final KeyTree tree;
@@ -22,7 +22,7 @@ final class KeyIndex {
         this.tree = tree;
     }
 
-    /** Of these histories, in any order; they are sorted in place. */
+    /** Builds an index from histories in any order; sorts the array in place. */
     static KeyIndex of(KeyHistory[] histories) {
         KeySort.sort(histories);
         return new KeyIndex(KeyTree.of(histories));
@@ -63,7 +63,7 @@ final class KeyIndex {
         return count[0];
     }
 
-    /** @return false when the visitor wanted no more */
+    /** @return false if the visitor stopped the scan */
     private boolean within(KeyRange range, Predicate<KeyHistory> visitor) {
         if (range.isSingle()) {
             KeyHistory history = tree.find(range.key());

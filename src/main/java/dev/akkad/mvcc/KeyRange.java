@@ -3,8 +3,8 @@ package dev.akkad.mvcc;
 import dev.akkad.base.Bytes;
 
 /**
- * An interval of keys as requests write it: {@code end} empty = the single key, {@code end} = one zero byte = all keys
- * from {@code key} on, else half open [key, end). An end not above the key is an empty interval (semantics 2.1).
+ * A key interval as in etcd's requests: an empty {@code end} means the single key, one zero byte means all keys from
+ * {@code key} on, anything else the half-open [key, end). If the end is not above the key, the interval is empty.
  */
 public record KeyRange(Bytes key, Bytes end) {
     /** The {@code range_end} that means no upper bound. */

@@ -5,20 +5,20 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * Sorts histories by their keys, looking at each key but a few times.
+ * Sorts histories by key with few memory accesses per key, to speed up a restart.
  *
- * <p>Comparing keys of a million means a cache miss or two for each of twenty million comparisons. So the bytes behind
- * the prefix that all share are taken out once, as many as fit into a word beside the history's place, and the words
- * are sorted; those that are equal there are sorted in the same way by what follows.
+ * <p>Sorting a million keys takes twenty million comparisons, each with a cache miss or two. Instead, the bytes after
+ * the common prefix are packed into a word together with the history's position, and the words are sorted. Runs of
+ * equal words are then sorted recursively by the following bytes.
  *
  * <pre>
  * k/bb k/a k/ba  ⇒  shared "k/"; words (bb,0) (a,1) (ba,2)  ⇒  (a,1) (ba,2) (bb,0)
  * </pre>
  */
 final class KeySort {
-    /** Below, comparing is as good. */
+    /** Below this size a plain comparison sort is as fast. */
     private static final int FEW = 32;
-    /** Keys chosen to share one more chunk with each other every time get no further. */
+    /** Bounds the recursion for adversarial keys that share one more chunk at each level. */
     private static final int DEPTH_MAX = 64;
 
     private static final Comparator<KeyHistory> BY_KEY = Comparator.comparing(KeyHistory::key);
@@ -48,7 +48,7 @@ final class KeySort {
                 begin = i;
             }
         }
-        // All the same, although not all of it is shared: some key ends here, and is padded.
+        // If all words are equal, a key ends here and was padded; fall back to comparing whole keys.
         sort(histories, from + begin, to, begin == 0 ? DEPTH_MAX : depth + 1);
     }
 

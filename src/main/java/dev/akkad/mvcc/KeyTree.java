@@ -13,16 +13,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories in key order: a B+ tree whose nodes never change, so that any reader who took the root once has a
- * consistent tree for as long as it likes. Adding or removing a key copies the nodes on the way to it; changing a
- * history, which is by far the commonest, copies nothing.
+ * The histories in key order, as a copy-on-write B+ tree: a reader that has read the root sees a consistent tree
+ * without locking. Adding or removing a key copies the path to it; updating a history, by far the most common case,
+ * copies nothing.
  *
- * <p>With a million keys nearly every key compared is a cache miss. Therefore nodes search in {@link KeyDigest}s, and
- * look at whole keys only where these leave a doubt.
+ * <p>Hand-written for memory use and restart time: it needs no node per key and can be bulk-loaded. With a million keys
+ * almost every key comparison is a cache miss, so nodes search their {@link KeyDigest} and compare whole keys only to
+ * break ties.
  */
 final class KeyTree {
     private static final int FANOUT = 64;
-    /** How full nodes are when all are made at once; room for some more keys. */
+    /** Node size after a bulk load, which leaves room for inserts. */
     private static final int FILL = FANOUT - FANOUT / 8;
 
     /** A node and, when it had to be split, its right half. */
@@ -33,11 +34,11 @@ final class KeyTree {
 
         Grown with(KeyHistory added);
 
-        /** Without the history, or null when nothing would be left. */
+        /** Returns a copy without the key, or null if it would be empty. */
         @Nullable
         Node without(Bytes key);
 
-        /** @param from first key wanted, null = from the start; @param to first key not wanted, null = to the end */
+        /** @param from inclusive, null = unbounded; @param to exclusive, null = unbounded */
         boolean visit(@Nullable Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor);
     }
 
@@ -130,7 +131,7 @@ final class KeyTree {
             Node[] replaced = children.clone();
             replaced[at] = grown.left();
             if (grown.right() == null) {
-                // The first keys, which the digest knows, change only at the far left.
+                // The digest holds the children's first keys, which can change only in the leftmost child.
                 boolean same = at > 0 || grown.left().first().equals(first());
                 return new Grown(same ? new Inner(digest, replaced) : of(replaced), null);
             }
@@ -170,7 +171,7 @@ final class KeyTree {
     /** Null = empty. */
     private volatile @Nullable Node root;
 
-    /** A tree made at once, which copies nothing. @param ascending by key */
+    /** Bulk-loads a tree. @param ascending sorted by key */
     static KeyTree of(KeyHistory[] ascending) {
         KeyTree tree = new KeyTree();
         List<Node> level = grouped(ascending, Leaf::of);
@@ -181,7 +182,7 @@ final class KeyTree {
         return tree;
     }
 
-    /** One node for each of the fewest groups that are not too full, of equal size. */
+    /** Splits the members evenly into the fewest nodes of at most {@link #FILL}. */
     private static <T> List<Node> grouped(T[] members, Function<T[], Node> node) {
         int groups = (members.length + FILL - 1) / FILL;
         List<Node> nodes = new ArrayList<>(groups);
@@ -229,13 +230,13 @@ final class KeyTree {
         return node == null || node.visit(from, to, visitor);
     }
 
-    /** Everything in key order, as the tree is now. */
+    /** Iterates over a snapshot of the tree in key order. */
     Iterator<KeyHistory> iterator() {
         Node node = root;
         return new Walk(node == null ? List.of() : List.of(node));
     }
 
-    /** Goes through a tree leaf by leaf, to be stopped and continued between other work. */
+    /** A leaf-by-leaf iterator, so that a scan can be interleaved with other work. */
     private static final class Walk implements Iterator<KeyHistory> {
         private final Deque<Iterator<Node>> path = new ArrayDeque<>();
         private Iterator<KeyHistory> leaf = List.<KeyHistory>of().iterator();
@@ -274,7 +275,7 @@ final class KeyTree {
         }
     }
 
-    /** In the middle, but where keys come in ascending order the left half is left nearly full. */
+    /** Splits in the middle, except that appending leaves the left node nearly full, which suits ascending inserts. */
     private static int cut(int insertedAt, int length) {
         return insertedAt == length - 1 ? length - 1 - FANOUT / 8 : length / 2;
     }

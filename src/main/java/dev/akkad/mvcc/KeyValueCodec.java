@@ -5,9 +5,9 @@ import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
 
 /**
- * The stored form of a version: byte for byte etcd's {@code mvccpb.KeyValue}, since hashes and snapshots see the bytes.
+ * Encodes a version byte for byte like etcd's {@code mvccpb.KeyValue}, because hashes and snapshots expose the bytes.
  *
- * <p>Fields in number order, zero and empty ones omitted; a tombstone carries only its key.
+ * <p>Fields are in number order, with zero and empty ones omitted; a tombstone has only its key.
  */
 public final class KeyValueCodec {
     private static final int KEY = 1;
@@ -34,12 +34,12 @@ public final class KeyValueCodec {
         return new ProtoWriter(ProtoWriter.bytesSize(KEY, key)).bytes(KEY, key).toBytes();
     }
 
-    /** Whether a stored version is of no key: a restore with a bumped revision writes one to say how far it went. */
+    /** Whether a stored version is the keyless marker that a restore writes to bump the revision. */
     public static boolean isBlank(Bytes encoded) {
         return encoded.isEmpty();
     }
 
-    /** Bytes that {@link #encode} will give; answers that carry the version take as many plus their framing. */
+    /** The length of {@link #encode}'s result, which is also the size in a response without framing. */
     public static int encodedSize(KeyValue kv) {
         return ProtoWriter.bytesSize(KEY, kv.key())
                 + ProtoWriter.varintSize(CREATE_REVISION, kv.createRevision())
@@ -49,12 +49,12 @@ public final class KeyValueCodec {
                 + ProtoWriter.varintSize(LEASE, kv.lease());
     }
 
-    /** Fails with {@link IllegalArgumentException} when the bytes are no KeyValue. */
+    /** Throws {@link IllegalArgumentException} if the bytes are malformed. */
     public static KeyValue decode(Bytes encoded) {
         return decode(encoded, true);
     }
 
-    /** The same with an empty value, for walks over millions of versions that need only their keys and numbers. */
+    /** The same with an empty value, for scans of millions of versions that need only keys and metadata. */
     public static KeyValue decodeWithoutValue(Bytes encoded) {
         return decode(encoded, false);
     }

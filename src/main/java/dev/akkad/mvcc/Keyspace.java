@@ -7,14 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keyspace with its history: changed by one thread, read by any thread at a fixed revision.
+ * The keyspace with its history. One thread writes; any thread may read at a fixed revision.
  *
- * <p>Writing: {@link #begin}, any number of {@link #put} and {@link #delete}, {@link #end}. All changes of a request
- * get main = revision + 1 and sub 0, 1, 2 …; readers see none of them until {@code end} publishes the new revision.
+ * <p>To write, call {@link #begin}, any number of {@link #put} and {@link #delete}, then {@link #end}. All changes of a
+ * request get main = revision + 1 and sub 0, 1, 2 …; readers see none of them until {@code end} publishes the new
+ * revision.
  *
- * <p>Reading: take {@link #compactRevision} first, then {@link #revision}, then read at that revision or an older one.
- * When {@code compactRevision} is still the same afterwards, the answer is whole; else a compaction may have removed
- * parts of it, and the reader must begin again. The one writer needs none of this.
+ * <p>To read, get {@link #compactRevision} first, then {@link #revision}, then read at that revision or an older one.
+ * If {@code compactRevision} is unchanged afterwards, the result is complete; otherwise a compaction may have deleted
+ * parts of it and the reader must retry. The writer needs none of this.
  */
 public final class Keyspace {
     /** Revision of a store that nothing was ever written to. */
@@ -24,7 +25,7 @@ public final class Keyspace {
 
     private static final KeyRange EVERYTHING = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
 
-    /** What readers may see: written once per request, so that both numbers always fit together. */
+    /** Published once per request, so that readers always see a consistent pair. */
     private record Published(long revision, long liveKeys) {}
 
     private final RevisionStore store;
@@ -49,21 +50,21 @@ public final class Keyspace {
     }
 
     /**
-     * How far history was cut.
+     * The progress of compaction.
      *
-     * @param revision everything below is refused, {@link #NEVER_COMPACTED} = nothing
-     * @param finishedRevision up to here the store was cleared as well; lower while a removal is under way
+     * @param revision reads below it are rejected; {@link #NEVER_COMPACTED} = none
+     * @param finishedRevision the store is cleaned up to here; lower while deletions are in progress
      */
     public record Compacted(long revision, long finishedRevision) {
         public static final Compacted NEVER = new Compacted(NEVER_COMPACTED, NEVER_COMPACTED);
     }
 
-    /** Rebuilds the index from the store. @param loaded hears of every stored version, oldest first */
+    /** Rebuilds the index from the store. @param loaded called for every stored version, oldest first */
     public static Keyspace open(RevisionStore store, Compacted compacted, LoadListener loaded) {
         return new KeyspaceLoader(store, loaded).load(compacted);
     }
 
-    // What readers use.
+    // Any thread.
 
     /** The newest revision that readers may see. */
     public long revision() {
@@ -106,7 +107,7 @@ public final class Keyspace {
         return encoded == null ? null : KeyValueCodec.decode(encoded);
     }
 
-    /** The same as {@link KeyValueCodec} writes it. */
+    /** The same, still encoded by {@link KeyValueCodec}. */
     public @Nullable Bytes stored(KeyVersion version) {
         Bytes encoded = store.revision(version.revision());
         if (encoded == null) {
@@ -123,7 +124,7 @@ public final class Keyspace {
         return version == null ? null : load(version);
     }
 
-    /** The version that {@code event} replaced, or null: created by it, or compacted. */
+    /** The version that {@code event} replaced; null if the event created the key or that version is compacted. */
     public @Nullable KeyValue before(Event event) {
         long revision = event.kv().modRevision() - 1;
         if (event.isCreate() || revision < compactRevision) {
@@ -134,11 +135,10 @@ public final class Keyspace {
     }
 
     /**
-     * Visits the requests with {@code fromMain} ≤ main &lt; {@code toMain} that changed something; those not yet
-     * published are left out. Every group handed over is whole.
+     * Visits the published revisions with {@code fromMain} ≤ main &lt; {@code toMain}, each with all its events.
      *
-     * @return false when a compaction passed {@code fromMain} or overtook the walk: what comes after the last group
-     *     handed over is gone
+     * @return false if a compaction passed {@code fromMain} or overtook the scan, so that the revisions after the last
+     *     one visited are gone
      */
     public boolean history(long fromMain, long toMain, HistoryVisitor visitor) {
         return new HistoryWalk(this, store).walk(fromMain, Math.min(toMain, revision() + 1), visitor);
@@ -154,17 +154,17 @@ public final class Keyspace {
         return found[0];
     }
 
-    /** The hash of the history up to {@code revision} (semantics 14), null when that is compacted. */
+    /** The hash of the history up to {@code revision}; null if that is compacted. */
     public @Nullable KeyspaceHash hash(long revision) {
         return KeyspaceHash.of(this, index, store, revision);
     }
 
-    /** The hash of what the compaction at {@code revision} found, before it removes anything (semantics 14). */
+    /** The hash of the history as the compaction at {@code revision} finds it, before it deletes anything. */
     public KeyspaceHash hashOfCompaction(long previous, long revision) {
         return KeyspaceHash.ofCompaction(this, index, store, previous, revision);
     }
 
-    // What the one writer uses.
+    // Writer thread only.
 
     public void begin() {
         Checks.check(events.isEmpty(), "the request before was not ended");
@@ -208,13 +208,13 @@ public final class Keyspace {
         return true;
     }
 
-    /** Ends the request and shows it to readers. @return its changes in sub order */
+    /** Ends the request and publishes it to readers. @return its changes in sub-revision order */
     public List<Event> end() {
         if (events.isEmpty()) {
             return List.of();
         }
         List<Event> changes = List.copyOf(events);
-        // A list as large as the largest request ever seen is not kept.
+        // A new list, so that the capacity of the largest request is not retained.
         events = new ArrayList<>();
         published = new Published(published.revision() + 1, liveKeys);
         return changes;
@@ -224,9 +224,9 @@ public final class Keyspace {
         return new Revision(published.revision() + 1, events.size());
     }
 
-    // Compaction, by the writer too.
+    // Compaction; also writer thread only.
 
-    /** Cuts history below {@code revision} for every reader at once; {@link #compactSome} removes it piecemeal. */
+    /** Hides history below {@code revision} from readers at once; {@link #compactSome} deletes it in steps. */
     public void compact(long revision) {
         Checks.check(revision > compactRevision, "compact at %d after %d", revision, compactRevision);
         Checks.check(revision <= revision(), "compact at %d beyond %d", revision, revision());
@@ -240,9 +240,9 @@ public final class Keyspace {
             return false;
         }
         long removedBefore = compaction.removed();
-        boolean isThrough = !compaction.step(revisionsMax);
+        boolean isFinished = !compaction.step(revisionsMax);
         removedRevisions += compaction.removed() - removedBefore;
-        if (isThrough) {
+        if (isFinished) {
             finishedCompactRevision = compaction.revision();
             compaction = null;
             startCompaction();
@@ -250,7 +250,7 @@ public final class Keyspace {
         return compaction != null;
     }
 
-    /** Revisions that {@link #compactSome} has removed so far; for its own thread. */
+    /** The number of revisions that {@link #compactSome} has deleted so far. */
     public long removedRevisions() {
         return removedRevisions;
     }
@@ -264,7 +264,7 @@ public final class Keyspace {
         return finishedCompactRevision;
     }
 
-    /** One removal at a time: a compaction that comes meanwhile begins when the one under way is through. */
+    /** Deletions run for one compaction at a time; a later one starts when the current one has finished. */
     private void startCompaction() {
         if (compaction == null && finishedCompactRevision < compactRevision) {
             compaction = new Compaction(index, store, compactRevision);

@@ -6,12 +6,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HashKV of the history (contract semantics 14), equal on members that hold the same history however far each has
- * come with removing what was compacted.
+ * The result of HashKV. Equal on members with the same history, however far each has got with deleting compacted
+ * revisions.
  *
  * @param hash CRC-32C as an unsigned value in an int
- * @param compactRevision that the hash was computed with
- * @param revision up to which history was hashed
+ * @param compactRevision the compact revision when the hash was computed
+ * @param revision the last revision included
  */
 public record KeyspaceHash(int hash, long compactRevision, long revision) {
     private static final byte[] BUCKET = "key".getBytes(StandardCharsets.US_ASCII);
@@ -23,7 +23,7 @@ public record KeyspaceHash(int hash, long compactRevision, long revision) {
             if (compacted > revision && revision > 0) {
                 return null;
             }
-            // Where a reader at the revision finds nothing, what compaction has left counts as it is.
+            // As in etcd: if no key exists at the revision, everything that compaction has kept is hashed.
             long seenAt = keyspace.isAnyVisible(revision) ? revision : compacted;
             KeyspaceHash hash = of(index, store, compacted, revision, seenAt);
             if (keyspace.compactRevision() == compacted) {
@@ -33,12 +33,12 @@ public record KeyspaceHash(int hash, long compactRevision, long revision) {
     }
 
     /**
-     * The hash that a compaction leaves behind: of what it found, so from the compaction before it on. Nothing of its
-     * own may have been removed yet; what the one before it left to remove does not matter.
+     * The hash recorded for a compaction, over the history since the previous compaction. This compaction must not have
+     * deleted anything yet; pending deletions of the previous one do not matter.
      */
     static KeyspaceHash ofCompaction(
             Keyspace keyspace, KeyIndex index, RevisionStore store, long previous, long revision) {
-        // A delete at the compacted revision itself is kept, and so stands for something that is visible.
+        // A tombstone at exactly the compacted revision is kept, so it counts as visible.
         boolean isAnyKept = keyspace.isAnyVisible(revision) || isAnyDeletedAt(store, revision);
         return of(index, store, previous, revision, isAnyKept ? revision : previous);
     }
@@ -65,10 +65,10 @@ public record KeyspaceHash(int hash, long compactRevision, long revision) {
         return new KeyspaceHash((int) crc.getValue(), compacted, revision);
     }
 
-    /** At or below the compacted revision only what a reader sees counts: the rest may be gone. */
+    /** At or below the compact revision only visible versions are hashed; the others may already be deleted. */
     private static boolean isVisible(KeyIndex index, Revision at, Bytes encoded, long seenAt) {
         if (KeyValueCodec.isBlank(encoded)) {
-            return true; // to etcd a put of the empty key, which nothing ever deletes
+            return true; // etcd treats it as a put of the empty key, which is never deleted
         }
         KeyHistory history =
                 index.find(KeyValueCodec.decodeWithoutValue(encoded).key());

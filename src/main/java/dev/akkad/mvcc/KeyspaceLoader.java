@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rebuilds the index by one walk over the stored revisions, and checks on the way that they fit together.
+ * Rebuilds the index in one scan of the stored revisions, and verifies that they are consistent.
  *
- * <p>Revisions come in the order of time, so keys come in any order: a hash table finds their histories in a fifth of
- * the time that a tree needs, which is made of all of them at the end.
+ * <p>Revisions are in time order, so keys arrive in random order. A hash table finds their histories five times faster
+ * than the tree, which is bulk-loaded at the end.
  */
 final class KeyspaceLoader {
     private final RevisionStore store;
     private final LoadListener loaded;
     private final Map<Bytes, KeyHistory> histories = new HashMap<>();
-    /** The same as they came, which is how they lie in memory. */
+    /** The same histories in allocation order, which is faster to traverse. */
     private final List<KeyHistory> inOrder = new ArrayList<>();
 
     private long revision = Keyspace.EMPTY_REVISION;
@@ -30,7 +30,7 @@ final class KeyspaceLoader {
 
     Keyspace load(Keyspace.Compacted compacted) {
         store.scanRevisions(0, Long.MAX_VALUE, this::add);
-        histories.clear(); // memory for the tree
+        histories.clear(); // frees memory for the tree
         KeyHistory[] all = inOrder.toArray(KeyHistory[]::new);
         long current = Math.max(revision, compacted.revision());
         return new Keyspace(store, KeyIndex.of(all), current, liveKeys, compacted);
@@ -61,7 +61,7 @@ final class KeyspaceLoader {
         return true;
     }
 
-    /** A version that does not follow from the ones before it means that some of them are missing. */
+    /** If a version does not follow from its predecessors, some of them are missing. */
     private static void checkFits(KeyVersion derived, KeyValue stored, Revision at) {
         boolean fits = stored.modRevision() == at.main()
                 && stored.createRevision() == derived.createRevision()

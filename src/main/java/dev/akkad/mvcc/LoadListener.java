@@ -2,7 +2,7 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
 
-/** Hears of every stored version while the index is rebuilt, oldest first: the newest word about a key counts. */
+/** Called for every stored version while the index is rebuilt, oldest first; the last call for a key wins. */
 @FunctionalInterface
 public interface LoadListener {
     /** @param lease lease attached by the version, 0 = none or deleted */

@@ -4,7 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 
 /**
- * A revision as etcd writes it: 8 bytes main, {@code _}, 8 bytes sub, big endian; a tombstone has a {@code t} behind.
+ * A revision as etcd writes it: 8 bytes main, {@code _}, 8 bytes sub, big endian; a tombstone ends in {@code t}.
  *
  * <p>The byte order of encoded revisions is their order in time.
  */

@@ -4,11 +4,11 @@ import dev.akkad.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the bytes of each revision live.
+ * Stores the bytes of each revision.
  *
- * <p>Written by one thread, read by any. A put is visible to readers at once; when it becomes durable is the store's
- * business (see {@code machine.MachineStore}). Stored bytes are {@link KeyValueCodec}'s: exactly etcd's stored form, so
- * that hashes and snapshots agree with etcd.
+ * <p>One thread writes; any thread may read. A put is visible immediately and becomes durable later (see
+ * {@code machine.MachineStore}). Values are encoded by {@link KeyValueCodec}, exactly as in etcd, so that hashes and
+ * snapshots match etcd's.
  */
 public interface RevisionStore {
     /** Stages one revision. @param tombstone whether it is a delete (its value carries only the key) */

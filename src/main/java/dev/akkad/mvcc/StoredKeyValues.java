@@ -9,21 +9,21 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
- * Key-values as the store holds them, one behind the other in a few large arrays, each decoded when it is asked for.
+ * A list of encoded key-values, packed into a few large arrays and decoded on access.
  *
- * <p>A list of 200,000 of them is some hundred megabytes. As objects of their own they would be a million, which the
- * garbage collector moves one by one while everybody waits; a few thousand arrays it copies as blocks. And what goes to
- * a client is these bytes: nothing has to be encoded again.
+ * <p>A range of 200,000 keys can be hundreds of megabytes. As objects that would be a million, which the garbage
+ * collector moves one by one during a pause; a few thousand arrays are copied as blocks. The bytes are also the wire
+ * format, so a response needs no re-encoding.
  */
 public final class StoredKeyValues extends AbstractList<KeyValue> implements RandomAccess {
-    /** What one takes beyond its bytes. */
+    /** Overhead per element. */
     public static final int ENTRY_BYTES = 16;
 
     private static final int CHUNK_BYTES_MIN = 512;
     private static final int CHUNK_BYTES_MAX = 32 * 1024;
 
     private final byte[][] chunks;
-    /** Of each: the number of its chunk, and above it where in the chunk it ends. */
+    /** Per element: its end offset in the upper 32 bits, its chunk number in the lower. */
     private final long[] ends;
 
     private final long encodedBytes;
@@ -69,7 +69,7 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
         }
     }
 
-    /** Receives the bytes of one key-value. @param <E> how it can fail */
+    /** Receives the bytes of one key-value. @param <E> the exception it may throw */
     @FunctionalInterface
     public interface Sink<E extends Exception> {
         void write(byte[] array, int offset, int length) throws E;
@@ -91,12 +91,12 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
         return end(index) - begin(index);
     }
 
-    /** Hands over the encoded form of one, which is that of {@code mvccpb.KeyValue}. */
+    /** Writes one element, encoded as {@code mvccpb.KeyValue}. */
     public <E extends Exception> void write(int index, Sink<E> sink) throws E {
         sink.write(chunk(index), begin(index), encodedLength(index));
     }
 
-    /** About what the list takes in memory. */
+    /** The approximate heap size of the list. */
     public long heldBytes() {
         return encodedBytes + (long) ENTRY_BYTES * ends.length;
     }

@@ -1,6 +1,6 @@
 package dev.akkad.mvcc;
 
-/** Receives the versions that a range shows, in key order. */
+/** Receives the versions in a range, in key order. */
 @FunctionalInterface
 public interface VersionVisitor {
     /** @return whether to go on */

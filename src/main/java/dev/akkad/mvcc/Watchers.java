@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Who wants to hear about a key: single keys in a hash table, intervals in a tree.
+ * Finds the watchers of a key: single keys in a hash table, intervals in a tree.
  *
- * <p>{@link #match} costs one look-up for the watchers of exactly that key plus O(k log n) for the k distinct intervals
- * that hold it, however many other watchers there are. Its order depends only on the calls made before: watchers of the
- * single key as they were added, then intervals by key and end, as they were added inside one interval.
+ * <p>{@link #match} costs one lookup plus O(k log n) for the k distinct intervals that contain the key, however many
+ * other watchers there are. Its order is deterministic: single-key watchers first, then intervals by key and end, each
+ * in insertion order.
  *
  * @param <W> a watcher; equal watchers of one range count once
  */
@@ -21,7 +21,7 @@ public final class Watchers<W> {
     private final WatchersByRange<W> byRange = new WatchersByRange<>();
     private int size;
 
-    /** @return whether it was not there before */
+    /** @return whether it was newly added */
     public boolean add(KeyRange range, W watcher) {
         boolean added = range.isSingle()
                 ? byKey.computeIfAbsent(range.key(), key -> new LinkedHashSet<>())
@@ -38,7 +38,7 @@ public final class Watchers<W> {
         return removed;
     }
 
-    /** Gives every watcher whose range holds {@code key}. The consumer must not add or remove watchers. */
+    /** Visits every watcher whose range contains {@code key}. The consumer must not add or remove watchers. */
     public void match(Bytes key, Consumer<? super W> consumer) {
         Set<W> single = byKey.get(key);
         if (single != null) {

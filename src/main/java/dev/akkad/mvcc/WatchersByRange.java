@@ -183,7 +183,7 @@ final class WatchersByRange<W> {
         return end.equals(KeyRange.OPEN_END) || key.compareTo(end) < 0;
     }
 
-    /** The finalizer of SplitMix64: spreads consecutive numbers evenly, always in the same way. */
+    /** The SplitMix64 finalizer: spreads consecutive numbers evenly and deterministically. */
     private static long scramble(long number) {
         long z = number * 0x9E3779B97F4A7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

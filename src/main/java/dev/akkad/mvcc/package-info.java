@@ -1,9 +1,19 @@
 /**
- * Keys over revisions: every key's history in a memory index, every revision's bytes behind a port.
+ * The multi-version key store: an in-memory index of every key's history, with the revisions' bytes behind
+ * {@link dev.akkad.mvcc.RevisionStore}.
  *
- * <p>One writer, many readers: {@link dev.akkad.mvcc.Keyspace} is changed by one thread; ranges are read at a fixed
- * revision by any thread, without a lock, while the writer goes on. Revisions are (main, sub) as etcd counts them
- * (contract semantics 1); main 0 means none.
+ * <p>Start with {@link dev.akkad.mvcc.Keyspace}. {@code KeyHistory.droppable} decides what a compaction may drop,
+ * {@link dev.akkad.mvcc.KeyspaceHash} computes HashKV, and {@link dev.akkad.mvcc.Watchers} finds the watchers of a key.
+ *
+ * <p>Rules:
+ *
+ * <ul>
+ *   <li>One thread writes. Any thread may read at a fixed revision, without a lock.
+ *   <li>A compaction raises the compact revision before it deletes anything; a reader that sees it change retries.
+ *   <li>Revisions are (main, sub) as in etcd; main 0 means none. Stored bytes are exactly etcd's, so that hashes and
+ *       snapshots match.
+ *   <li>No clock, thread, file or socket.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.mvcc;

@@ -10,7 +10,7 @@ import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How many bytes an answer has on the wire, counted without making it: it may be as large as there is memory. */
+/** Computes a response's wire size without building the message, which may be too large for the heap. */
 public final class AnswerSize {
     private AnswerSize() {}
 
@@ -58,7 +58,7 @@ public final class AnswerSize {
         return size;
     }
 
-    /** All our fields have tags of one byte. */
+    /** Assumes a one-byte tag, which all these fields have. */
     private static long message(int field, long size) {
         return WireFields.messageSize(field, 0) - 1 + lengthSize(size) + size;
     }

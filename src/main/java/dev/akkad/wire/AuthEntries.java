@@ -22,7 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of users and roles as they stand in log entries: hashes, never passwords. */
+/** Encodes and decodes changes of users and roles in log entries, which contain hashes and never passwords. */
 final class AuthEntries {
     private static final Dispatch<InternalRaftRequest.Builder, AuthRequest.Change, InternalRaftRequest.Builder> INTO =
             Dispatch.<InternalRaftRequest.Builder, AuthRequest.Change, InternalRaftRequest.Builder>over(

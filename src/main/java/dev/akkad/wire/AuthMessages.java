@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The Auth service's messages to machine requests; those that carry a password are the member's own affair. */
+/** Converts Auth service messages to machine requests, except those with a password, which the member hashes first. */
 public final class AuthMessages {
     private static final Pattern BCRYPT = Pattern.compile("\\$2[abxy]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
 

@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.base.Bytes;
 
-/** {@link Bytes} ⇄ protobuf's {@link ByteString}: out without a copy, in with exactly one. */
+/** Converts {@link Bytes} to {@link ByteString} without copying, and back with one copy. */
 final class ByteStrings {
     private ByteStrings() {}
 
-    /** Shares the array; both types promise not to change it. */
+    /** Shares the array; both types are immutable. */
     static ByteString of(Bytes bytes) {
         return bytes.isEmpty() ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }

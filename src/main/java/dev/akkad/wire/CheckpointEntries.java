@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lease checkpoints as entries of the log.
+ * Encodes and decodes lease checkpoints in log entries.
  *
- * <p>No lease has the id 0, which is used twice. Its checkpoint carries the index that the leader had seen, for which
- * etcd's schema has no field. And the entry revokes it: the first release, which fails on an entry without a request
- * that it knows, applies that to no effect, so a member can go back to it with checkpoints in its log.
+ * <p>The unused lease id 0 serves two purposes. Its checkpoint carries the leader's applied index, for which etcd's
+ * schema has no field. And the entry also revokes lease 0: the first release fails on an entry without a known request
+ * but applies this one as a no-op, so a member can be rolled back with checkpoints in its log.
  */
 final class CheckpointEntries {
     private CheckpointEntries() {}

@@ -21,10 +21,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payload of a log entry: one request in etcd's {@code InternalRaftRequest}, the request id in its header.
+ * Encodes and decodes the payload of a log entry: etcd's {@code InternalRaftRequest}, with the request id in its
+ * header.
  *
- * <p>A put, by far the most frequent entry, is written and read without building messages; its bytes are the same as
- * the generated code's. Everything else goes through the generated code.
+ * <p>A put, by far the most frequent entry, is encoded by hand, to the same bytes as the generated code produces.
+ * Everything else uses the generated code.
  */
 public final class EntryCodec {
     private static final int PUT = InternalRaftRequest.PUT_FIELD_NUMBER;
@@ -33,11 +34,11 @@ public final class EntryCodec {
     private static final int ID = RequestHeader.ID_FIELD_NUMBER;
 
     /**
-     * @param requestId joins the entry to whoever waits for its outcome; unique per cluster lifetime, 0 = nobody
-     * @param principal who may do it or not
+     * @param requestId links the entry to the waiting request; unique for the cluster's lifetime, 0 = none
+     * @param principal whose permissions apply
      */
     public record Decoded(long requestId, Principal principal, Request request) {
-        /** Of nobody in particular. */
+        /** With an anonymous principal. */
         public Decoded(long requestId, Request request) {
             this(requestId, Principal.NOBODY, request);
         }
@@ -45,7 +46,7 @@ public final class EntryCodec {
 
     private EntryCodec() {}
 
-    /** For nobody in particular, whose request is refused once authentication is enabled. */
+    /** With an anonymous principal, which is rejected once authentication is enabled. */
     public static Bytes encode(long requestId, Request request) {
         return encode(requestId, Principal.NOBODY, request);
     }
@@ -80,9 +81,9 @@ public final class EntryCodec {
     }
 
     /**
-     * Reads an entry whole; one that is damaged is an IllegalArgumentException.
+     * Decodes an entry; throws IllegalArgumentException if it is malformed.
      *
-     * @throws NewerProtocolException when a part of it is not known to this release
+     * @throws NewerProtocolException if it has a field or value that this release does not know
      */
     public static Decoded decode(Bytes payload) {
         try {
@@ -95,7 +96,7 @@ public final class EntryCodec {
         }
     }
 
-    /** The request id of an entry, without reading the rest; 0 = nobody's. */
+    /** Extracts only the request id of an entry, 0 = none. */
     public static long requestId(Bytes payload) {
         try {
             CodedInputStream in = CodedInputStream.newInstance(payload.unsafeArray());
@@ -113,10 +114,10 @@ public final class EntryCodec {
     }
 
     /**
-     * Whether every member will be able to read an entry back, to be asked before it is proposed: one that cannot be
-     * read when it is committed cannot be applied by anybody, ever. A put is always readable.
+     * Whether every member will be able to decode an entry. Check before proposing: an undecodable committed entry
+     * would block every member forever. A put is always readable.
      *
-     * @param byFirstRelease whether a member of the first release may be among them
+     * @param byFirstRelease whether some member may run the first release
      */
     public static boolean isReadable(Bytes payload, boolean byFirstRelease) {
         try {
@@ -211,7 +212,7 @@ public final class EntryCodec {
         if (entry.hasLeaseGrant()) {
             return Requests.of(entry.getLeaseGrant());
         }
-        if (entry.hasLeaseCheckpoint()) { // before the revocation, which such an entry has too
+        if (entry.hasLeaseCheckpoint()) { // first, because such an entry also has a revocation
             return CheckpointEntries.of(entry.getLeaseCheckpoint());
         }
         if (entry.hasLeaseRevoke()) {

@@ -1,4 +1,4 @@
 package dev.akkad.wire;
 
-/** How a call ends when it does not end well. The text is what clients compare. */
+/** The status of a failed call. Clients match on the text. */
 public record GrpcError(GrpcCode code, String text) {}

@@ -4,7 +4,7 @@ import dev.akkad.machine.EtcdError;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The one place where refusals become gRPC statuses; the texts of the gRPC stack itself (errors.md 8) are here too. */
+/** Maps errors to gRPC statuses. Also holds the error texts that grpc-go itself produces in etcd. */
 public final class GrpcErrors {
     public static final GrpcError CANCELED = new GrpcError(GrpcCode.CANCELLED, "context canceled");
     public static final GrpcError DEADLINE_EXCEEDED =
@@ -37,12 +37,12 @@ public final class GrpcErrors {
         return rendered;
     }
 
-    /** By name: both enums spell the codes alike, and a missing one fails when this class is loaded. */
+    /** Maps by name; a missing code fails when this class is loaded. */
     private static GrpcCode code(EtcdError.Code code) {
         return GrpcCode.valueOf(code.name());
     }
 
-    /** Of locks and elections: what goes wrong inside them keeps its text and loses its code (errors.md 7). */
+    /** For locks and elections, whose internal errors keep their text but lose their code, as in etcd. */
     public static GrpcError textOnly(String text) {
         return new GrpcError(GrpcCode.UNKNOWN, text);
     }

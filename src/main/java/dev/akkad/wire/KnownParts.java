@@ -14,8 +14,8 @@ import dev.akkad.wire.pb.membershippb.ClusterVersionSetRequest;
 import java.util.List;
 
 /**
- * Sees to it that an entry of the log is known to its last field and number. Protobuf passes over what it does not
- * know, which is right between client and server; a member that did so would apply something else than the others.
+ * Verifies that this release knows every field and enum value of a log entry. Protobuf skips unknown ones, which is
+ * right for client messages; a member that skipped them in the log would diverge from the others.
  */
 final class KnownParts {
     private KnownParts() {}
@@ -23,7 +23,7 @@ final class KnownParts {
     /** @throws NewerProtocolException when a part of {@code entry} is unknown */
     static void require(InternalRaftRequest entry) {
         requireFields(entry);
-        if (entry.hasTxn()) { // frequent, and dear to look at the general way
+        if (entry.hasTxn()) { // frequent, so avoid the slow reflective check
             requireAll(entry.getHeader());
             require(entry.getTxn());
         } else {
@@ -50,12 +50,12 @@ final class KnownParts {
                 case REQUEST_DELETE_RANGE -> requireFields(op.getRequestDeleteRange());
                 case REQUEST_RANGE -> requireFields(op.getRequestRange());
                 case REQUEST_TXN -> require(op.getRequestTxn());
-                case REQUEST_NOT_SET -> {} // a client asked for nothing
+                case REQUEST_NOT_SET -> {} // the client sent an empty op
             }
         }
     }
 
-    /** A message of any kind, with all in it. */
+    /** Checks a message of any type recursively, by reflection. */
     private static void requireAll(MessageOrBuilder message) {
         requireFields(message);
         message.getAllFields().forEach((field, value) -> {
@@ -79,7 +79,7 @@ final class KnownParts {
         }
     }
 
-    /** What a client's number was that no release knows, the log does not tell: all members take it for the same. */
+    /** A client's invalid enum value is logged as one fixed number, which all members treat alike. */
     private static void requireNumber(boolean isUnknown, int number, MessageOrBuilder message) {
         if (isUnknown && number != Proposals.UNRECOGNIZED_NUMBER) {
             throw new NewerProtocolException("the log holds a %s with a value %d"

@@ -10,13 +10,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How deep messages may lie in each other: the same for what clients send and for log entries, so that what is accepted
- * can be read back.
+ * The limit on message nesting. It is the same for client messages and log entries, so that every accepted request can
+ * be decoded from the log.
  */
 final class Nesting {
-    /** Two messages a transaction, the entry around them, and in the last as much as the library usually reads. */
+    /** Two messages per transaction level, plus protobuf's default of 100 for the entry and the innermost level. */
     static final int MESSAGES_MAX = 2 * Request.Txn.LEVELS_MAX + 100;
-    /** What the first release reads; it accepted more from clients. */
+    /** The first release's limit for log entries; it accepted deeper requests from clients. */
     static final int FIRST_MESSAGES_MAX = 100;
 
     private Nesting() {}
@@ -27,7 +27,7 @@ final class Nesting {
         return in;
     }
 
-    /** Whether a {@code TxnRequest} holds more transactions in each other than any may; without recursion. */
+    /** Whether a {@code TxnRequest} is nested deeper than allowed. Does not recurse. */
     static boolean isTooDeep(byte[] txn) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(txn);
         Deque<Integer> outer = new ArrayDeque<>();

@@ -22,9 +22,9 @@ import dev.akkad.wire.pb.membershippb.ClusterVersionSetRequest;
 import dev.akkad.wire.pb.membershippb.DowngradeInfoSetRequest;
 import java.util.List;
 
-/** Machine requests to the messages they travel as inside a log entry; {@link Requests} reads them back. */
+/** Converts machine requests to the messages inside a log entry; {@link Requests} is the inverse. */
 final class Proposals {
-    /** A number outside the enum, whichever it was: it only has to be read back as unrecognized. */
+    /** Stands for any number outside an enum; it only has to be decoded as unrecognized. */
     static final int UNRECOGNIZED_NUMBER = 99;
 
     private static final Dispatch<InternalRaftRequest.Builder, Request, InternalRaftRequest.Builder> INTO =

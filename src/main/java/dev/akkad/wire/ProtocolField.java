@@ -7,8 +7,8 @@ import dev.akkad.wire.pb.membershippb.ClusterVersionSetRequest;
 import java.util.List;
 
 /**
- * The protocol that all members speak, in the entry that says which version they have. The field is ours: etcd's
- * schema, which the generated classes follow, has none, and the first release passes it over.
+ * Encodes the cluster's protocol in the entry that sets the cluster version. etcd's schema has no such field, so it is
+ * written as an unknown field, which the first release skips.
  */
 final class ProtocolField {
     static final int NUMBER = 100;

@@ -11,11 +11,11 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Writes a {@code RangeResponse} piece by piece: its length is known before the first byte, and a list of hundreds of
- * megabytes never stands in memory as one message.
+ * Writes a {@code RangeResponse} in pieces. Hand-written so that a result of hundreds of megabytes is never in memory
+ * as one message; the total length is still known up front.
  *
- * <p>Pieces are cut between key-values, so one piece holds at least one of them; the last piece also carries
- * {@code more} and {@code count}. A small answer is one piece.
+ * <p>Pieces end between key-values and hold at least one; the last also carries {@code more} and {@code count}. A small
+ * response is one piece.
  */
 public final class RangeWriter {
     private static final int KVS = RangeResponse.KVS_FIELD_NUMBER;
@@ -97,7 +97,7 @@ public final class RangeWriter {
         }
     }
 
-    // What comes from the store is in wire form already.
+    // Stored key-values are already in wire format.
 
     private int size(int index) {
         return kvs instanceof StoredKeyValues stored ? stored.encodedLength(index) : KeyValues.size(kvs.get(index));

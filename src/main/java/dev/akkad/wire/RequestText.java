@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Requests as etcd's log shows them: values are only sizes, and what may hold a secret is only a name. */
+/** Formats requests as etcd's log does. Values appear only as sizes, and auth requests only by name. */
 public final class RequestText {
-    /** A longer text is cut: one request may hold thousands of keys. */
+    /** Longer texts are truncated, because one request may hold thousands of keys. */
     private static final int LENGTH_MAX = 2_000;
 
     private final StringBuilder text = new StringBuilder(128);

@@ -24,10 +24,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client messages to machine requests.
+ * Converts client messages to machine requests.
  *
- * <p>{@code of} is total: whatever a client sends becomes a request. What a machine request cannot express (a number
- * outside an enum) is found beforehand by {@code refusal}, so an edge asks that first.
+ * <p>{@code of} never fails. Callers first call {@code refusal}, which detects what a machine request cannot express (a
+ * number outside an enum).
  */
 public final class Requests {
     private Requests() {}
@@ -43,7 +43,7 @@ public final class Requests {
         }
     }
 
-    /** Reads an encoded {@code TxnRequest}; null when more transactions lie in each other than any may. */
+    /** Parses a {@code TxnRequest}; null if it is nested deeper than allowed. */
     public static @Nullable TxnRequest txn(byte[] message) throws InvalidProtocolBufferException {
         try {
             return TxnRequest.parseFrom(Nesting.input(message));
@@ -61,7 +61,7 @@ public final class Requests {
         }
     }
 
-    /** Why a range cannot be carried out whatever the state is, or null. */
+    /** The error for a range with an invalid sort option, or null. */
     public static @Nullable EtcdError refusal(RangeRequest range) {
         if (range.getSortOrder() != RangeRequest.SortOrder.UNRECOGNIZED
                 && range.getSortTarget() != RangeRequest.SortTarget.UNRECOGNIZED) {
@@ -75,7 +75,7 @@ public final class Requests {
         return refusal == null ? refusal(txn.getFailureList()) : refusal;
     }
 
-    /** Whether the answer may be long: it tells of more than single keys. */
+    /** Whether the response may be large, because it can return more than single keys. */
     public static boolean tellsMuch(TxnRequest txn) {
         return tellsMuch(txn.getSuccessList()) || tellsMuch(txn.getFailureList());
     }
@@ -164,7 +164,6 @@ public final class Requests {
         return new Request.Alarm(action, alarm.getMemberID(), alarmType(alarm.getAlarm()));
     }
 
-    /** An interval as requests and watches write it. */
     public static KeyRange keyRange(ByteString key, ByteString rangeEnd) {
         return new KeyRange(ByteStrings.bytes(key), ByteStrings.bytes(rangeEnd));
     }
@@ -213,7 +212,7 @@ public final class Requests {
         return ops;
     }
 
-    /** A target_union that does not fit the target counts as missing: 0 or no bytes (semantics 5.2). */
+    /** A target_union that does not fit the target counts as missing: 0 or no bytes. */
     private static Request.Compare of(Compare compare) {
         long number = switch (compare.getTarget()) {
             case VERSION -> compare.getVersion();

@@ -24,8 +24,8 @@ import dev.akkad.wire.pb.etcdserverpb.ResponseOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 
 /**
- * Machine responses to client messages, headers as in api.md 12: who answered and in which term stands only at the top
- * level; an operation inside a transaction carries its revision alone, a nested transaction an empty header.
+ * Converts machine responses to client messages. As in etcd, only the top-level header has cluster, member and term; an
+ * op inside a transaction carries only its revision, and a nested transaction has an empty header.
  */
 public final class Responses {
     private static final Dispatch<ResponseHeader, Response, MessageLite> OF =
@@ -53,8 +53,8 @@ public final class Responses {
     private Responses() {}
 
     /**
-     * The message that answers the call; {@code Done}, and the Auth service's answers, whose messages differ by method,
-     * give the bare header.
+     * Builds the response message. Returns just the header for {@code Done} and for auth and membership responses,
+     * whose message type depends on the method.
      */
     public static MessageLite of(Origin origin, Response response) {
         return of(origin.header(response.revision()), response);

@@ -5,7 +5,7 @@ import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
 import java.io.IOException;
 
-/** Single fields in proto3's way: a default value takes no room and is not written. */
+/** Writes single fields by proto3's rules: default values are omitted. */
 final class WireFields {
     private WireFields() {}
 
@@ -40,7 +40,7 @@ final class WireFields {
         }
     }
 
-    /** Room for a message of {@code size} bytes with its tag and length. */
+    /** The size of an embedded message of {@code size} bytes, including its tag and length. */
     static int messageSize(int field, int size) {
         return CodedOutputStream.computeTagSize(field) + CodedOutputStream.computeUInt32SizeNoTag(size) + size;
     }

@@ -1,12 +1,18 @@
 /**
- * Between the bytes on the wire and the machine's types: requests in, responses out, log entries both ways, refusals
- * as gRPC statuses.
+ * Converts between protobuf and the machine's types.
  *
- * <p>The generated classes in {@code pb} come from {@code resources/proto}; nothing above this floor but the client
- * port should need them. A put and a range are written by hand, field by field, because nearly every request is one of
- * them; the tests hold those writers against the generated ones. Starting points: {@link dev.akkad.wire.EntryCodec}
- * for the log, {@link dev.akkad.wire.Requests} and {@link dev.akkad.wire.Responses} for clients, {@link
- * dev.akkad.wire.GrpcErrors} for refusals.
+ * <p>Start with {@link dev.akkad.wire.EntryCodec} for log entries, {@link dev.akkad.wire.Requests} and
+ * {@link dev.akkad.wire.Responses} for client messages, and {@link dev.akkad.wire.GrpcErrors} for errors. The classes
+ * in {@code pb} are generated from {@code resources/proto}.
+ *
+ * <p>Rules:
+ *
+ * <ul>
+ *   <li>An entry is proposed only if the decoder that will apply it can read it ({@code EntryCodec.isReadable}).
+ *   <li>Unknown fields are skipped in client messages, but in a log entry they end the member ({@code KnownParts}).
+ *   <li>Puts and range responses are encoded by hand because they are the hot path; tests compare the bytes with those
+ *       of the generated code.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.wire;

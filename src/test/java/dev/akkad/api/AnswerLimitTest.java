@@ -85,7 +85,7 @@ final class AnswerLimitTest {
         Status refusal = client.refusal(RANGE, ALL, RangeResponse.getDefaultInstance());
         assertThat(refusal.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(refusal.getDescription())
-                .isEqualTo("akkad: no memory is left for so large an answer; ask for fewer keys at once, or later");
+                .isEqualTo("akkad: response exceeds available memory; request fewer keys or retry later");
         assertThat(client.unary(RANGE, ONE, RangeResponse.getDefaultInstance()).getKvsCount())
                 .isEqualTo(1);
         assertThat(client.unary(

@@ -146,7 +146,7 @@ final class ExtremeCalls {
             return false;
         }
         if (theirs instanceof Answer.Given given) {
-            return refused.text().contains("no memory is left")
+            return refused.text().contains("exceeds available memory")
                     && given.message().getSerializedSize() > ANSWER_BYTES;
         }
         // Of several mistakes in a transaction akkad names an invalid sort option first.

@@ -40,7 +40,7 @@ final class ExtremeLoads {
             new Answer.Refused(Status.Code.INVALID_ARGUMENT, "etcdserver: too many operations in txn request");
     private static final Answer DONE_WITHOUT_ANSWER = new Answer.Refused(
             Status.Code.RESOURCE_EXHAUSTED,
-            "akkad: the request was carried out, but no memory is left for so large an answer");
+            "akkad: the request was applied, but its response exceeds available memory");
 
     private final ServerPair pair;
     /** Random, so that the store cannot compress it. */

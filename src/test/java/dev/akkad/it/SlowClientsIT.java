@@ -28,7 +28,7 @@ final class SlowClientsIT {
 
     private static final int SLEEPERS = 60;
     private static final String TOO_LARGE =
-            "akkad: no memory is left for so large an answer; ask for fewer keys at once, or later";
+            "akkad: response exceeds available memory; request fewer keys or retry later";
 
     private static final int WATCHED_PUTS = Scale.of(500, 3_000);
     private static final int WATCHED_BYTES = 100_000;

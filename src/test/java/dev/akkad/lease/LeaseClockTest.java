@@ -169,10 +169,10 @@ class LeaseClockTest {
 
     @Test
     void aThousandTogetherAreNoCrowd() {
-        for (long id = 1; id <= LeaseClock.CROWD; id++) {
+        for (long id = 1; id <= LeaseClock.BURST; id++) {
             clock.granted(lease(id, 60), 0);
         }
         clock.promote(0, 0);
-        assertThat(expired(60_000, 2_000)).hasSize(LeaseClock.CROWD);
+        assertThat(expired(60_000, 2_000)).hasSize(LeaseClock.BURST);
     }
 }

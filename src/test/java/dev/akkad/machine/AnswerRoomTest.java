@@ -33,12 +33,12 @@ final class AnswerRoomTest {
     void everyMemberComesToTheSameState(long seed) {
         RandomRequests requests = new RandomRequests(seed);
         Random random = new Random(-seed);
-        MachineKit answering = new MachineKit();
+        MachineKit setBudget = new MachineKit();
         MachineKit following = new MachineKit();
         MachineKit narrow = new MachineKit();
         for (int step = 0; step < STEPS; step++) {
-            Request request = requests.next(answering.machine.revision());
-            Applied told = answering.apply(request);
+            Request request = requests.next(setBudget.machine.revision());
+            Applied told = setBudget.apply(request);
             Applied untold = following.apply(request, ReadBudget.NOBODY);
             Applied cut = narrow.apply(request, room(random.nextInt(600)));
             for (Applied other : List.of(untold, cut)) {
@@ -52,8 +52,8 @@ final class AnswerRoomTest {
             boolean isCut = cut.outcome().equals(new Outcome.Refused(EtcdError.DONE_WITHOUT_ANSWER));
             assertThat(isCut || cut.outcome().equals(told.outcome())).isTrue();
         }
-        assertThat(following.hash()).isEqualTo(answering.hash());
-        assertThat(narrow.hash()).isEqualTo(answering.hash());
+        assertThat(following.hash()).isEqualTo(setBudget.hash());
+        assertThat(narrow.hash()).isEqualTo(setBudget.hash());
     }
 
     @Test

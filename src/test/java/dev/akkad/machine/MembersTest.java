@@ -140,7 +140,7 @@ class MembersTest {
 
         assertThatThrownBy(() -> MemberChange.of(Kind.ADD, 4, context))
                 .isInstanceOf(NewerProtocolException.class)
-                .hasMessageContaining("a change of the membership with a field 9");
+                .hasMessageContaining("a membership change with field 9");
     }
 
     @Test

@@ -209,8 +209,8 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError hear(Accounts accounts, Principal principal, List<Bytes> keys) {
-            return somebody(accounts, principal);
+        EtcdError listKeys(Accounts accounts, Principal principal, List<Bytes> keys) {
+            return existingUser(accounts, principal);
         }
     }
 
@@ -222,7 +222,7 @@ final class PublishedAuthBugsTest {
         @Override
         @Nullable
         EtcdError leaseWrite(Accounts accounts, Principal principal, long leaseId) {
-            return somebody(accounts, principal);
+            return existingUser(accounts, principal);
         }
     }
 

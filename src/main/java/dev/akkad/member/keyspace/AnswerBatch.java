@@ -9,25 +9,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Answers to the entries that are applied together, kept until all of them are. The memory that they take is given back
- * at the end, however that comes; whoever is answered has counted by then what it keeps.
+ * Collects the responses to one batch of entries and sends them after the whole batch is applied. {@link #close}
+ * releases the memory reserved for them; by then each recipient has reserved what it retains.
  */
 final class AnswerBatch implements AutoCloseable {
     private record Answer(long id, Outcome outcome) {}
 
     private final InFlight inFlight;
     private final List<Answer> answers;
-    private final List<ReadBudget> rooms = new ArrayList<>();
+    private final List<ReadBudget> budgets = new ArrayList<>();
 
     AnswerBatch(InFlight inFlight, int entries) {
         this.inFlight = inFlight;
         this.answers = new ArrayList<>(entries);
     }
 
-    /** What may be read to answer a request: nothing when nobody waits here, as on followers and in a replay. */
-    ReadBudget room(long id, Request request) {
+    /** The read budget for a request's response; none if no client waits here, as on followers and during replay. */
+    ReadBudget budget(long id, Request request) {
         if (request instanceof Request.Put put && !put.prevKv()) {
-            return ReadBudget.NOBODY; // as nearly always: its answer tells nothing
+            return ReadBudget.NOBODY; // the common case: the response needs no read
         }
         if (Defect.ANSWER_UNBOUNDED.isOn()) {
             return ReadBudget.ENDLESS;
@@ -35,9 +35,9 @@ final class AnswerBatch implements AutoCloseable {
         if (!inFlight.pending.isWanted(id)) {
             return ReadBudget.NOBODY;
         }
-        ReadBudget room = inFlight.answers.loan(request);
-        rooms.add(room);
-        return room;
+        ReadBudget budget = inFlight.answers.loan(request);
+        budgets.add(budget);
+        return budget;
     }
 
     void add(long id, Outcome outcome) {
@@ -50,6 +50,6 @@ final class AnswerBatch implements AutoCloseable {
 
     @Override
     public void close() {
-        rooms.forEach(ReadBudget::giveBack);
+        budgets.forEach(ReadBudget::giveBack);
     }
 }

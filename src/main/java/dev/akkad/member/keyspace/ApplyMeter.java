@@ -17,10 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what entries do and how long they take, for the one thread that applies them.
+ * Records the metrics of applied entries. Used by the applying thread only.
  *
- * <p>Puts are so short that a look at the clock would show: up to {@link #RUN} of them in a row are timed together and
- * count alike. Everything else is timed by itself.
+ * <p>A put is so fast that reading the clock would be measurable, so up to {@link #RUN} consecutive puts are timed
+ * together and each is recorded with the average. Other requests are timed individually.
  */
 final class ApplyMeter {
     private static final int RUN = 8;
@@ -92,7 +92,7 @@ final class ApplyMeter {
         lastOutcome = null;
     }
 
-    /** etcd's name of what a request does. */
+    /** etcd's metric label for a request. */
     static String operation(Request request) {
         if (request instanceof Request.Compact) {
             return "Compaction";
@@ -180,7 +180,7 @@ final class ApplyMeter {
         }
     }
 
-    /** A step of removing what a compaction made invisible begins. @return to be handed to {@link #compacted} */
+    /** Call before each compaction step. @return the start time, to pass to {@link #compacted} */
     long compacting() {
         long now = clock.monotonicNanos();
         if (compactingSinceNanos == 0) {

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts history on a schedule, while this member leads (server.md 2.2). PERIODIC: keeps the revisions of the last
- * period, see {@link PeriodicPlan}. REVISION: keeps a number of revisions, looking every five minutes.
+ * Compacts history on a schedule while this member is the leader. PERIODIC keeps the revisions of the last period (see
+ * {@link PeriodicPlan}). REVISION keeps a number of revisions and checks every five minutes.
  */
 public final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command> {
     sealed interface Command {}
@@ -48,7 +48,7 @@ public final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command>
     private long doneRevision;
     private boolean isUnderWay;
 
-    /** @param requests carries a request out */
+    /** @param requests executes a request */
     public static Behavior<Command> create(
             MemberEnvironment env,
             RaftState raftState,
@@ -94,7 +94,7 @@ public final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command>
             }
         }
         if (settings.mode() == Mode.PERIODIC) {
-            periodic.saw(machineState.revision()); // whoever leads or not: a new leader knows what to do at once
+            periodic.saw(machineState.revision()); // on followers too, so that a new leader can compact at once
         }
         return this;
     }
@@ -118,7 +118,7 @@ public final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command>
         isUnderWay = false;
         if (compacted.outcome() instanceof Outcome.Refused refused && refused.error() != EtcdError.COMPACTED) {
             LOG.warn(
-                    "failed {} to {}, trying again at the next look: {}",
+                    "failed {} to {}, will retry: {}",
                     name,
                     compacted.revision(),
                     refused.error().text());

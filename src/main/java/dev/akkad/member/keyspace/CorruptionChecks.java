@@ -47,11 +47,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds members whose history differs from that of the others: before this one serves, and while it leads, now and then
- * (server.md 2.5). Members ask each other over the peers' transport, which lets no other cluster in. What is found is
- * said with the CORRUPT alarm, and a member that may be wrong does not begin to serve.
+ * Detects members whose state differs from the others': once before this member serves, and periodically while it is
+ * the leader. A mismatch raises the CORRUPT alarm; a member that is suspect at startup exits.
  *
- * <p>One comparison at a time; the next one comes soon enough.
+ * <p>A periodic check computes the local hash, asks all peers for theirs over the peer transport (retrying until they
+ * respond), passes a read barrier and computes the local hash again. {@link HashVerdict} then blames the members that
+ * differ from the majority. The same request carries a log index, at which leases, users, alarms and members are
+ * compared; a peer whose release does not know that field is left out of that comparison. Raft keeps running during the
+ * initial check.
+ *
+ * <p>Only one comparison runs at a time.
  */
 public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
@@ -71,20 +76,19 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private static final Duration REPEAT_INTERVAL = Duration.ofMillis(200);
 
-    /** A few gigabytes are hashed in this time. */
+    /** Enough time to hash a few gigabytes. */
     private static final Duration WORKING_MAX = Duration.ofMinutes(1);
 
-    /** Peers whose last question is remembered; more is no cluster. */
+    /** Bounds the map of peers' last requests; no real cluster is that large. */
     private static final int PEERS_MAX = 64;
 
-    /** What a comparison is for. */
     private enum Kind {
         FIRST,
         PERIODIC,
         COMPACTIONS
     }
 
-    /** One comparison under way. Compared by identity: what belongs to a former one is passed over. */
+    /** A running comparison. Compared by identity, so that messages of an earlier one are ignored. */
     private static final class Comparison {
         private final Kind kind;
         private final Machine machine;
@@ -105,14 +109,14 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         }
     }
 
-    /** The last question of a peer, and the answer once there is one: since {@code answeredMillis}. */
+    /** A peer's last request and, once computed at {@code answeredMillis}, the response. */
     private record Question(HashQuestion asked, @Nullable HashAnswer answer, long answeredMillis) {
         boolean isAnswered(HashQuestion again) {
             return answer != null && asked.correlation() == again.correlation();
         }
     }
 
-    /** The state that this actor shares with others, and that outlives it. */
+    /** State shared with other actors; survives restarts. */
     public record Shared(MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState) {}
 
     private final MemberEnvironment env;
@@ -184,14 +188,14 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                 .build();
     }
 
-    // Beginnings.
+    // Starting a comparison.
 
     private Behavior<CheckCommand> onCompareFirst(CompareFirst first) {
         if (comparison != null && comparison.machine == first.machine()) {
-            return this; // at it
+            return this; // already running
         }
         LOG.info("starting initial corruption check");
-        // The machine knows where the others are; what was told at the start counts only for a new member.
+        // Use the peer URLs in the store; those from the flags apply only to a new member.
         for (MemberRecord record : first.machine().members()) {
             if (record.id() != self && !record.peerUrls().isEmpty()) {
                 peerState.transport().resolve(record.id(), record.peerUrls().get(0));
@@ -203,7 +207,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private Behavior<CheckCommand> onCompare() {
         Machine machine = machineState.machine;
-        if (machine != null && raftState.leads() && isFreeFor(Timer.COMPARE)) {
+        if (machine != null && raftState.leads() && isIdleOrRetry(Timer.COMPARE)) {
             begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
         }
         return this;
@@ -211,7 +215,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private Behavior<CheckCommand> onCompareCompactions() {
         Machine machine = machineState.machine;
-        if (machine == null || !raftState.leads() || !isFreeFor(Timer.COMPARE_COMPACTIONS)) {
+        if (machine == null || !raftState.leads() || !isIdleOrRetry(Timer.COMPARE_COMPACTIONS)) {
             return this;
         }
         List<KeyspaceHash> unchecked = machine.compactionHashes().stream()
@@ -224,8 +228,8 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         return this;
     }
 
-    /** What is due meanwhile comes again soon: of two with the same interval one would never have its turn. */
-    private boolean isFreeFor(Timer due) {
+    /** If a comparison is running, retries shortly. Otherwise one of two timers with equal intervals would starve. */
+    private boolean isIdleOrRetry(Timer due) {
         if (comparison == null) {
             return true;
         }
@@ -249,7 +253,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         ask(of, own);
     }
 
-    // Asking.
+    // Querying the peers.
 
     private Behavior<CheckCommand> onOwnHash(OwnHash hash) {
         Comparison of = hash.comparison();
@@ -263,8 +267,8 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             return this;
         }
         if (!(hash.outcome() instanceof Outcome.Done done) || !(done.response() instanceof Response.HashKv kv)) {
-            // The first comparison is asked for again, the others come by themselves.
-            LOG.warn("cannot hash the own keys to compare them: {}", hash.outcome());
+            // KeyspaceActor requests the initial check again; the others run on timers.
+            LOG.warn("corruption check skipped: cannot compute the local hash: {}", hash.outcome());
             comparison = null;
             return this;
         }
@@ -289,15 +293,15 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             }
         }
         long now = env.clock().monotonicMillis();
-        of.round = new HashRound(env.nextId(), own, of.machine.stateHash(), others, patience(of.kind), now);
+        of.round = new HashRound(env.nextId(), own, of.machine.stateHash(), others, timeouts(of.kind), now);
         timers.startTimerWithFixedDelay(Timer.REPEAT, REPEAT_INTERVAL);
         onRepeat();
     }
 
-    private HashRound.Patience patience(Kind kind) {
+    private HashRound.Timeouts timeouts(Kind kind) {
         MemberSettings.Timing timing = env.settings().timing();
         long silent = timing.requestTimeout().toMillis();
-        return new HashRound.Patience(
+        return new HashRound.Timeouts(
                 silent,
                 WORKING_MAX.toMillis(),
                 kind == Kind.FIRST ? timing.electionTimeout().toMillis() : silent);
@@ -335,7 +339,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private void over(Comparison of, HashRound round) {
         timers.cancel(Timer.REPEAT);
         for (long peer : round.unanswered()) {
-            LOG.warn("member {} gave no hash at {}", Long.toHexString(peer), round.revision());
+            LOG.warn("member {} returned no hash for revision {}", Long.toHexString(peer), round.revision());
         }
         round.close();
         switch (of.kind) {
@@ -351,7 +355,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private Behavior<CheckCommand> onConfirmed(Confirmed confirmed) {
         if (confirmed.comparison() == comparison) {
             if (confirmed.outcome() instanceof Outcome.Refused refused) {
-                LOG.warn("members are not compared: {}", refused.error().text());
+                LOG.warn("corruption check skipped: {}", refused.error().text());
                 comparison = null;
             } else {
                 hashOwn(confirmed.comparison());
@@ -360,7 +364,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         return this;
     }
 
-    // Judging.
+    // Evaluating the results.
 
     private void judgeFirst(Comparison of, HashRound round) {
         comparison = null;
@@ -380,7 +384,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         }
     }
 
-    /** @param before own hash from before the others were asked, @param after from after a quorum has confirmed */
+    /** @param before the local hash before the peers were queried, @param after the one after the read barrier */
     private void judgePeriodic(Comparison of, KeyspaceHash before, KeyspaceHash after) {
         comparison = null;
         HashRound round = of.round;
@@ -390,7 +394,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         if (before.revision() == after.revision()
                 && before.compactRevision() == after.compactRevision()
                 && before.hash() != after.hash()) {
-            LOG.warn("found hash mismatch: two hashes of the own keys at {}", before.revision());
+            LOG.warn("found hash mismatch: two local hashes of revision {} differ", before.revision());
             raiseCorrupt.accept(self);
             return;
         }
@@ -433,30 +437,30 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private HashVerdict verdict(Comparison of, HashRound round) {
         KeyspaceHash own = of.own;
         if (own == null) {
-            throw new AssertionError("judged without an own hash");
+            throw new AssertionError("no local hash for revision " + round.revision());
         }
         HashVerdict verdict = HashVerdict.of(self, own, round.answers(), round.members());
         if (!verdict.blamed().isEmpty()) {
-            LOG.error("members differ at revision {}: own hash {}, answers {}", round.revision(), own, round.answers());
+            LOG.error("members differ at revision {}: local hash {}, peers {}", round.revision(), own, round.answers());
             return verdict;
         }
         HashVerdict states = HashVerdict.ofStates(self, round.ownState(), round.answers(), round.members());
         if (!states.blamed().isEmpty()) {
             LOG.error(
-                    "members differ in leases, users, alarms or members: own hash {}, answers {}",
+                    "members differ in leases, users, alarms or members: local hash {}, peers {}",
                     round.ownState(),
                     round.answers());
         }
         return new HashVerdict(verdict.compared(), states.blamed());
     }
 
-    // Answering.
+    // Responding to peers.
 
     private Behavior<CheckCommand> onAsked(Asked asked) {
         HashQuestion question = asked.question();
         Question known = questions.get(asked.from());
         if (known != null && known.isAnswered(question)) {
-            tell(asked.from(), known);
+            respond(asked.from(), known);
             return this;
         }
         if (known == null || known.answer() != null) {
@@ -470,7 +474,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                     question.compactRevision(),
                     outcome -> me.tell(new HashedForPeer(asked.from(), question, outcome))));
         }
-        // One at a time for each peer: a question that overtakes another is repeated until its turn comes.
+        // One hash at a time per peer. The peer repeats a newer request until the previous one is done.
         send(asked.from(), answer(question.correlation(), HashState.UNDER_WAY));
         return this;
     }
@@ -479,15 +483,15 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         HashAnswer answer = answer(hashed.question().correlation(), hashed.outcome());
         Question question = new Question(hashed.question(), answer, env.clock().monotonicMillis());
         questions.put(hashed.peer(), question);
-        tell(hashed.peer(), question);
+        respond(hashed.peer(), question);
         return this;
     }
 
     /**
-     * The asker may have applied more of the log. This member has an election time-out to get there, and then answers
-     * about the keys alone: an asker that has just started does not serve before.
+     * Sends the response. The peer may have applied more of the log than this member, which gets one election timeout
+     * to catch up and then responds with the key hash only, because a peer that is starting cannot serve until then.
      */
-    private void tell(long peer, Question question) {
+    private void respond(long peer, Question question) {
         HashAnswer answer = question.answer();
         Machine machine = machineState.opened;
         long index = question.asked().stateIndex();
@@ -517,7 +521,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                 default -> answer(correlation, HashState.UNAVAILABLE);
             };
         }
-        throw new AssertionError("hashing gave " + outcome);
+        throw new AssertionError("unexpected outcome of hashing: " + outcome);
     }
 
     private HashAnswer answer(long correlation, HashState state) {

@@ -12,42 +12,42 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One question for the hash at one revision to all other members, and what they have answered so far. */
+/** One request to all peers for their hash at a revision, and the responses so far. */
 final class HashRound {
     /**
-     * How long to wait.
+     * Timeouts of a round.
      *
-     * @param silentMillis for members of which nothing is heard
-     * @param workingMillis for members that keep saying they are at it
-     * @param afterMajorityMillis for the silent ones, once a majority of all members has answered
+     * @param silentMillis for peers that do not respond at all
+     * @param workingMillis for peers that keep reporting that they are still hashing
+     * @param afterMajorityMillis for silent peers, once a majority of all members has responded
      */
-    record Patience(long silentMillis, long workingMillis, long afterMajorityMillis) {}
+    record Timeouts(long silentMillis, long workingMillis, long afterMajorityMillis) {}
 
     private final long correlation;
     private final KeyspaceHash own;
     private final StateHash ownState;
-    private final Patience patience;
+    private final Timeouts timeouts;
     private final long startedMillis;
     private final int members;
     private final SortedSet<Long> unanswered;
-    /** When each of those who have not answered last said that it is at it. */
+    /** When each outstanding peer last reported that it is still hashing. */
     private final SortedMap<Long, Long> working = new TreeMap<>();
 
     private final SortedMap<Long, HashAnswer> answers = new TreeMap<>();
     private long majorityMillis = Long.MAX_VALUE;
 
-    /** @param own to be compared with */
+    /** @param own the local hash */
     HashRound(
             long correlation,
             KeyspaceHash own,
             StateHash ownState,
             Collection<Long> others,
-            Patience patience,
+            Timeouts timeouts,
             long nowMillis) {
         this.correlation = correlation;
         this.own = own;
         this.ownState = ownState;
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.startedMillis = nowMillis;
         this.members = others.size() + 1;
         this.unanswered = new TreeSet<>(others);
@@ -58,7 +58,7 @@ final class HashRound {
         return new PeerMessage.HashQuestion(correlation, own.revision(), own.compactRevision(), ownState.index());
     }
 
-    /** Who is still to be asked, again and again: messages get lost. */
+    /** The peers that have not responded. The caller resends to them, because messages can be lost. */
     SortedSet<Long> unanswered() {
         return new TreeSet<>(unanswered);
     }
@@ -77,7 +77,9 @@ final class HashRound {
         noteMajority(nowMillis);
     }
 
-    /** Takes no more answers: who gives one later may know more by then than what the others are held against. */
+    /**
+     * Ignores further responses: a late one may reflect newer state than the local hash it would be checked against.
+     */
     void close() {
         unanswered.clear();
     }
@@ -93,10 +95,10 @@ final class HashRound {
             return true;
         }
         long heardMillis = working.values().stream().reduce(startedMillis, Math::max);
-        return nowMillis - startedMillis >= patience.workingMillis()
-                || nowMillis - heardMillis >= patience.silentMillis()
+        return nowMillis - startedMillis >= timeouts.workingMillis()
+                || nowMillis - heardMillis >= timeouts.silentMillis()
                 || majorityMillis != Long.MAX_VALUE
-                        && nowMillis - Math.max(majorityMillis, heardMillis) >= patience.afterMajorityMillis();
+                        && nowMillis - Math.max(majorityMillis, heardMillis) >= timeouts.afterMajorityMillis();
     }
 
     StateHash ownState() {

@@ -11,18 +11,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who holds another history than the others, by their hashes at one revision. Only hashes computed with the same
- * compact revision can be held against each other.
+ * Decides from the hashes at one revision which members diverge. Only hashes computed with the same compact revision
+ * are comparable.
  *
- * @param compared other members whose hash could be held against ours
- * @param blamed members that differ from what a majority of all members has; with 0 in it: some differ, and no majority
- *     says which ones are right
+ * @param compared the number of peers whose hash was comparable
+ * @param blamed members that differ from a majority of all members; contains 0 if hashes differ and none has a majority
  */
 record HashVerdict(int compared, SortedSet<Long> blamed) {
-    /** The whole cluster, as alarms name it. */
-    static final long NOBODY_KNOWS = 0;
+    /** The member id by which an alarm refers to the whole cluster. */
+    static final long WHOLE_CLUSTER = 0;
 
-    /** @param answers of those that gave one; @param members all there are, this one included */
+    /** @param answers of the peers that responded; @param members the cluster size, including this member */
     static HashVerdict of(long self, KeyspaceHash own, SortedMap<Long, HashAnswer> answers, int members) {
         SortedMap<Long, SortedSet<Long>> byHash = new TreeMap<>();
         byHash.computeIfAbsent((long) own.hash(), hash -> new TreeSet<>()).add(self);
@@ -39,8 +38,8 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
     }
 
     /**
-     * Who has other leases, users, alarms or members than the others. Members that do not know the question, and those
-     * that cannot tell any more, are not compared.
+     * The same for leases, users, alarms and members. Skips peers whose release has no state hash, and peers that no
+     * longer have it for that index.
      */
     static HashVerdict ofStates(long self, StateHash own, SortedMap<Long, HashAnswer> answers, int members) {
         SortedMap<Long, SortedSet<Long>> byHash = new TreeMap<>();
@@ -69,15 +68,15 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
                 blamed.addAll(alike);
             }
         }
-        return isAnyMajority ? blamed : new TreeSet<>(java.util.List.of(NOBODY_KNOWS));
+        return isAnyMajority ? blamed : new TreeSet<>(java.util.List.of(WHOLE_CLUSTER));
     }
 
-    /** Whether {@code member} may be wrong. */
+    /** Whether {@code member} may be corrupt. */
     boolean isSuspect(long member) {
-        return blamed.contains(member) || blamed.contains(NOBODY_KNOWS);
+        return blamed.contains(member) || blamed.contains(WHOLE_CLUSTER);
     }
 
-    /** Whether nobody differs and everybody was there to be compared. */
+    /** Whether all members were compared and none differs. */
     boolean isComplete(int members) {
         return blamed.isEmpty() && compared == members - 1;
     }

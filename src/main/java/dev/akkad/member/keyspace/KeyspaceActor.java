@@ -65,20 +65,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only writer of the machine: folds committed entries, answers this member's clients, tells watchers and leases.
+ * The only writer of the state machine. Applies committed entries, responds to this member's clients, and notifies the
+ * watch hub and {@link LeaseManager}.
  *
- * <p>Clients are answered once their entry is applied in memory, since the journal already holds it; the store follows
- * behind. A restarted KeyspaceActor opens the store at its durable state and asks RaftMember for what was committed
- * after it; until it stands where its former life stood, the old machine answers reads.
+ * <p>Clients get their response once the entry is applied in memory, because the journal already holds it; the store is
+ * written asynchronously. After a restart the actor opens the store at its durable state and asks RaftMember for the
+ * later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had applied.
  */
 public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
-    /** Applied effects gather this long before they go to disk: one synced write for many entries. */
+    /** Changes are batched for this long, so that one synced write covers many entries. */
     private static final Duration STORE_INTERVAL = Duration.ofMillis(50);
 
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
 
-    /** Who asks for the store to be rewritten hears so long after, that it is under way. */
-    private static final Duration DEFRAGMENT_ANSWER = Duration.ofSeconds(2);
+    /** Defragment returns after this delay even if it is still running. */
+    private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
 
     private enum CompareFirst implements KeyspaceCommand.Internal {
         INSTANCE
@@ -99,14 +100,14 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     /**
-     * @param stores where the machine's store is opened
-     * @param readers where reads run, off this actor's thread
-     * @param watches told which hub to join
-     * @param leases told of each change before the client is answered that caused it: who was granted a lease may ask
-     *     for it at once
-     * @param reclaimer makes the disk give space back
-     * @param checks compares the machine with the others' before it is shown
-     * @param supervision guards the writer of the store
+     * @param stores opens the machine's store
+     * @param readers run reads off this actor's thread
+     * @param watches notified of each new watch hub
+     * @param leases notified of each lease change before the client gets its response, because the client may use a
+     *     granted lease immediately
+     * @param reclaimer frees disk space
+     * @param checks runs the initial corruption check
+     * @param supervision supervises the store writer
      */
     public record Parts(
             ActorRef<GuardianCommand> guardian,
@@ -120,7 +121,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     private record Answer(long id, Outcome outcome) {}
 
-    /** The state that this actor shares with others, and that outlives it. */
+    /** State shared with other actors; survives restarts. */
     public record Shared(
             MemberEnvironment env,
             RaftState raftState,
@@ -152,7 +153,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private boolean writing;
     private int unconfirmed;
 
-    /** @param parts what one life is given by the guardian and the next finds again */
+    /** @param parts supplied by the guardian; the same for every incarnation */
     public static Behavior<KeyspaceCommand> create(Shared shared, Parts parts) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             try {
@@ -168,7 +169,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         }));
     }
 
-    /** It would differ from the others if it left out what it cannot read, and fail for ever if it tried again. */
+    /** Ends the member: skipping the unreadable entry would make it diverge, and retrying would fail forever. */
     private static Behavior<KeyspaceCommand> endedBy(NewerProtocolException unknown, Parts parts) {
         parts.guardian()
                 .tell(new GuardianCommand.Fatal(
@@ -176,7 +177,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         return Behaviors.empty();
     }
 
-    /** What a former life staged may be half an entry's effect: only what is durable counts, the log has the rest. */
+    /** Reopens the store to discard staged changes, which may be half of an entry's effect. The log restores them. */
     private static CheckpointStore openStore(Shared shared, Parts parts) throws IOException {
 
         if (Defect.READS_DIE_WITH_KEYSPACE.isOn()) {
@@ -246,7 +247,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         }
     }
 
-    /** From here on committed entries come in, and clients may see this machine. */
+    /** Starts receiving committed entries and lets clients see this machine. */
     private void serve() {
         serving = true;
         defragmentIfWorthIt();
@@ -266,8 +267,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     /**
-     * Shows this machine to readers and watchers, once it stands where its former life stood: until then the old one
-     * answers, so that nobody sees time run backwards.
+     * Publishes this machine to readers and watchers once it has caught up with the previous incarnation. Until then
+     * the old machine serves, so that no client sees the revision go backwards.
      */
     private void publish() {
         if (hub != null || machine.appliedIndex() < machineState.appliedIndex) {
@@ -276,7 +277,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         machineState.machine = machine;
         env.meters().keys().live = machine::liveKeys;
         env.meters().keys().authRevision = () -> machine.accounts().revision();
-        // Before the index: a lease that an entry up to there has ended is not renewed any more.
+        // Must precede publishing the index, so that a lease revoked up to that index cannot be renewed.
         parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
         machineState.appliedIndex = machine.appliedIndex();
         hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
@@ -318,7 +319,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     private Behavior<KeyspaceCommand> apply(Apply batch, AnswerBatch answers) {
         if (batch.entries().get(0).index() > machine.appliedIndex() + 1) {
-            return this; // fed to a former life; RaftMember has been told where this one stands
+            return this; // meant for a previous incarnation; RaftMember will resend from our index
         }
         List<LeaseChange> leaseChanges = new ArrayList<>();
         List<Answer> changes = new ArrayList<>();
@@ -337,7 +338,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         }
         meter.endBatch();
         machine.applied();
-        // Before the index is published: from then on MembershipChangeForwarder believes the refusal of a repeated
+        // Must precede publishing the index: after that, MembershipChangeForwarder trusts the rejection of a retried
         // request.
         changes.forEach(change -> inFlight.changes.complete(change.id(), change.outcome()));
         announce(leaseChanges, !changes.isEmpty());
@@ -366,7 +367,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
         EntryCodec.Decoded command = EntryCodec.decode(entry.data());
         if (hub != null && command.request() instanceof Request.Compact) {
-            hub.finishJoins(); // they came first, and may need what is about to go
+            hub.finishJoins(); // these watchers came first and may need the history being compacted
         }
         long compactedBefore = machine.compactRevision();
         meter.before(command.request());
@@ -375,7 +376,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 entry.term(),
                 command.principal(),
                 command.request(),
-                answers.room(command.requestId(), command.request()));
+                answers.budget(command.requestId(), command.request()));
         meter.after(command.requestId(), command.request(), applied);
         if (hub != null && !applied.events().isEmpty()) {
             hub.publish(applied.revision(), applied.events());
@@ -399,7 +400,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         answers.add(command.requestId(), applied.outcome());
     }
 
-    /** Tokens outlive this actor: told again what a former life told them, they would take back what was revoked. */
+    /** Tokens survive a restart of this actor, so replayed entries are skipped: they would reissue revoked tokens. */
     private void onAuthChanges(long index, List<AuthChange> changes) {
         if (index > machineState.appliedIndex) {
             changes.forEach(identities.tokens()::apply);
@@ -435,7 +436,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private Behavior<KeyspaceCommand> releaseReads() {
-        if (hub != null) { // before that, readers are not shown this machine
+        if (hub != null) { // until then this machine is not published
             inFlight.confirmedReads.release(machine.appliedIndex(), readers::read);
         }
         return this;
@@ -478,7 +479,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         return this;
     }
 
-    /** Confirms applied batches, unless the disk is too far behind: then the next finished write does. */
+    /** Acknowledges applied batches to RaftMember. If the store lags too far, that waits for the next write. */
     private void confirm() {
         if (store.pendingBytes() > env.settings().limits().queues().unstoredBytes()) {
             onSeal();
@@ -491,7 +492,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     private Behavior<KeyspaceCommand> onCompactSome() {
         if (upkeep.isHashing()) {
-            return this; // the hash tells when it is there
+            return this; // CompactionHashed resumes the compaction
         }
         if (upkeep.isAheadOfStore()) {
             timers.startSingleTimer(CompactSome.INSTANCE, STORE_INTERVAL);
@@ -512,7 +513,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         return this;
     }
 
-    /** One that a former incarnation had applied and this one has not is not done yet. */
+    /** Skips compactions that a previous incarnation applied and this one has not reapplied yet. */
     private void answerCompactions() {
         maintenance.compactions.removeIf(compaction -> {
             boolean isDone = compaction.index() <= machine.appliedIndex();
@@ -533,7 +534,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             return this;
         }
         upkeep.defragment(defragment.id());
-        timers.startSingleTimer(new DefragmentGoesOn(defragment.id()), DEFRAGMENT_ANSWER);
+        timers.startSingleTimer(new DefragmentGoesOn(defragment.id()), DEFRAGMENT_RESPONSE_DELAY);
         advanceDefragment();
         return this;
     }
@@ -578,15 +579,15 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         raft = report.raft();
         unconfirmed = 0;
         if (!serving) {
-            return this; // asked again when this machine may serve
+            return this; // RaftMember asks again once this machine serves
         }
         raft.tell(new RaftCommand.ApplyFrom(machine.appliedIndex(), getContext().getSelf()));
         return this;
     }
 
-    /** Through the guardian, as every change: so that facts and changes arrive in order. */
+    /** Reported by this actor, like every lease change, so that the full state and the changes arrive in order. */
     private Behavior<KeyspaceCommand> onReportLeases() {
-        if (hub != null) { // before that, this machine may stand behind the one before it
+        if (hub != null) { // until then this machine may lag behind the previous one
             parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
         }
         return this;

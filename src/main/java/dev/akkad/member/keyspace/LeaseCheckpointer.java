@@ -28,14 +28,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of {@link LeaseManager} that proposes what a {@link CheckpointPlan} asks for, and holds renewals back until
- * their checkpoints are cleared. Does nothing unless the feature gate LeaseCheckpoint is on.
+ * The part of {@link LeaseManager} that proposes the checkpoints of a {@link CheckpointPlan}. Inactive unless the
+ * feature gate LeaseCheckpoint is on.
+ *
+ * <p>Four rules keep a checkpoint from shortening a lease that was renewed:
+ *
+ * <ul>
+ *   <li>If a lease may have a checkpoint in the log, a renewal is acknowledged only after an entry that clears it is
+ *       applied.
+ *   <li>A checkpoint is valid for the next term only, whose leader proposes it again. So a leader that does not use
+ *       checkpoints need not clear any.
+ *   <li>An entry carries the index that its leader had seen, and does not affect a lease granted or cleared after that.
+ *   <li>The first release applies these entries as no-ops, and a store to which it has applied anything loses its
+ *       checkpoints ({@code machine.LeaseCheckpoints}).
+ * </ul>
  */
 final class LeaseCheckpointer {
     private static final int LEASES_PER_ENTRY = 1_000;
     private static final int ENTRIES_PER_CHECK = 10;
 
-    /** Outlives the actor, whose next incarnation must know which checkpoints may be in the log. */
+    /** Survives restarts of the actor, whose next incarnation must know which checkpoints may be in the log. */
     static final class Kept {
         private long term;
         private CheckpointPlan plan = new CheckpointPlan();
@@ -49,7 +61,7 @@ final class LeaseCheckpointer {
     private final ActorRef<LeaseCommand> manager;
     private final ActorRef<RaftCommand> raft;
     private final long intervalMillis;
-    /** By lease. Lost with the actor; unanswered renewals are asked for again. */
+    /** Held renewals by lease. Lost on a restart; unanswered renewals are retried. */
     private final SortedMap<Long, Set<Renewal>> held = new TreeMap<>();
 
     /** Null unless this member leads and uses checkpoints. */
@@ -73,7 +85,7 @@ final class LeaseCheckpointer {
         this.intervalMillis = env.settings().upkeep().leaseCheckpointEvery().toMillis();
     }
 
-    /** @return the renewals that were held, to be asked of whoever leads now */
+    /** @return the renewals that were held; they must be redirected to the current leader */
     List<Renewal> leadershipChanged(long term, boolean leads) {
         if (term > kept.term) {
             kept.term = term;
@@ -106,7 +118,7 @@ final class LeaseCheckpointer {
         }
     }
 
-    /** Notes a renewal. @return whether it must not be answered before {@link #cleared} returns it */
+    /** Records a renewal. @return whether its response must wait until {@link #cleared} returns it */
     boolean holdsBack(Renewal renewal, long nowMillis) {
         long id = renewal.keepAlive().leaseId();
         if (plan == null || !plan.renewed(id, nowMillis)) {
@@ -123,7 +135,10 @@ final class LeaseCheckpointer {
         return held.containsKey(id);
     }
 
-    /** Repeats clearings, which Raft drops while leadership moves, and has {@link #proposeDue} called. */
+    /**
+     * Proposes pending clears again, since Raft drops proposals during a leader transfer; schedules
+     * {@link #proposeDue}.
+     */
     void check() {
         if (plan == null) {
             return;
@@ -150,7 +165,7 @@ final class LeaseCheckpointer {
         }
     }
 
-    /** Even when a member has gone back to the first release: the others hold the checkpoint, and it ignores this. */
+    /** Proposed even if a member was rolled back to the first release: it ignores the entry, and the others need it. */
     private void clear(List<Long> ids) {
         long id = env.nextId();
         LeaseManager.Cleared cleared = new LeaseManager.Cleared(kept.term, kept.plan.round(), ids);
@@ -166,7 +181,7 @@ final class LeaseCheckpointer {
         }
     }
 
-    /** @return the renewals that waited for it */
+    /** @return the renewals that were waiting for this entry */
     List<Renewal> cleared(LeaseManager.Cleared cleared) {
         if (cleared.term() != kept.term) {
             return List.of();

@@ -54,19 +54,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Owns time: when each lease runs out, keep-alives and remaining TTLs. The facts (id, TTL, keys) are the machine's;
- * this folds their changes into timers and can be rebuilt from them at any moment.
+ * Expires leases and serves keep-alives and TimeToLive. The machine owns the lease state (id, TTL, keys); this actor
+ * keeps a timer per lease and can rebuild the timers from that state at any time.
  *
- * <p>Only a leader counts time, and only once it can answer: when an entry of its term is applied. A keep-alive or a
- * look-up is answered only after the leader has confirmed itself with a quorum; an expired lease is revoked through the
- * log, and only by the leader of the term in which it was found expired.
+ * <p>Timers run only on the leader, and only after it has applied an entry of its own term. It responds to a keep-alive
+ * or TimeToLive only after a quorum has confirmed its leadership. An expired lease is revoked through the log, and only
+ * by the leader of the term in which it expired.
  *
- * <p>A leader that is busy ends no lease that is kept alive: the renewal of a known lease does not wait for the machine
- * ({@code LeaderProofs}), none is revoked while a renewal that came in time is under way, and time in which the whole
- * member stood still does not count ({@link HeardTime}).
+ * <p>A busy leader never expires a lease that is being kept alive: renewing a known lease does not wait for the machine
+ * ({@code LeaderProofs}), a lease is not revoked while a timely renewal is in flight, and process pauses do not count
+ * ({@link HeardTime}).
  */
 public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
-    /** etcd's pace: twice a second, at most 500 leases a round (semantics 8.4). */
+    /** As in etcd: twice a second, at most 500 revocations each time. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     private static final int REVOKES_MAX = 500;
@@ -76,22 +76,22 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     /**
-     * Leadership was confirmed (or not) after {@code command} came in.
+     * The result of the leadership check that was started when {@code command} arrived.
      *
-     * @param barrier request id of the read that was to confirm it
-     * @param from 0 = a client of this member
-     * @param inTime whether it is a keep-alive that came before its lease ran out
+     * @param barrier request id of the confirming read
+     * @param from the forwarding member, 0 = a local client
+     * @param inTime whether it is a keep-alive that arrived before its lease expired
      */
     private record Confirmed(long barrier, long from, LeaseCommand command, long term, boolean inTime, boolean leads)
             implements LeaseCommand.Internal {}
 
-    /** Every change of leases up to {@code seenIndex} was told before this. */
+    /** All lease changes up to {@code seenIndex} were delivered before this message. */
     record CheckpointsDue(long seenIndex) implements LeaseCommand.Internal {}
 
-    /** An entry is applied that clears what was checkpointed of these leases up to that round of that term. */
+    /** An entry was applied that clears these leases' checkpoints up to the given round of the given term. */
     record Cleared(long term, long round, List<Long> ids) implements LeaseCommand.Internal {}
 
-    /** The state that this actor shares with others, and that outlives it. */
+    /** State shared with other actors; survives restarts. */
     public record Shared(
             MemberEnvironment env,
             RaftState raftState,
@@ -109,13 +109,13 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private final LeaseWork unfinished;
     private final HeardTime time;
     private final LeaseCheckpointer checkpoints;
-    /** How many renewals of a lease are under way that came in time. */
+    /** By lease, the number of in-flight renewals that arrived in time. */
     private final Map<Long, Integer> renewing = new HashMap<>();
-    /** Reads that are to confirm leadership, by the request id of each. */
+    /** Request ids of the pending reads that confirm leadership. */
     private final Set<Long> barriers = new TreeSet<>();
 
     private LeaseClock clock = new LeaseClock();
-    private boolean informed;
+    private boolean hasLeaseState;
     private long term;
     private boolean leads;
     private boolean established;
@@ -172,7 +172,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private Behavior<LeaseCommand> onFacts(Facts all) {
         long now = now();
         clock = new LeaseClock();
-        informed = true;
+        hasLeaseState = true;
         all.leases().forEach(lease -> clock.granted(lease, now));
         unfinished.revoking.removeIf(id -> clock.find(id) == null);
         if (leads && established) {
@@ -182,7 +182,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         unfinished.lists.clear();
         for (long id : List.copyOf(unfinished.late.keySet())) {
             if (clock.find(id) == null) {
-                answerRevoked(id); // revoked between two lives of this actor
+                answerRevoked(id); // revoked while this actor was restarting
             }
         }
         return this;
@@ -199,8 +199,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         for (LeaseChange change : changed.changes()) {
             unfinished.revoking.remove(change.id());
         }
-        if (!informed) {
-            return this; // the facts that are on their way contain it
+        if (!hasLeaseState) {
+            return this; // the pending Facts message includes this change
         }
         long now = now();
         for (LeaseChange change : changed.changes()) {
@@ -228,8 +228,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (promoted) {
             promote();
         } else if (!established && !Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
-            // They would wait until this member has applied what is committed, which a disk that hangs can put off for
-            // longer than a lease lasts; whoever leads now answers at once.
+            // Fail them now. Otherwise they wait until this member has applied all committed entries, which a hung disk
+            // can delay beyond a lease's TTL, while the new leader can respond at once.
             List.copyOf(barriers).forEach(barrier -> inFlight.refuse(barrier, EtcdError.LEADER_CHANGED));
             clock.demote();
             List<Renewal> late =
@@ -241,9 +241,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void promote() {
-        // Only the former leader knows of the last keep-alive: without a checkpoint a lease starts anew.
+        // Only the previous leader saw the last keep-alive, so a lease without a checkpoint gets its full TTL.
         long now = now();
-        Map<Long, Long> remaining = informed ? checkpoints.arm(clock, now) : Map.of();
+        Map<Long, Long> remaining = hasLeaseState ? checkpoints.arm(clock, now) : Map.of();
         clock.promote(now, env.settings().timing().electionTimeout().toMillis(), remaining);
         if (!Defect.LEASE_REVIVED.isOn()) {
             clock.runOut(unfinished.revokingIn(term), now);
@@ -266,7 +266,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private void forward(LeaseCommand command) {
         long leader = raftState.view.leader();
         if (leader == 0 || leader == env.settings().memberId()) {
-            return; // asked again by the next check, until the client's time-out
+            return; // retried at the next check, until the request times out
         }
         send(
                 leader,
@@ -278,7 +278,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                                 ((TimeToLive) command).keys()));
     }
 
-    /** One quorum round for everything that waits: a leader that was deposed without knowing must not answer. */
+    /** Confirms leadership with a quorum first, because a leader may have been deposed without knowing it. */
     private void confirm(long from, LeaseCommand command) {
         ActorRef<LeaseCommand> self = getContext().getSelf();
         long barrier = env.nextId();
@@ -307,26 +307,27 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private Behavior<LeaseCommand> onConfirmed(Confirmed confirmed) {
         barriers.remove(confirmed.barrier());
-        // Without the facts every lease would seem to be gone: asked again by the next check, like by a follower.
-        boolean answers = informed && confirmed.leads() && leadsIn(confirmed.term());
+        // Until the lease state has arrived, every lease would look revoked. The request is then retried, as on a
+        // follower.
+        boolean canRespond = hasLeaseState && confirmed.leads() && leadsIn(confirmed.term());
         if (confirmed.command() instanceof KeepAlive keepAlive) {
             if (confirmed.inTime()) {
                 renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
             }
-            renew(confirmed.from(), keepAlive, confirmed.inTime(), answers);
+            renew(confirmed.from(), keepAlive, confirmed.inTime(), canRespond);
         } else if (confirmed.command() instanceof TimeToLive query) {
-            answerTimeToLive(confirmed.from(), query, answers);
+            answerTimeToLive(confirmed.from(), query, canRespond);
         }
         return this;
     }
 
-    /** Raft may be in a later term than this actor has heard of. */
+    /** Also checks Raft's own view, which may be in a later term than this actor knows. */
     private boolean leadsIn(long asked) {
         return leads && asked == term && raftState.leads() && raftState.view.term() == term;
     }
 
     private Behavior<LeaseCommand> onCheckpointsDue(CheckpointsDue due) {
-        if (informed) {
+        if (hasLeaseState) {
             checkpoints.proposeDue(due.seenIndex(), clock, now());
         }
         return this;
@@ -339,8 +340,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         return this;
     }
 
-    private void renew(long from, KeepAlive keepAlive, boolean inTime, boolean answers) {
-        if (!answers) {
+    private void renew(long from, KeepAlive keepAlive, boolean inTime, boolean canRespond) {
+        if (!canRespond) {
             notLeading(from, keepAlive);
             return;
         }
@@ -389,8 +390,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                 new Outcome.Done(new Response.LeaseKeepAlive(revision, keepAlive.leaseId(), ttlSeconds)));
     }
 
-    private void answerTimeToLive(long from, TimeToLive query, boolean answers) {
-        if (!answers) {
+    private void answerTimeToLive(long from, TimeToLive query, boolean canRespond) {
+        if (!canRespond) {
             notLeading(from, query);
             return;
         }
@@ -433,7 +434,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private Behavior<LeaseCommand> onListLeases(ListLeases query) {
-        if (informed) {
+        if (hasLeaseState) {
             answerList(query);
         } else {
             unfinished.lists.add(query);
@@ -469,7 +470,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         return this;
     }
 
-    /** As {@link Defect#LEASE_ENDED_BY_DEPOSED} has it: through whoever leads now. */
+    /** Implements {@link Defect#LEASE_ENDED_BY_DEPOSED}: proposes revocations through the current leader. */
     private void endAsDeposed() {
         for (long id : clock.expired(now(), REVOKES_MAX, id -> false)) {
             long request = env.nextId();

@@ -14,25 +14,25 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** What this actor has begun and not ended. It outlives the actor; one life uses it at a time. */
+/** The unfinished work of {@link LeaseManager}. Survives its restarts; one incarnation uses it at a time. */
 public final class LeaseWork {
-    /** What clients of this member ask for, by request id, until a while after it is answered. */
+    /** Requests of local clients by request id; removed shortly after they are answered. */
     final SortedMap<Long, LeaseCommand> asked = new ConcurrentSkipListMap<>();
 
     private volatile @Nullable ActorRef<LeaseCommand> manager;
 
     final SortedMap<Long, LeaseCommand> forwarded = new TreeMap<>();
     final LeaseCheckpointer.Kept checkpoints = new LeaseCheckpointer.Kept();
-    /** Keep-alives that came after their lease ran out, and are answered when that is revoked. */
+    /** Keep-alives that arrived after their lease expired; answered once it is revoked. */
     final SortedMap<Long, List<Renewal>> late = new TreeMap<>();
 
     final List<ListLeases> lists = new ArrayList<>();
-    /** Leases whose revocation was proposed in this term: none of them may be renewed any more. */
+    /** Leases whose revocation was proposed in this term; they must not be renewed. */
     final Set<Long> revoking = new TreeSet<>();
 
     private long revokingTerm;
 
-    /** On any thread. Who is told may be gone with its actor system: then the next one is. */
+    /** Thread-safe. If the current manager has stopped with its actor system, {@link #servedBy} resends the request. */
     public void ask(LeaseCommand command) {
         asked.put(idOf(command), command);
         ActorRef<LeaseCommand> serving = manager;
@@ -41,7 +41,7 @@ public final class LeaseWork {
         }
     }
 
-    /** From now on this one is asked, and first for what is not answered; twice does no harm. */
+    /** Switches to a new manager and resends the unanswered requests to it. Duplicates are harmless. */
     public void servedBy(ActorRef<LeaseCommand> next) {
         manager = next;
         asked.values().forEach(next::tell);
@@ -55,7 +55,7 @@ public final class LeaseWork {
         revoking.add(id);
     }
 
-    /** A leader of another term answers nobody before it has applied all that was proposed earlier. */
+    /** Empty for another term, whose leader responds only after it has applied all earlier entries. */
     Set<Long> revokingIn(long term) {
         return term == revokingTerm ? revoking : Set.of();
     }

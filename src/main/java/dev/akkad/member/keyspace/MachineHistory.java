@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads history for watchers that catch up, in one of the list readers' lanes. */
+/** Reads history for watchers that are catching up. Runs on one of the list readers. */
 public final class MachineHistory implements HistoryReader {
     private static final Logger LOG = LoggerFactory.getLogger(MachineHistory.class);
 
-    /** Main revisions looked at in one go at most, so that a rare match does not hold a lane. */
+    /** Most revisions scanned per read, so that a watch with few matches does not monopolize a reader. */
     private static final int SCAN_REVISIONS_MAX = 10_000;
 
     private final MachineState machineState;
@@ -44,23 +44,23 @@ public final class MachineHistory implements HistoryReader {
             }
             long present = Math.min(request.toRevision(), machine.revision() + 1);
             if (present <= request.fromRevision()) {
-                return new Unavailable(); // asked of a former machine, which had come further when it failed
+                return new Unavailable(); // the request refers to a previous machine, which was further ahead
             }
-            Gathering gathering = new Gathering(machine, request);
+            Collector collector = new Collector(machine, request);
             long to = Math.min(present, request.fromRevision() + SCAN_REVISIONS_MAX);
-            machine.history(request.fromRevision(), to, gathering::revision);
-            // A compaction may have overtaken the reading: then something may be missing in what was found.
+            machine.history(request.fromRevision(), to, collector::revision);
+            // A compaction may have overtaken the scan, in which case the result may have gaps.
             return request.fromRevision() < machine.compactRevision()
                     ? new Compacted(machine.compactRevision())
-                    : new Read(gathering.events, gathering.full ? gathering.next : to);
+                    : new Read(collector.events, collector.full ? collector.next : to);
         } catch (RuntimeException e) {
-            LOG.warn("history not readable now: {}", e.toString());
+            LOG.warn("cannot read history, will retry: {}", e.toString());
             return new Unavailable();
         }
     }
 
     /** Collects whole main revisions until enough are found. */
-    private static final class Gathering {
+    private static final class Collector {
         private final Machine machine;
         private final Request request;
         private final List<WatchEvent> events = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class MachineHistory implements HistoryReader {
         private long next;
         private boolean full;
 
-        Gathering(Machine machine, Request request) {
+        Collector(Machine machine, Request request) {
             this.machine = machine;
             this.request = request;
             this.next = request.fromRevision();

@@ -6,12 +6,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Compactions and defragmentations that clients wait for. Outlives the actors that run them. */
 public final class MaintenanceQueues {
-    /** Compactions whose clients wait until the store is rid of what they removed. */
+    /** Physical compactions, whose clients wait until the revisions are deleted from the store. */
     final Queue<PendingCompaction> compactions = new ConcurrentLinkedQueue<>();
 
-    /** Requests to have the store rewritten; those that are answered leave with the next one. */
+    /** Ids of Defragment requests. Answered ones are removed when the next is added. */
     public final Queue<Long> defragments = new ConcurrentLinkedQueue<>();
 
-    /** Rewritings that Reclaimer has not begun. */
+    /** Defragmentations that {@link SpaceReclaimer} has not started yet. */
     final Queue<ReclaimCommand.Defragment> rewritings = new ConcurrentLinkedQueue<>();
 }

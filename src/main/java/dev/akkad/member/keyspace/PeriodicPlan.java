@@ -4,11 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * When to compact, and to which revision, so that the history of the last {@code periodMillis} is kept (server.md 2.2).
+ * Decides when to compact, and to which revision, so that the last {@code periodMillis} of history are kept.
  *
- * <p>Whoever uses it looks every {@link #lookMillis}: asks what is {@link #due}, then {@link #saw} the present
- * revision. For an hour that is every six minutes, first after an hour and then hourly; for a day every six minutes
- * too, first after a day and then hourly. What fails is due again at the next look.
+ * <p>Every {@link #lookMillis} the caller calls {@link #due} and then {@link #saw}. With a period of an hour or more,
+ * that is every six minutes; the first compaction comes after one period, later ones hourly. A failed compaction is due
+ * again at the next check.
  */
 final class PeriodicPlan {
     private static final long HOUR_MILLIS = 3_600_000;
@@ -43,7 +43,7 @@ final class PeriodicPlan {
         return revision;
     }
 
-    /** The present revision; the oldest one kept is about a period old. */
+    /** Records the current revision. The oldest sample kept is about one period old. */
     void saw(long revision) {
         seen.add(revision);
         if (seen.size() > periodMillis / lookMillis + 1) {
@@ -51,7 +51,7 @@ final class PeriodicPlan {
         }
     }
 
-    /** History is compacted to {@code revision}, as was due at {@code dueMillis}. */
+    /** Records that the compaction to {@code revision}, due at {@code dueMillis}, succeeded. */
     void done(long dueMillis, long revision) {
         doneMillis = dueMillis;
         doneRevision = revision;

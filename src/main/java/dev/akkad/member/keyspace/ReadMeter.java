@@ -7,7 +7,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.RaftState;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the reads of one lane and how long they take: up to {@link #RUN} short ones are timed together. */
+/** Records the metrics of one reader. Up to {@link #RUN} single-key reads are timed together. */
 final class ReadMeter {
     private static final int RUN = 8;
 
@@ -26,7 +26,7 @@ final class ReadMeter {
         this.slow = new SlowApply(env, raftState);
     }
 
-    /** Reads begin, perhaps after those of a run that broke off. */
+    /** Starts a batch, discarding the counts of one that ended with an exception. */
     void begin() {
         meters.began.increment();
         run = 0;
@@ -34,7 +34,7 @@ final class ReadMeter {
         sinceNanos = env.clock().monotonicNanos();
     }
 
-    /** @param request null: a barrier only */
+    /** @param request null for a plain read barrier */
     void read(@Nullable Request request, Outcome outcome) {
         if (request == null) {
             return;
@@ -85,7 +85,7 @@ final class ReadMeter {
         lastOutcome = null;
     }
 
-    /** @param byRevision a HashKV, else the hash of the whole store */
+    /** @param byRevision true for HashKV, false for the hash of the whole store */
     void hashed(boolean byRevision, long startedNanos) {
         long took = env.clock().monotonicNanos() - startedNanos;
         (byRevision ? meters.keyHashes : meters.hashes).add(took);

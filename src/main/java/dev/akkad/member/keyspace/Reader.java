@@ -36,14 +36,14 @@ public final class Reader {
 
     sealed interface Command {}
 
-    /** There is something to do; more of these than there is work do no harm. */
+    /** Signals queued work. Extra signals are harmless. */
     enum Next implements Command {
         INSTANCE
     }
 
-    private static final Duration AGAIN = Duration.ofMillis(50);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-    /** The state that this actor shares with others, and that outlives it. */
+    /** State shared with other actors; survives restarts. */
     public record Shared(
             MemberEnvironment env,
             RaftState raftState,
@@ -69,10 +69,10 @@ public final class Reader {
         this.meter = new ReadMeter(env, shared.raftState());
     }
 
-    /** @param work what there is to do, outliving each reader; a {@link Next} follows each piece */
+    /** @param work the queue, which survives restarts; one {@link Next} is sent per item */
     static Behavior<Command> create(Shared shared, Queue<ReadWork> work) {
         return Behaviors.setup(context -> {
-            // What a reader before this one was told of it may be lost: with that reader, or with its actor system.
+            // The signals for queued work may have been lost with the previous incarnation or its actor system.
             work.forEach(left -> context.getSelf().tell(Next.INSTANCE));
             Reader reader = new Reader(context, shared, work);
             return Behaviors.receive(Command.class)
@@ -83,10 +83,10 @@ public final class Reader {
 
     private Behavior<Command> onNext() {
         ReadWork next = work.poll();
-        return next == null ? Behaviors.same() : carryOut(next);
+        return next == null ? Behaviors.same() : execute(next);
     }
 
-    private Behavior<Command> carryOut(ReadWork piece) {
+    private Behavior<Command> execute(ReadWork piece) {
         if (piece instanceof Reads reads) {
             return onReads(reads);
         }
@@ -108,11 +108,11 @@ public final class Reader {
         meter.begin();
         for (PendingRead read : batch.reads()) {
             if (!inFlight.pending.begin(read.id())) {
-                continue; // timed out while long lists were read
+                continue; // timed out in the queue
             }
             Machine machine = machineState.machine;
             if (machine == null) {
-                again(read);
+                requeue(read);
                 continue;
             }
             try {
@@ -120,9 +120,9 @@ public final class Reader {
                 meter.read(read.request(), outcome);
                 inFlight.pending.complete(read.id(), outcome);
             } catch (RuntimeException e) {
-                // The store was replaced under this read; the next machine can answer it.
-                LOG.warn("read again: {}", e.toString());
-                again(read);
+                // The store was replaced during this read; the next machine can serve it.
+                LOG.warn("read failed, will retry: {}", e.toString());
+                requeue(read);
             }
         }
         meter.end();
@@ -142,12 +142,12 @@ public final class Reader {
         try {
             return machine.read(identity.principal(), request, loan);
         } finally {
-            loan.giveBack(); // who is answered takes what it keeps, and may be refused it
+            loan.giveBack(); // the recipient reserves what it retains, which may fail
         }
     }
 
-    /** Back into the queue; the next tick drains it. Bounded by the read's time-out. */
-    private void again(PendingRead read) {
+    /** Requeues the read for the next tick. The read's timeout bounds the retries. */
+    private void requeue(PendingRead read) {
         inFlight.pending.putBack(read.id());
         inFlight.reads.putBack(read);
     }
@@ -166,16 +166,16 @@ public final class Reader {
                 return Behaviors.same();
             }
         } catch (RuntimeException e) {
-            // The store was replaced under the hashing; the next machine can answer.
-            LOG.warn("hash again: {}", e.toString());
+            // The store was replaced while hashing; the next machine can serve the request.
+            LOG.warn("hashing failed, will retry: {}", e.toString());
         }
         inFlight.pending.putBack(id);
         ActorRef<Command> self = context.getSelf();
-        Runnable again = () -> {
-            work.add(query); // not in a message, which a reader that dies takes with it
+        Runnable requeue = () -> {
+            work.add(query); // not sent as a message, which a restart would lose
             self.tell(Next.INSTANCE);
         };
-        var unused = context.getSystem().scheduler().scheduleOnce(AGAIN, again, context.getExecutionContext());
+        var unused = context.getSystem().scheduler().scheduleOnce(RETRY_DELAY, requeue, context.getExecutionContext());
         return Behaviors.same();
     }
 
@@ -183,8 +183,8 @@ public final class Reader {
         try {
             compaction.machine().hashCompaction(compaction.previous(), compaction.revision());
         } catch (RuntimeException e) {
-            // Lost as it is with a restart: members are compared by the next one.
-            LOG.warn("compaction at {} leaves no hash: {}", compaction.revision(), e.toString());
+            // Harmless, as after a restart: members are compared at the next compaction.
+            LOG.warn("cannot hash the compaction at revision {}: {}", compaction.revision(), e.toString());
         }
         compaction.replyTo().tell(new KeyspaceCommand.CompactionHashed(compaction.machine()));
         return Behaviors.same();
@@ -198,7 +198,7 @@ public final class Reader {
                 outcome = machine.hashToCompare(query.revision(), query.compactRevision());
             }
         } catch (RuntimeException e) {
-            LOG.warn("cannot hash to compare: {}", e.toString());
+            LOG.warn("cannot compute the hash for a corruption check: {}", e.toString());
         }
         query.reply().complete(outcome);
         return Behaviors.same();

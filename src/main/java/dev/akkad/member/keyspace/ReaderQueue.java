@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reader and what it has to do, in order. It is kept outside of the actor: a reader that dies leaves to the next,
- * of the next actor system even, what it had not begun, for somebody waits for each piece. And whoever knows the lane
- * since the former actor system reaches the reader of this one.
+ * The work queue of one {@link Reader}. It lives outside the actor because a client waits for each item: after a
+ * restart, even in a new actor system, the next reader takes over the items not yet started, and callers that hold the
+ * queue reach the new reader.
  */
 public final class ReaderQueue {
     private final Queue<ReadWork> work = new ConcurrentLinkedQueue<>();
@@ -20,7 +20,7 @@ public final class ReaderQueue {
         return Reader.create(shared, work);
     }
 
-    /** From now on this one is told. Each piece needs its message: one too few, and every read waits for the next. */
+    /** Switches to a new reader and signals each queued item. One signal too few would delay every later read. */
     void servedBy(ActorRef<Reader.Command> next) {
         reader = next;
         work.forEach(left -> next.tell(Reader.Next.INSTANCE));

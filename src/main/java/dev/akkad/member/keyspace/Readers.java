@@ -15,12 +15,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 /**
- * Where reads run: those of few keys in one lane with its own thread, so that a large list never delays them, nor a
- * health check; everything else in the others, in turn. Hashes, which read everything, have a lane of their own: one at
- * a time and in the order asked, so that who asks for the hash of a compaction that was answered finds it.
+ * Routes reads to the readers. Reads of few keys have their own reader and thread, so that a large range never delays
+ * them or a health check. Other ranges and watch history go round-robin to the list readers. Hashes read everything and
+ * have their own reader, which runs them in order; so a client that saw a compaction complete finds its hash.
+ *
+ * <p>The list and hash readers share a thread pool with a single queue. A fork-join pool would be unfair, because its
+ * workers stay with their own actors for as long as those have messages.
  */
 public final class Readers {
-    /** A first part of a stream, a health check, a look at the oldest key: what reads no more is no list. */
+    /** A range limited to this many keys is small: the first part of a stream, a health check, a lock's oldest key. */
     private static final int FEW_KEYS = 16;
 
     private static final int LISTS = 2;
@@ -40,7 +43,7 @@ public final class Readers {
         this.pending = pending;
     }
 
-    /** Starts the readers as children of {@code context}; {@code lanes} keeps their queues by name. */
+    /** Spawns the readers as children of {@code context}; {@code lanes} holds their queues by name. */
     public static Readers spawn(
             ActorContext<?> context, Reader.Shared shared, Map<String, ReaderQueue> lanes, Supervision supervision) {
         BiFunction<String, Props, ReaderQueue> start = (name, props) -> {
@@ -63,7 +66,7 @@ public final class Readers {
             if (isSmall(read)) {
                 small.add(read);
             } else if (pending.begin(read.id())) {
-                // It may wait for other long lists, but not in vain.
+                // Marked as begun, so that it does not time out while queued behind other large ranges.
                 list(new ReadWork.Reads(List.of(read)));
             }
         }
@@ -86,7 +89,7 @@ public final class Readers {
                         && (range.range().isSingle() || range.options().countOnly() || isShort(range.options())));
     }
 
-    /** In the order of keys and without a filter the limit is what is read; else it is only what is told. */
+    /** The limit bounds the work only in key order and without filters; otherwise it bounds just the response. */
     private static boolean isShort(Request.RangeOptions options) {
         boolean isInKeyOrder =
                 options.target() == Request.SortTarget.KEY && options.order() != Request.SortOrder.DESCEND;

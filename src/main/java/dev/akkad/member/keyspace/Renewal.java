@@ -2,5 +2,5 @@ package dev.akkad.member.keyspace;
 
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
 
-/** @param from 0 = a client of this member */
+/** @param from the forwarding member, 0 = a local client */
 record Renewal(long from, KeepAlive keepAlive) {}

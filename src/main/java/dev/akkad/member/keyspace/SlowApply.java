@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells of requests whose applying, or reading, took longer than {@code --warning-apply-duration}. */
+/** Logs writes and reads that took longer than {@code --warning-apply-duration}. */
 final class SlowApply {
     private static final Logger LOG = LoggerFactory.getLogger(SlowApply.class);
 
@@ -28,7 +28,7 @@ final class SlowApply {
         this.expectedNanos = expected.toNanos();
     }
 
-    /** @param id the client's request, or the last of several that were timed together */
+    /** @param id the request id; of the last request if several were timed together */
     void applied(long id, Request request, Outcome outcome, long nowNanos, long tookNanos) {
         if (tookNanos > expectedNanos) {
             warn("", RequestText.of(id, request), outcome, nowNanos, tookNanos);

@@ -21,8 +21,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the store for one client: waits until what was applied is on disk, takes a picture, counts what it will be,
- * and reads it piece by piece as the client asks. A failure ends the copy, never the member.
+ * Streams the store to one client as an etcd snapshot file. Waits until all applied entries are durable, takes a
+ * LevelDB snapshot, computes the file size, then reads one piece each time the client asks. A failure ends the stream,
+ * never the member.
  */
 final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand> {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
@@ -43,12 +44,12 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
     private final TimerScheduler<SnapshotStreamCommand> timers;
     private final Runnable onStop;
     private final long wantedIndex;
-    private final long patienceEndsMillis;
+    private final long deadlineMillis;
     private CheckpointStore.@Nullable EtcdFile file;
     private boolean measured;
     private long openedNanos;
 
-    /** @param onStop runs once when the session is over, however it ends */
+    /** @param onStop runs once when the session ends, for any reason */
     static Behavior<SnapshotStreamCommand> create(
             MemberEnvironment env, MachineState machineState, SnapshotStreamHandle handle, Runnable onStop) {
         return Behaviors.setup(context -> Behaviors.withTimers(
@@ -69,9 +70,9 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
         this.timers = timers;
         this.onStop = onStop;
         this.wantedIndex = machineState.appliedIndex;
-        this.patienceEndsMillis = env.clock().monotonicMillis()
+        this.deadlineMillis = env.clock().monotonicMillis()
                 + env.settings().timing().requestTimeout().toMillis();
-        // First of all: once the copy is open the client asks for the next piece, wherever who spawned this is by then.
+        // Connect first: the client may ask for a piece before the spawning actor has returned from spawn.
         handle.connect(context.getSelf());
         context.getSelf().tell(Look.INSTANCE);
     }
@@ -87,11 +88,11 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
                 .build();
     }
 
-    /** What clients were told is applied must be in the copy, and the disk follows a little behind. */
+    /** The snapshot must contain every acknowledged write, and the store lags slightly behind. */
     private Behavior<SnapshotStreamCommand> onLook() {
         CheckpointStore store = machineState.store();
         if (store == null || store.durableIndex() < wantedIndex) {
-            if (env.clock().monotonicMillis() > patienceEndsMillis) {
+            if (env.clock().monotonicMillis() > deadlineMillis) {
                 return end(EtcdError.TIMEOUT);
             }
             timers.startSingleTimer(Look.INSTANCE, LOOK_AGAIN);
@@ -143,7 +144,7 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
     }
 
     private Behavior<SnapshotStreamCommand> fail(RuntimeException e) {
-        getContext().getLog().warn("cannot copy the store: {}", e.toString());
+        getContext().getLog().warn("cannot stream a snapshot of the store: {}", e.toString());
         return end(EtcdError.COPY_FAILED);
     }
 
@@ -157,11 +158,11 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
         file = null;
         if (open != null) {
             open.close();
-            // As etcd: from the picture to its end, whatever the end was.
+            // As in etcd: measured from taking the snapshot to the end, successful or not.
             env.meters().store().snapshots.add(env.clock().monotonicNanos() - openedNanos);
         }
         onStop.run();
-        handle.fail(EtcdError.STOPPED); // heard only by who still waits
+        handle.fail(EtcdError.STOPPED); // ignored unless the client is still waiting
         return this;
     }
 }

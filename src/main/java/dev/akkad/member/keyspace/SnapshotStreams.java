@@ -11,7 +11,7 @@ import dev.akkad.member.supervision.Supervision;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The copies of the store under way: each reads the disk and pins files, so there are few at a time. */
+/** Starts snapshot streams and limits their number, because each one reads the disk and pins files. */
 public final class SnapshotStreams {
     static final int SESSIONS_MAX = 4;
 
@@ -49,7 +49,7 @@ public final class SnapshotStreams {
         };
         supervision.spawnOnce(
                 context, "export", SnapshotStreamSession.create(env, machineState, handle, over), dispatcher, () -> {
-                    over.run(); // one that failed while it started does not hear that it stops
+                    over.run(); // a session that fails during setup gets no PostStop
                     handle.fail(EtcdError.COPY_FAILED);
                 });
     }

@@ -21,16 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the disk now and then, and when asked to: gives space back, warns when the quota comes near, and raises the
- * alarm when there is too little. What it fails to do now it tries again.
+ * Monitors the disk and defragments the store, periodically and on request. Warns near the quota and raises the NOSPACE
+ * alarm when disk space is low. Failed work is retried at the next check.
  */
 public final class SpaceReclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-    /** How long a disk that somebody else fills may go unnoticed while nothing is written. */
+    /** How long it may take to notice, on an idle member, that another process fills the disk. */
     private static final Duration SPACE_INTERVAL = Duration.ofMillis(500);
-    /** A write lets the driver work on its own until the next look. */
+    /** Short, because each write resumes LevelDB's background work until the next check. */
     private static final Duration LOW_SPACE_INTERVAL = Duration.ofMillis(50);
 
     private enum Look implements ReclaimCommand.Internal {
@@ -64,7 +64,7 @@ public final class SpaceReclaimer {
         this.alarm = alarm;
     }
 
-    /** @param alarm called while space is low */
+    /** @param alarm called repeatedly while space is low */
     public static Behavior<ReclaimCommand> create(
             MemberEnvironment env,
             MachineState machineState,
@@ -73,8 +73,7 @@ public final class SpaceReclaimer {
             MemberPorts.Reclaim work,
             Runnable alarm) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            maintenance.rewritings.forEach(
-                    context.getSelf()::tell); // their messages may be lost with a former incarnation
+            maintenance.rewritings.forEach(context.getSelf()::tell); // a restart may have lost these messages
             timers.startSingleTimer(Look.AT_SPACE, SPACE_INTERVAL);
             timers.startTimerWithFixedDelay(Look.AT_GARBAGE, INTERVAL);
             SpaceReclaimer reclaimer =
@@ -91,10 +90,10 @@ public final class SpaceReclaimer {
         try {
             work.measure();
         } catch (IOException e) {
-            LOG.warn("space not set aside: {}", e.getMessage());
+            LOG.warn("cannot reserve disk space: {}", e.getMessage());
         }
         if (machineState.spaceLow()) {
-            alarm.run(); // soon: until then the other members take puts that this one must write
+            alarm.run(); // urgent: until then other members accept puts that this one must write
         }
         timers.startSingleTimer(Look.AT_SPACE, machineState.spaceLow() ? LOW_SPACE_INTERVAL : SPACE_INTERVAL);
         return Behaviors.same();
@@ -112,7 +111,7 @@ public final class SpaceReclaimer {
         try {
             work.run();
         } catch (IOException e) {
-            LOG.warn("space not reclaimed: {}", e.getMessage());
+            LOG.warn("cannot reclaim disk space: {}", e.getMessage());
         }
 
         return Behaviors.same();
@@ -120,7 +119,7 @@ public final class SpaceReclaimer {
 
     private Behavior<ReclaimCommand> onDefragment(Defragment defragment) {
         if (!maintenance.rewritings.remove(defragment)) {
-            return Behaviors.same(); // told twice
+            return Behaviors.same(); // duplicate message
         }
         Outcome outcome = defragmented();
         defragment.asked().forEach(id -> inFlight.pending.complete(id, outcome));
@@ -137,10 +136,10 @@ public final class SpaceReclaimer {
             LOG.info("finished defragmenting the store: {}", sizes());
             return new Outcome.Done(new Response.Done(machineState.revision()));
         } catch (NoSpaceException e) {
-            LOG.warn("the store is not defragmented: {}", e.getMessage());
+            LOG.warn("defragmentation failed: {}", e.getMessage());
             return new Outcome.Refused(EtcdError.NO_SPACE);
         } catch (IOException | RuntimeException e) {
-            LOG.error("the store is not defragmented", e);
+            LOG.error("defragmentation failed", e);
             return new Outcome.Refused(EtcdError.NOT_DEFRAGMENTED);
         } finally {
             env.meters().store().isDefragmenting = false;

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * What KeyspaceActor has to wait for beside applying: what compactions made invisible is not removed before their
- * hashes are computed, and the disk gives space back once what was removed is durable.
+ * Orders {@link KeyspaceActor}'s background work. A compaction is hashed before it deletes anything, and its deletions
+ * are made durable before a defragmentation starts, which would otherwise free nothing.
  */
 final class StoreMaintenance {
-    /** Hashes of compactions asked for and not there yet; a compaction beyond leaves none. */
+    /** Most compaction hashes in progress; further compactions are not hashed. */
     private static final int HASHES_MAX = 10;
 
-    /** Revisions that a compaction may remove before the store has written once more. */
+    /** Most revisions that compaction may delete between two store writes. */
     private static final int REMOVALS_AHEAD_MAX = 10_000;
 
     private final Machine machine;
@@ -52,7 +52,7 @@ final class StoreMaintenance {
         this.rewritings = maintenance.rewritings;
     }
 
-    /** A compaction was applied. @param previous compact revision before it */
+    /** Call after a compaction was applied. @param previous the compact revision before it */
     void compacted(long previous, long revision) {
         if (hashing < HASHES_MAX) {
             hashing++;
@@ -61,7 +61,7 @@ final class StoreMaintenance {
     }
 
     void hashed(Machine of) {
-        if (of == machine) { // else of a former life
+        if (of == machine) { // otherwise from a previous incarnation
             hashing--;
         }
     }
@@ -70,17 +70,17 @@ final class StoreMaintenance {
         return hashing > 0;
     }
 
-    /** The store has written what was sealed. */
+    /** Call after the store has written the sealed batches. */
     void written() {
         removedAtWrite = machine.removedRevisions();
     }
 
-    /** Whether a compaction must pause: its removals would make batches that the disk has no time or room for. */
+    /** Whether compaction must pause, because its deletions would pile up faster than the store writes them. */
     boolean isAheadOfStore() {
         return machine.removedRevisions() - removedAtWrite >= REMOVALS_AHEAD_MAX;
     }
 
-    /** Wants the store rewritten. @param id who waits for it, 0 = nobody */
+    /** Requests a defragmentation. @param id the waiting request, 0 = none */
     void defragment(long id) {
         defragmentWanted = true;
         if (id != 0) {
@@ -93,10 +93,10 @@ final class StoreMaintenance {
     }
 
     /**
-     * Goes on with what was wanted as far as it goes now; to be called whenever a removal, a write or a rewriting has
-     * ended.
+     * Advances a requested defragmentation as far as possible. Call whenever a compaction, a store write or a
+     * defragmentation has finished.
      *
-     * @return whether a write is to be begun
+     * @return whether the caller must start a store write
      */
     boolean advance() {
         if (!defragmentWanted || defragmenting || hashing > 0 || machine.isCompacting()) {
@@ -112,9 +112,9 @@ final class StoreMaintenance {
         if (!batches.isEmpty()) {
             return true;
         }
-        ReclaimCommand.Defragment rewriting = new ReclaimCommand.Defragment(defragments, keyspace);
-        rewritings.add(rewriting);
-        reclaimer.tell(rewriting);
+        ReclaimCommand.Defragment defragmentation = new ReclaimCommand.Defragment(defragments, keyspace);
+        rewritings.add(defragmentation);
+        reclaimer.tell(defragmentation);
         defragments = new ArrayList<>();
         defragmentWanted = false;
         removalSealed = false;

@@ -14,13 +14,13 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Makes the machine's batches durable behind the apply, in order, each with one synced write. It runs on a thread that
- * may block; nobody waits for it but the log's compaction.
+ * Writes the machine's batches to the store asynchronously and in order, each with one synced write. Runs on a blocking
+ * dispatcher. Log compaction waits for it; applying does only when too much is unwritten.
  */
 final class StoreWriter {
     private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
 
-    /** Batches wait. */
+    /** Signals that batches are queued. */
     enum Write {
         NOW
     }
@@ -48,7 +48,7 @@ final class StoreWriter {
             WriteBehind batches, ActorRef<KeyspaceCommand> keyspace, ActorRef<GuardianCommand> guardian) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             if (!Defect.WRITER_FORGETS.isOn()) {
-                context.getSelf().tell(Write.NOW); // what a former life left behind
+                context.getSelf().tell(Write.NOW); // batches left by a previous incarnation
             }
             StoreWriter writer = new StoreWriter(context, timers, batches, keyspace, guardian);
             return Behaviors.receiveMessage(writer::onWrite);
@@ -59,7 +59,8 @@ final class StoreWriter {
         try {
             keyspace.tell(new KeyspaceCommand.StoreWritten(batches.writeAll()));
         } catch (NoSpaceException e) {
-            // The batch stays queued; KeyspaceActor hears nothing, so it stops when enough waits.
+            // The batch stays queued. KeyspaceActor gets no StoreWritten, so it stops applying once too much is
+            // pending.
             context.getLog().warn("store waits for space: {}", e.getMessage());
             timers.startSingleTimer(Write.NOW, SPACE_RETRY);
         } catch (IOException e) {

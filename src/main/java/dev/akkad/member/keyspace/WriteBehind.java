@@ -10,8 +10,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Batches on their way to the store, in order. It outlives the writer: a batch leaves the queue only when it is on
- * disk.
+ * The queue of batches to write to the store. Survives restarts of {@link StoreWriter}: a batch is removed only once it
+ * is durable.
  */
 final class WriteBehind {
     private final CheckpointStore store;
@@ -27,7 +27,7 @@ final class WriteBehind {
         this.commits = meters.store().commits;
     }
 
-    /** Called by the machine's one writer. */
+    /** Called by the applying thread. */
     void add(CheckpointStore.Sealed batch) {
         batches.add(batch);
     }
@@ -36,7 +36,7 @@ final class WriteBehind {
         return batches.isEmpty();
     }
 
-    /** Writes all that is queued; called by one thread at a time. @return index that is durable now */
+    /** Writes all queued batches; one thread at a time. @return the durable index afterwards */
     long writeAll() throws IOException {
         for (CheckpointStore.Sealed batch; (batch = batches.peek()) != null; batches.remove()) {
             long started = clock.monotonicNanos();

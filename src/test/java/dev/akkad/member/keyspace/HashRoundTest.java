@@ -10,11 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class HashRoundTest {
-    private static final HashRound.Patience PATIENCE = new HashRound.Patience(7_000, 60_000, 1_000);
+    private static final HashRound.Timeouts TIMEOUTS = new HashRound.Timeouts(7_000, 60_000, 1_000);
 
     private static final KeyspaceHash OWN = new KeyspaceHash(1, -1, 9);
 
-    private final HashRound round = new HashRound(42, OWN, new StateHash(5, 7), List.of(2L, 3L), PATIENCE, 0);
+    private final HashRound round = new HashRound(42, OWN, new StateHash(5, 7), List.of(2L, 3L), TIMEOUTS, 0);
 
     private static HashAnswer answer(long correlation, HashState state) {
         return HashAnswer.ofKeys(correlation, state, 9, 1, -1);
@@ -67,7 +67,7 @@ final class HashRoundTest {
 
     @Test
     void aloneThereIsNobodyToWaitFor() {
-        assertThat(new HashRound(1, OWN, new StateHash(5, 7), List.of(), PATIENCE, 0).isOver(0))
+        assertThat(new HashRound(1, OWN, new StateHash(5, 7), List.of(), TIMEOUTS, 0).isOver(0))
                 .isTrue();
     }
 

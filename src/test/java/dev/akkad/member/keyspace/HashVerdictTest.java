@@ -52,8 +52,8 @@ final class HashVerdictTest {
 
     @Test
     void whereNoMajorityIsAlikeTheWholeClusterIsMeant() {
-        assertThat(answer(2, 0xdef, 5).of(3).blamed()).containsExactly(HashVerdict.NOBODY_KNOWS);
-        assertThat(answer(3, 0x123, 5).of(3).blamed()).containsExactly(HashVerdict.NOBODY_KNOWS);
+        assertThat(answer(2, 0xdef, 5).of(3).blamed()).containsExactly(HashVerdict.WHOLE_CLUSTER);
+        assertThat(answer(3, 0x123, 5).of(3).blamed()).containsExactly(HashVerdict.WHOLE_CLUSTER);
         assertThat(of(3).isSuspect(SELF)).isTrue();
     }
 

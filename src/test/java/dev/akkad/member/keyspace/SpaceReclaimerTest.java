@@ -39,10 +39,10 @@ final class SpaceReclaimerTest {
         BehaviorTestKit<ReclaimCommand> reclaimer = BehaviorTestKit.create(SpaceReclaimer.create(
                 member.env(), member.machineState(), member.inFlight(), member.maintenance(), work, () -> {}));
 
-        ReclaimCommand.Defragment rewriting = new ReclaimCommand.Defragment(List.of(1L, 2L), keyspace.getRef());
-        member.maintenance().rewritings.add(rewriting);
-        reclaimer.run(rewriting);
-        reclaimer.run(rewriting);
+        ReclaimCommand.Defragment defragmentation = new ReclaimCommand.Defragment(List.of(1L, 2L), keyspace.getRef());
+        member.maintenance().rewritings.add(defragmentation);
+        reclaimer.run(defragmentation);
+        reclaimer.run(defragmentation);
 
         assertThat(reclaimer.isAlive()).isTrue();
         assertThat(keyspace.getAllReceived()).containsExactly(KeyspaceCommand.Defragmented.INSTANCE);
