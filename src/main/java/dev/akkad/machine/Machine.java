@@ -2,7 +2,6 @@ package dev.akkad.machine;
 
 import dev.akkad.auth.Accounts;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Checks;
 import dev.akkad.base.Defect;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.Leases;
@@ -195,7 +194,10 @@ public final class Machine {
         Outcome outcome = effect.get();
         List<Event> events = keyspace.end();
         stateHashes.applied(index);
-        Checks.check(events.isEmpty() || tookEffect(outcome), "a refused request changed keys");
+        if (!events.isEmpty() && !tookEffect(outcome)) {
+            throw new AssertionError(
+                    "entry " + index + " changed " + events.size() + " keys but ended with " + outcome);
+        }
         return new Applied(outcome, keyspace.revision(), events, leaseApplier.drainChanges(), auth.drainChanges());
     }
 

@@ -1,7 +1,6 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Checks;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +58,10 @@ final class KeyHistory {
     void append(Revision revision, boolean tombstone) {
         long[] current = cells;
         int last = size - 1;
-        Checks.check(isBefore(current, last, revision), "revisions of a key must grow");
+        if (!isBefore(current, last, revision)) {
+            throw new AssertionError(
+                    "revision " + revision + " of key " + key + " is not after " + revisionOf(current, last));
+        }
         boolean continues = !tombstone && !isTombstone(current, last);
         int distance = continues ? (int) Math.min(distance(current, last) + 1L, DISTANCE_MAX) : 0;
         if (HEADER + SLOT * size == current.length) {

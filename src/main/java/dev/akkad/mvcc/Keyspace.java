@@ -113,8 +113,9 @@ public final class Keyspace {
         if (encoded == null) {
             Checks.check(
                     compactRevision >= version.modRevision(),
-                    "revision %s is missing in the store",
-                    version.revision());
+                    "revision %s is missing in the store (compact revision %d)",
+                    version.revision(),
+                    compactRevision);
         }
         return encoded;
     }
@@ -167,7 +168,10 @@ public final class Keyspace {
     // Writer thread only.
 
     public void begin() {
-        Checks.check(events.isEmpty(), "the request before was not ended");
+        if (!events.isEmpty()) {
+            throw new AssertionError(
+                    "the request at revision " + writeRevision() + " was not ended: " + events.size() + " changes");
+        }
     }
 
     /** The revision that reads inside the running request see: the next one after its first change. */
@@ -228,8 +232,12 @@ public final class Keyspace {
 
     /** Hides history below {@code revision} from readers at once; {@link #compactSome} deletes it in steps. */
     public void compact(long revision) {
-        Checks.check(revision > compactRevision, "compact at %d after %d", revision, compactRevision);
-        Checks.check(revision <= revision(), "compact at %d beyond %d", revision, revision());
+        Checks.check(
+                revision > compactRevision,
+                "compaction at %d is not above the compact revision %d",
+                revision,
+                compactRevision);
+        Checks.check(revision <= revision(), "compaction at %d is above the current revision %d", revision, revision());
         compactRevision = revision;
         startCompaction();
     }
