@@ -48,6 +48,19 @@ final class AuthRulesTest {
     }
 
     @Test
+    void anEmptyRangeNeedsAPermissionOnItsKeyOnly() {
+        Request emptyDelete = delete(keys("b", "A"), false);
+        Request emptyDeleteElsewhere = delete(keys("x", "A"), false);
+
+        assertThat(alice(MachineKit.get(keys("b", "A")))).isNull();
+        assertThat(alice(MachineKit.get(keys("x", "A")))).isEqualTo(DENIED);
+        assertThat(kit.refusal(kit.machine.proposer(kit.user("alice"), emptyDelete), emptyDelete))
+                .isNull();
+        assertThat(kit.refusal(kit.machine.proposer(kit.user("alice"), emptyDeleteElsewhere), emptyDeleteElsewhere))
+                .isEqualTo(DENIED);
+    }
+
+    @Test
     void theFormerValueIsARead() {
         kit.user("writer", "w");
         kit.grant("w", Permission.Type.WRITE, "a", "c");
