@@ -1,6 +1,8 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.KeyUnion;
+import dev.akkad.mvcc.KeyRange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.Set;
  */
 final class TxnOverlap {
     private final Set<Bytes> puts = new HashSet<>();
-    private final KeyIntervals deletes = new KeyIntervals();
+    private final KeyUnion deletes = new KeyUnion();
     private boolean overlaps;
 
     private TxnOverlap() {}
@@ -29,7 +31,7 @@ final class TxnOverlap {
         TxnOverlap level = new TxnOverlap();
         for (Request.Op op : ops) {
             if (op instanceof Request.DeleteRange delete) {
-                level.deletes.add(delete.range());
+                level.addDelete(delete.range());
             }
         }
         for (Request.Op op : ops) {
@@ -55,6 +57,11 @@ final class TxnOverlap {
         puts.addAll(failure.puts);
         deletes.addAll(success.deletes);
         deletes.addAll(failure.deletes);
+    }
+
+    /** As in etcd, the end is taken literally: an open-ended delete counts as empty here. */
+    private void addDelete(KeyRange range) {
+        deletes.add(range.key(), range.isSingle() ? range.key().successor() : range.end());
     }
 
     private void addPut(Bytes key) {
