@@ -52,11 +52,6 @@ public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
         return 0;
     }
 
-    /** Whether it adds a voter or a learner. */
-    public boolean isAddition() {
-        return kind == Kind.ADD || kind == Kind.ADD_LEARNER;
-    }
-
     /**
      * The inverse of {@link #context}.
      *

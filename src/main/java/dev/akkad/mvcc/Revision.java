@@ -7,12 +7,6 @@ package dev.akkad.mvcc;
  * @param sub order inside the request, from 0
  */
 public record Revision(long main, long sub) implements Comparable<Revision> {
-    public static final Revision NONE = new Revision(0, 0);
-
-    public boolean isAfter(Revision other) {
-        return compareTo(other) > 0;
-    }
-
     @Override
     public int compareTo(Revision other) {
         int byMain = Long.compare(main, other.main);

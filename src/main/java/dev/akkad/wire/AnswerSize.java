@@ -2,6 +2,7 @@ package dev.akkad.wire;
 
 import dev.akkad.machine.Response;
 import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.PutResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
@@ -53,7 +54,7 @@ public final class AnswerSize {
     private static long kvs(int field, List<KeyValue> kvs) {
         long size = 0;
         for (KeyValue kv : kvs) {
-            size += message(field, KeyValues.size(kv));
+            size += message(field, KeyValueCodec.encodedSize(kv));
         }
         return size;
     }

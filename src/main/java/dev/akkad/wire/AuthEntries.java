@@ -1,6 +1,5 @@
 package dev.akkad.wire;
 
-import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.AuthRequest;
@@ -98,7 +97,7 @@ final class AuthEntries {
     private static AuthRoleGrantPermissionRequest of(AuthRequest.RoleGrantPermission request) {
         return AuthRoleGrantPermissionRequest.newBuilder()
                 .setName(request.role())
-                .setPerm(permission(request.permission()))
+                .setPerm(AuthMessages.of(request.permission()))
                 .build();
     }
 
@@ -107,14 +106,6 @@ final class AuthEntries {
                 .setRole(request.role())
                 .setKey(ByteStrings.of(request.key()))
                 .setRangeEnd(ByteStrings.of(request.end()))
-                .build();
-    }
-
-    static dev.akkad.wire.pb.authpb.Permission permission(Permission permission) {
-        return dev.akkad.wire.pb.authpb.Permission.newBuilder()
-                .setPermTypeValue(permission.type().number())
-                .setKey(ByteStrings.of(permission.key()))
-                .setRangeEnd(ByteStrings.of(permission.end()))
                 .build();
     }
 

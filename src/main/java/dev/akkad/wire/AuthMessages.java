@@ -65,6 +65,10 @@ public final class AuthMessages {
     }
 
     public static dev.akkad.wire.pb.authpb.Permission of(Permission permission) {
-        return AuthEntries.permission(permission);
+        return dev.akkad.wire.pb.authpb.Permission.newBuilder()
+                .setPermTypeValue(permission.type().number())
+                .setKey(ByteStrings.of(permission.key()))
+                .setRangeEnd(ByteStrings.of(permission.end()))
+                .build();
     }
 }

@@ -91,8 +91,7 @@ public final class EntryCodec {
             int nestingMax = Defect.ENTRY_TOO_DEEP.isOn() ? Nesting.FIRST_MESSAGES_MAX : Nesting.MESSAGES_MAX;
             return put == null ? decodeAny(payload, nestingMax) : put;
         } catch (IOException malformed) {
-            throw new IllegalArgumentException(
-                    "payload: %d bytes (expected: an entry)".formatted(payload.length()), malformed);
+            throw notAnEntry(payload, malformed);
         }
     }
 
@@ -108,8 +107,7 @@ public final class EntryCodec {
             }
             return 0;
         } catch (IOException malformed) {
-            throw new IllegalArgumentException(
-                    "payload: %d bytes (expected: an entry)".formatted(payload.length()), malformed);
+            throw notAnEntry(payload, malformed);
         }
     }
 
@@ -140,9 +138,13 @@ public final class EntryCodec {
             }
             return 0;
         } catch (IOException malformed) {
-            throw new IllegalArgumentException(
-                    "payload: %d bytes (expected: an entry)".formatted(payload.length()), malformed);
+            throw notAnEntry(payload, malformed);
         }
+    }
+
+    private static IllegalArgumentException notAnEntry(Bytes payload, IOException cause) {
+        return new IllegalArgumentException(
+                "payload: %d bytes (expected: an entry)".formatted(payload.length()), cause);
     }
 
     /** Null when the entry is not exactly what {@link #encodePut} writes. */

@@ -6,9 +6,7 @@ import dev.akkad.mvcc.KeyValue;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@link KeyValue} and {@link Event} ⇄ {@code mvccpb}. Zero and empty fields are left out, the rest is in number order.
- */
+/** Converts {@link KeyValue} and {@link Event} to their {@code mvccpb} messages. */
 public final class KeyValues {
     private static final int KEY = dev.akkad.wire.pb.mvccpb.KeyValue.KEY_FIELD_NUMBER;
     private static final int CREATE_REVISION = dev.akkad.wire.pb.mvccpb.KeyValue.CREATE_REVISION_FIELD_NUMBER;
@@ -30,16 +28,6 @@ public final class KeyValues {
                 .build();
     }
 
-    public static KeyValue of(dev.akkad.wire.pb.mvccpb.KeyValue proto) {
-        return new KeyValue(
-                ByteStrings.bytes(proto.getKey()),
-                proto.getCreateRevision(),
-                proto.getModRevision(),
-                proto.getVersion(),
-                ByteStrings.bytes(proto.getValue()),
-                proto.getLease());
-    }
-
     /** @param prevKv the version before the event's revision, when the watcher asked for it */
     public static dev.akkad.wire.pb.mvccpb.Event proto(Event event, @Nullable KeyValue prevKv) {
         dev.akkad.wire.pb.mvccpb.Event.Builder builder =
@@ -53,15 +41,7 @@ public final class KeyValues {
         return builder.build();
     }
 
-    /** Bytes of the message without its tag and length. */
-    static int size(KeyValue kv) {
-        int size = WireFields.bytesSize(KEY, kv.key()) + WireFields.bytesSize(VALUE, kv.value());
-        size += WireFields.int64Size(CREATE_REVISION, kv.createRevision());
-        size += WireFields.int64Size(MOD_REVISION, kv.modRevision());
-        size += WireFields.int64Size(VERSION, kv.version());
-        return size + WireFields.int64Size(LEASE, kv.lease());
-    }
-
+    /** Writes the same bytes as {@code KeyValueCodec.encode}, without copying the value first. */
     static void write(CodedOutputStream out, KeyValue kv) throws IOException {
         WireFields.bytes(out, KEY, kv.key());
         WireFields.int64(out, CREATE_REVISION, kv.createRevision());

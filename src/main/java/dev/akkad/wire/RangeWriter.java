@@ -3,6 +3,7 @@ package dev.akkad.wire;
 import com.google.protobuf.CodedOutputStream;
 import dev.akkad.machine.Response;
 import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.StoredKeyValues;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
@@ -100,7 +101,9 @@ public final class RangeWriter {
     // Stored key-values are already in wire format.
 
     private int size(int index) {
-        return kvs instanceof StoredKeyValues stored ? stored.encodedLength(index) : KeyValues.size(kvs.get(index));
+        return kvs instanceof StoredKeyValues stored
+                ? stored.encodedLength(index)
+                : KeyValueCodec.encodedSize(kvs.get(index));
     }
 
     private void write(CodedOutputStream out, int index) throws IOException {

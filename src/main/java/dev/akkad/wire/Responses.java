@@ -48,8 +48,6 @@ public final class Responses {
                     .on(Response.Done.class, (header, r) -> header)
                     .build();
 
-    private static final Dispatch<ResponseOp.Builder, Response, ResponseOp.Builder> OP = opDispatch();
-
     private Responses() {}
 
     /**
@@ -100,33 +98,26 @@ public final class Responses {
     private static TxnResponse txn(ResponseHeader header, Response.Txn txn) {
         TxnResponse.Builder builder = TxnResponse.newBuilder().setHeader(header).setSucceeded(txn.succeeded());
         for (Response response : txn.responses()) {
-            builder.addResponses(OP.apply(ResponseOp.newBuilder(), response));
+            builder.addResponses(op(response));
         }
         return builder.build();
     }
 
-    private static Dispatch<ResponseOp.Builder, Response, ResponseOp.Builder> opDispatch() {
-        Dispatch.Handler<ResponseOp.Builder, Response, ResponseOp.Builder> noOp = (op, response) -> {
-            throw new AssertionError("inside a transaction: " + response);
-        };
-        return Dispatch.<ResponseOp.Builder, Response, ResponseOp.Builder>over(Response.class)
-                .on(Response.Range.class, (op, range) -> op.setResponseRange(range(inner(range), range)))
-                .on(Response.Put.class, (op, put) -> op.setResponsePut(put(inner(put), put)))
-                .on(Response.DeleteRange.class, (op, d) -> op.setResponseDeleteRange(deleteRange(inner(d), d)))
-                .on(Response.Txn.class, (op, t) -> op.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), t)))
-                .on(Response.Compact.class, noOp::handle)
-                .on(Response.LeaseGrant.class, noOp::handle)
-                .on(Response.LeaseRevoke.class, noOp::handle)
-                .on(Response.LeaseKeepAlive.class, noOp::handle)
-                .on(Response.LeaseTimeToLive.class, noOp::handle)
-                .on(Response.LeaseLeases.class, noOp::handle)
-                .on(Response.Alarm.class, noOp::handle)
-                .on(Response.HashKv.class, noOp::handle)
-                .on(Response.Hash.class, noOp::handle)
-                .on(Response.Members.class, noOp::handle)
-                .onEach(Response.Auth.class, noOp::handle)
-                .on(Response.Done.class, noOp::handle)
-                .build();
+    private static ResponseOp.Builder op(Response response) {
+        ResponseOp.Builder op = ResponseOp.newBuilder();
+        if (response instanceof Response.Range range) {
+            return op.setResponseRange(range(inner(range), range));
+        }
+        if (response instanceof Response.Put put) {
+            return op.setResponsePut(put(inner(put), put));
+        }
+        if (response instanceof Response.DeleteRange delete) {
+            return op.setResponseDeleteRange(deleteRange(inner(delete), delete));
+        }
+        if (response instanceof Response.Txn txn) {
+            return op.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), txn));
+        }
+        throw new AssertionError("not the response of a transaction's op: " + response);
     }
 
     static ResponseHeader inner(Response response) {

@@ -118,6 +118,7 @@ final class ResponsesTest {
 
     @Test
     void aKeyValueComesBackAsItWas() {
-        assertThat(KeyValues.of(KeyValues.proto(KV))).isEqualTo(KV);
+        assertThat(KeyValueCodec.decode(Bytes.wrap(KeyValues.proto(KV).toByteArray())))
+                .isEqualTo(KV);
     }
 }

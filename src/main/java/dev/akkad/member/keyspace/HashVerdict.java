@@ -4,6 +4,7 @@ import dev.akkad.machine.StateHash;
 import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.mvcc.KeyspaceHash;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -68,7 +69,7 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
                 blamed.addAll(alike);
             }
         }
-        return isAnyMajority ? blamed : new TreeSet<>(java.util.List.of(WHOLE_CLUSTER));
+        return isAnyMajority ? blamed : new TreeSet<>(List.of(WHOLE_CLUSTER));
     }
 
     /** Whether {@code member} may be corrupt. */
