@@ -9,7 +9,9 @@ import java.util.List;
 
 /** What both kinds of candidate have in common: a count, a wait, and obedience to a leader that shows up meanwhile. */
 abstract sealed class Electing extends Role permits PreCandidate, Candidate {
-    final Tally tally;
+    private final Tally tally;
+    // The term that this member campaigns for.
+    private final long term;
     private final int waitTicks;
     private int elapsedTicks;
     // In which the disk did not answer: the disks of those who are asked may be as slow.
@@ -18,6 +20,7 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
     Electing(Core core) {
         super(core);
         tally = new Tally(core.membership());
+        term = core.term() + 1;
         waitTicks = core.drawElectionWaitTicks();
     }
 
@@ -39,26 +42,44 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
         }
         elapsedTicks++;
         if (elapsedTicks >= waitTicks + slowTicks) {
+            reportLoss(new ElectionLoss.TimedOut());
             core.campaign(false);
         }
     }
 
     @Override
     final void onAppendRequest(AppendRequest request) {
-        core.follow(request.from());
+        concedeTo(request);
         core.role().onAppendRequest(request);
     }
 
     @Override
     final void onHeartbeat(Heartbeat heartbeat) {
-        core.follow(heartbeat.from());
+        concedeTo(heartbeat);
         core.role().onHeartbeat(heartbeat);
     }
 
     @Override
     final void onInstallSnapshot(InstallSnapshot snapshot) {
-        core.follow(snapshot.from());
+        concedeTo(snapshot);
         core.role().onInstallSnapshot(snapshot);
+    }
+
+    @Override
+    final void onHigherTerm(Message message, boolean isFromLeader) {
+        reportLoss(
+                isFromLeader
+                        ? new ElectionLoss.OtherLeader(message.from(), message.term())
+                        : new ElectionLoss.HigherTerm(message.from(), message.term()));
+    }
+
+    private void concedeTo(Message fromLeader) {
+        reportLoss(new ElectionLoss.OtherLeader(fromLeader.from(), fromLeader.term()));
+        core.follow(fromLeader.from());
+    }
+
+    final void reportLoss(ElectionLoss reason) {
+        core.out.signal(tally.lost(name() == RoleName.PRE_CANDIDATE, term, reason));
     }
 
     /** The voters that are asked: all but this member. */
@@ -71,6 +92,7 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
         if (tally.isWon()) {
             onWon();
         } else if (tally.isLost()) {
+            reportLoss(new ElectionLoss.Refused());
             core.follow(NOBODY);
         }
     }

@@ -75,7 +75,7 @@ final class Follower extends Role {
     }
 
     @Override
-    void onVoteGranted() {
+    void onVoteGranted(long candidate) {
         waitAnew();
     }
 

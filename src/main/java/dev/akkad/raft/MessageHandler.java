@@ -44,7 +44,11 @@ final class MessageHandler {
     }
 
     void receive(Message message) {
-        if (message.to() != core.id() || isIgnoredVoteRequest(message)) {
+        if (message.to() != core.id()) {
+            return;
+        }
+        if (isIgnoredVoteRequest(message)) {
+            voting.reportRefusal(message, new VoteRefusal.LeaderKnown(role().leader()));
             return;
         }
         if (message instanceof PreVoteResponse response && response.granted()) {
@@ -59,6 +63,7 @@ final class MessageHandler {
             return;
         }
         if (message.term() > core.term() && !(message instanceof PreVoteRequest)) {
+            role().onHigherTerm(message, isFromLeader(message));
             core.enterTerm(message.term(), isFromLeader(message) ? message.from() : Core.NOBODY);
         }
         deliver(message);
@@ -85,10 +90,8 @@ final class MessageHandler {
         long to = message.from();
         if (isFromLeader(message)) {
             core.out.send(new AppendResponse(core.term(), core.id(), to, false, 0, 0, 0));
-        } else if (message instanceof VoteRequest) {
-            core.out.send(new VoteResponse(core.term(), core.id(), to, false));
-        } else if (message instanceof PreVoteRequest) {
-            core.out.send(new PreVoteResponse(core.term(), core.id(), to, false));
+        } else if (message instanceof VoteRequest || message instanceof PreVoteRequest) {
+            voting.refuse(message, new VoteRefusal.StaleTerm(core.term()));
         }
     }
 

@@ -29,7 +29,8 @@ final class PreCandidate extends Electing {
 
     /** A vote is about to leave for another candidate: one's own attempt is over. */
     @Override
-    void onVoteGranted() {
+    void onVoteGranted(long candidate) {
+        reportLoss(new ElectionLoss.VotedForOther(candidate));
         core.follow(Core.NOBODY);
     }
 

@@ -61,7 +61,10 @@ abstract sealed class Role permits Follower, Electing, Leader {
 
     void onPersisted() {}
 
-    void onVoteGranted() {}
+    void onVoteGranted(long candidate) {}
+
+    /** Called just before this role ends because {@code message} carries a higher term. */
+    void onHigherTerm(Message message, boolean isFromLeader) {}
 
     void onPropose(List<Bytes> payloads) {
         core.out.signal(new ProposalsDropped(payloads));

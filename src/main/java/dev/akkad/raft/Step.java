@@ -57,4 +57,26 @@ public record Step(
 
     /** This read will not be answered (leader unknown, deposed, or not yet committed in its term for too long). */
     public record ReadDropped(long context) implements Signal {}
+
+    /** A signal that only explains an election: the shell logs it and need not act on it. */
+    public sealed interface ElectionNotice extends Signal {}
+
+    /** This member refused, or ignored, the request of {@code candidate} for a vote or pre-vote in {@code term}. */
+    public record VoteRefused(boolean preVote, long candidate, long term, VoteRefusal reason)
+            implements ElectionNotice {}
+
+    /**
+     * This member's election or pre-vote for {@code term} ended without a win. Every voter is in one of the lists.
+     *
+     * @param unanswered includes this member while its own vote is not durable
+     */
+    public record ElectionLost(
+            boolean preVote,
+            long term,
+            ElectionLoss reason,
+            int quorum,
+            List<Long> granted,
+            List<Long> refused,
+            List<Long> unanswered)
+            implements ElectionNotice {}
 }

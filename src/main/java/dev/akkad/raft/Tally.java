@@ -1,5 +1,6 @@
 package dev.akkad.raft;
 
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -26,5 +27,14 @@ final class Tally {
     /** Whether those who have not answered are too few to win. */
     boolean isLost() {
         return membership.voters().size() - refused.size() < membership.quorum();
+    }
+
+    /** The signal that reports this election as lost, with the votes counted so far. */
+    Step.ElectionLost lost(boolean preVote, long term, ElectionLoss reason) {
+        List<Long> unanswered = membership.voters().stream()
+                .filter(id -> !granted.contains(id) && !refused.contains(id))
+                .toList();
+        return new Step.ElectionLost(
+                preVote, term, reason, membership.quorum(), List.copyOf(granted), List.copyOf(refused), unanswered);
     }
 }

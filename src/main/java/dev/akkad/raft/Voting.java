@@ -6,6 +6,7 @@ import dev.akkad.raft.Message.PreVoteResponse;
 import dev.akkad.raft.Message.VoteRequest;
 import dev.akkad.raft.Message.VoteResponse;
 import dev.akkad.raft.RaftEvent.VoteCast;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who gets this member's vote. The configuration is not asked: who counts is for the candidate's configuration to say,
@@ -18,38 +19,62 @@ final class Voting {
         this.core = core;
     }
 
-    /** The request's term has been entered already. A vote leaves only once it is durable. */
+    /** The request's term is already the current term. A granted vote is sent only once it is durable. */
     void onVoteRequest(VoteRequest request) {
-        if (!mayVoteFor(request.from()) || !isUpToDate(request.lastIndex(), request.lastTerm())) {
-            core.out.send(new VoteResponse(core.term(), core.id(), request.from(), false));
+        VoteRefusal refusal = refusal(request, request.lastIndex(), request.lastTerm());
+        if (refusal != null) {
+            refuse(request, refusal);
             return;
         }
         if (core.log.hardState().votedFor() == Core.NOBODY && !Defect.VOTE_NOT_DURABLE.isOn()) {
             core.emit(new VoteCast(core.term(), request.from()));
         }
         core.out.sendAfterWrite(new VoteResponse(core.term(), core.id(), request.from(), true));
-        core.role().onVoteGranted();
+        core.role().onVoteGranted(request.from());
     }
 
-    /** Says what a vote would be, and changes nothing (thesis 9.6). A grant carries the term that was asked for. */
+    /** Answers as a vote would be answered, but changes no state (thesis 9.6). A grant carries the requested term. */
     void onPreVoteRequest(PreVoteRequest request) {
-        boolean free = request.term() > core.term() || mayVoteFor(request.from());
-        boolean granted = free && isUpToDate(request.lastIndex(), request.lastTerm());
-        long term = granted ? request.term() : core.term();
-        PreVoteResponse response = new PreVoteResponse(term, core.id(), request.from(), granted);
-        if (granted) {
-            core.out.sendAfterWrite(response); // a member whose disk hangs cannot keep what this promises
-        } else {
-            core.out.send(response);
+        VoteRefusal refusal = refusal(request, request.lastIndex(), request.lastTerm());
+        if (refusal != null) {
+            refuse(request, refusal);
+            return;
         }
+        // Waits for pending writes, because a member whose disk hangs could not cast the vote that this promises.
+        core.out.sendAfterWrite(new PreVoteResponse(request.term(), core.id(), request.from(), true));
     }
 
-    private boolean mayVoteFor(long candidate) {
-        long votedFor = core.log.hardState().votedFor();
-        if (votedFor != Core.NOBODY && !Defect.VOTE_TWICE.isOn()) {
-            return votedFor == candidate;
+    /** Rejects a vote or pre-vote request. A rejection promises nothing, so it does not wait for the disk. */
+    void refuse(Message request, VoteRefusal reason) {
+        core.out.send(
+                request instanceof PreVoteRequest
+                        ? new PreVoteResponse(core.term(), core.id(), request.from(), false)
+                        : new VoteResponse(core.term(), core.id(), request.from(), false));
+        reportRefusal(request, reason);
+    }
+
+    void reportRefusal(Message request, VoteRefusal reason) {
+        boolean preVote = request instanceof PreVoteRequest;
+        core.out.signal(new Step.VoteRefused(preVote, request.from(), request.term(), reason));
+    }
+
+    /** The voting rule: at most one vote per term, and only for an up-to-date log. Returns null to grant. */
+    private @Nullable VoteRefusal refusal(Message request, long lastIndex, long lastTerm) {
+        // A pre-vote usually asks about a future term, which has neither a vote nor a leader yet.
+        if (request.term() <= core.term()) {
+            long votedFor = Defect.VOTE_TWICE.isOn()
+                    ? Core.NOBODY
+                    : core.log.hardState().votedFor();
+            if (votedFor != Core.NOBODY && votedFor != request.from()) {
+                return new VoteRefusal.AlreadyVoted(votedFor);
+            }
+            if (votedFor == Core.NOBODY && core.role().leader() != Core.NOBODY) {
+                return new VoteRefusal.LeaderKnown(core.role().leader());
+            }
         }
-        return core.role().leader() == Core.NOBODY;
+        return isUpToDate(lastIndex, lastTerm)
+                ? null
+                : new VoteRefusal.LogBehind(lastTerm, lastIndex, core.log.lastTerm(), core.log.lastIndex());
     }
 
     /** The election restriction of paper 5.4.1: the later last term, then the longer log. */

@@ -73,7 +73,9 @@ final class TraceText {
             lines.add(raft.id() + " applies " + entries(step.committed()));
         }
         step.reads().forEach(read -> lines.add(raft.id() + " may read " + read.context() + " at " + read.index()));
-        step.signals().forEach(signal -> lines.add(raft.id() + " signals " + of(signal)));
+        step.signals().stream()
+                .filter(signal -> !(signal instanceof Step.ElectionNotice))
+                .forEach(signal -> lines.add(raft.id() + " signals " + of(signal)));
         return lines;
     }
 

@@ -101,6 +101,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     .on(Step.ReadDropped.class, RaftMember::onReadDropped)
                     .on(Step.LeadershipYielded.class, (raft, yielded) -> raft.leadership.yielded(yielded.to()))
                     .on(Step.Diverged.class, (raft, diverged) -> raft.promises.diverged(diverged))
+                    .onEach(Step.ElectionNotice.class, (raft, notice) -> raft.elections.log(notice))
                     .build();
 
     /** The state that this actor shares with others, and that outlives it. */
@@ -129,6 +130,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final LogPressure pressure;
     private final SnapshotSenders senders;
     private final LeadershipLog leadership;
+    private final ElectionLog elections;
     private final MemberChanges changes;
     private final Transfers transfers = new Transfers();
     private final LeaderProofs proofs = new LeaderProofs();
@@ -205,6 +207,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.senders =
                 new SnapshotSenders(context, env, machineState, shared.peerState(), shared.identities(), supervision);
         this.leadership = new LeadershipLog(env, raftState, machineState, guardian);
+        this.elections = new ElectionLog(env.clock());
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
         this.lost = new LostProposals(inFlight);
         this.promises = new LogLossDetector(guardian);
