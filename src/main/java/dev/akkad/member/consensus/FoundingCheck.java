@@ -109,7 +109,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
             return next.get();
         }
         asksLeft--;
-        if (asksLeft == 0) {
+        if (asksLeft == 0 && silent.size() > silentMax) {
             LOG.warn(
                     "waiting for a majority of the founding members before taking part; no answer from {}",
                     silent.stream().map(Long::toHexString).toList());

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class FoundingCheckTest {
     private static final long SELF = 1;
@@ -24,6 +25,10 @@ final class FoundingCheckTest {
 
     private final TestInbox<GuardianCommand> guardian = TestInbox.create();
     private final List<PeerMessage> sent = new ArrayList<>();
+
+    @RegisterExtension
+    final LoggedLines lines = new LoggedLines(FoundingCheck.class);
+
     private MemberContext member;
     private boolean founded;
 
@@ -81,6 +86,17 @@ final class FoundingCheckTest {
 
         askAgain(check, MANY);
         assertThat(founded).isTrue();
+    }
+
+    @Test
+    void warnsOnlyWhileTheMajorityIsMissing() {
+        var check = check(3);
+        check.run(new RaftCommand.PeerKnows(2, false));
+        askAgain(check, MANY);
+        assertThat(lines.all()).isEmpty();
+
+        askAgain(check(3), MANY);
+        assertThat(lines.all()).singleElement().asString().endsWith("no answer from [2, 3]");
     }
 
     @Test
