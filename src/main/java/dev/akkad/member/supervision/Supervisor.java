@@ -160,9 +160,9 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
             T its = (T) message;
             return target.apply(typed, its);
         } catch (Throwable failure) {
-            lastWords(() -> target.signalRestart(typed));
+            Throwable worst = preRestart(failure, () -> target.signalRestart(typed));
             owner.lost(message);
-            return failed(typed.asJava(), failure, true);
+            return failed(typed.asJava(), worst, true);
         }
     }
 
@@ -185,18 +185,27 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
         try {
             return target.apply(typed, signal);
         } catch (Throwable failure) {
-            lastWords(() -> target.apply(typed, PreRestart.instance()));
-            return failed(typed.asJava(), failure, true);
+            Throwable worst = preRestart(failure, () -> target.apply(typed, PreRestart.instance()));
+            return failed(typed.asJava(), worst, true);
         }
     }
 
-    /** Lets an incarnation that failed give back what it holds. */
-    private void lastWords(Runnable preRestart) {
+    /**
+     * Lets the failed incarnation release what it holds.
+     *
+     * @return the failure for the policy to judge: the first {@link Error} if there is one, otherwise {@code failure}
+     */
+    private Throwable preRestart(Throwable failure, Runnable signal) {
         try {
-            preRestart.run();
-        } catch (RuntimeException e) {
-            LOG.error("actor {} failed once more while it ended", name, e);
+            signal.run();
+        } catch (Throwable second) {
+            if (Failures.isError(second) && !Failures.isError(failure)) {
+                LOG.error("actor {} failed", name, failure);
+                return second;
+            }
+            LOG.error("actor {} failed again during cleanup", name, second);
         }
+        return failure;
     }
 
     private Behavior<T> failed(ActorContext<Object> context, Throwable failure, boolean hasStarted) {

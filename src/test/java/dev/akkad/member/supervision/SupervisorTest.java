@@ -172,6 +172,23 @@ final class SupervisorTest {
         assertThat(starts).hasValue(1);
     }
 
+    /** For example when the heap is still full while the failed incarnation cleans up. */
+    @Test
+    void anErrorDuringPreRestartIsReportedToo() {
+        Behavior<String> failingTwice = Behaviors.receive(String.class)
+                .onAnyMessage(message -> {
+                    throw new IllegalStateException("told to");
+                })
+                .onSignal(PreRestart.class, signal -> {
+                    throw new AssertionError("in cleanup");
+                })
+                .build();
+
+        tell(kit.spawn(Supervisor.restarting("mortal", failingTwice, Children.STOP, () -> 0, owner)), FAIL);
+
+        expect("broken: in cleanup");
+    }
+
     @Test
     void whoFailsAgainAndAgainStops() {
         ActorRef<String> actor = kit.spawn(Supervisor.restarting("mortal", mortal(), Children.STOP, 3, () -> 0, owner));
