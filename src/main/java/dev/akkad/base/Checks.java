@@ -15,7 +15,7 @@ public final class Checks {
     /** Fails with an {@link AssertionError} when an invariant does not hold. */
     public static void check(boolean condition, String format, @Nullable Object... values) {
         if (!condition) {
-            throw new AssertionError(String.format(Locale.ROOT, format, values));
+            throw violation(format, values);
         }
     }
 
@@ -24,6 +24,14 @@ public final class Checks {
         if (!condition) {
             throw new AssertionError(text);
         }
+    }
+
+    /**
+     * The error of a failed {@link #check}, for hot paths. {@code if (bad) throw violation(...)} names the values, yet
+     * boxes nothing and allocates no array while the invariant holds.
+     */
+    public static AssertionError violation(String format, @Nullable Object... values) {
+        return new AssertionError(String.format(Locale.ROOT, format, values));
     }
 
     /** Fails with an {@link IllegalArgumentException} such as {@code ttlSeconds: 0 (expected: 1..9000000000)}. */

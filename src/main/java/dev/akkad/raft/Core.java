@@ -1,6 +1,7 @@
 package dev.akkad.raft;
 
 import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.base.Defect;
 import java.util.random.RandomGenerator;
@@ -125,7 +126,9 @@ final class Core {
 
     void commitTo(long index) {
         if (index > commit) {
-            check(index <= log.lastIndex(), "commit beyond the log");
+            if (index > log.lastIndex()) {
+                throw violation("commit index %d is beyond the last index %d", index, log.lastIndex());
+            }
             long change = log.lastConfigIndex();
             if (change > commit && change <= index && log.changeOfVoters() == change) {
                 noteCommit(change);
@@ -170,9 +173,11 @@ final class Core {
 
     Step takeStep() {
         release(); // the first step hands out what the journal knows to be committed
-        check(log.baseIndex() <= released, "base beyond what was released");
-        check(released <= commit, "released what is not committed");
-        check(commit <= log.lastIndex(), "committed what is not in the log");
+        if (log.baseIndex() > released || released > commit || commit > log.lastIndex()) {
+            throw violation(
+                    "expected base %d <= released %d <= commit %d <= last %d",
+                    log.baseIndex(), released, commit, log.lastIndex());
+        }
         if (out.hasEvents()) {
             durability.wrote(log.lastIndex());
         }

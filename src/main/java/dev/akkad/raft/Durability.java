@@ -1,6 +1,6 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.base.Defect;
 import java.util.ArrayDeque;
@@ -88,7 +88,9 @@ final class Durability {
     }
 
     void persisted(long upTo) {
-        check(upTo <= sequence, "persisted %d of %d", upTo, sequence);
+        if (upTo > sequence) {
+            throw violation("sequence %d reported as persisted, but the last write is %d", upTo, sequence);
+        }
         persisted = Math.max(persisted, upTo);
         while (!pending.isEmpty() && pending.element().sequence <= upTo) {
             index = Math.max(index, pending.remove().lastIndex);

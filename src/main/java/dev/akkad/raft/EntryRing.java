@@ -1,6 +1,7 @@
 package dev.akkad.raft;
 
 import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 import java.util.Arrays;
 import java.util.Collections;
@@ -40,12 +41,16 @@ final class EntryRing {
     }
 
     Entry get(long index) {
-        check(index >= first && index <= last, "entry outside the log");
+        if (index < first || index > last) {
+            throw violation("entry %d is outside the log [%d, %d]", index, first, last);
+        }
         return slots[slot(index)];
     }
 
     void add(Entry entry) {
-        check(entry.index() == last + 1, "entry does not follow the last one");
+        if (entry.index() != last + 1) {
+            throw violation("entry %d does not follow the last index %d", entry.index(), last);
+        }
         if (last - first + 1 == slots.length) {
             grow();
         }
@@ -63,7 +68,7 @@ final class EntryRing {
     }
 
     void truncateAfter(long index) {
-        check(index >= first - 1, "truncation before the log");
+        check(index >= first - 1, "truncation after %d, but the log starts at %d", index, first);
         while (last > index) {
             clear(last);
             last--;
@@ -71,7 +76,7 @@ final class EntryRing {
     }
 
     void dropThrough(long index) {
-        check(index <= last, "drop beyond the log");
+        check(index <= last, "drop through %d, but the log ends at %d", index, last);
         while (first <= index) {
             clear(first);
             first++;
@@ -87,7 +92,9 @@ final class EntryRing {
         if (from > to) {
             return List.of();
         }
-        check(from >= first && to <= last, "slice [%d, %d] outside [%d, %d]", from, to, first, last);
+        if (from < first || to > last) {
+            throw violation("slice [%d, %d] is outside the log [%d, %d]", from, to, first, last);
+        }
         long end = from;
         long taken = get(from).sizeBytes();
         while (end < to) {

@@ -1,6 +1,6 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 import static dev.akkad.raft.Core.NOBODY;
 
 import dev.akkad.base.Bytes;
@@ -144,7 +144,9 @@ final class Follower extends Role {
             core.become(follower);
             return follower;
         }
-        check(leader == from, "term %d has two leaders, %d and %d", core.term(), leader, from);
+        if (leader != from) {
+            throw violation("term %d has two leaders, %x and %x", core.term(), leader, from);
+        }
         waitAnew();
         return this;
     }

@@ -1,6 +1,6 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 /**
  * Last indexes of the appends that are on their way to one follower, oldest first: bounded in number, and in bytes,
@@ -25,7 +25,11 @@ final class Inflights {
     }
 
     void add(long lastIndex, long size) {
-        check(!isFull(), "append beyond the window");
+        if (isFull()) {
+            throw violation(
+                    "append up to %d exceeds the window: %d of %d appends, %d of %d bytes",
+                    lastIndex, count, lastIndexes.length, bytes, bytesMax);
+        }
         int end = (start + count) % lastIndexes.length;
         lastIndexes[end] = lastIndex;
         sizes[end] = size;

@@ -1,6 +1,6 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 import static dev.akkad.raft.Core.NOBODY;
 
 import dev.akkad.base.Bytes;
@@ -225,7 +225,11 @@ final class Leader extends Role {
             replication.onRefusal(response, peer);
             return;
         }
-        check(response.index() <= core.log.lastIndex(), "acknowledged beyond the log");
+        if (response.index() > core.log.lastIndex()) {
+            throw violation(
+                    "member %x acknowledged index %d, but the log ends at %d",
+                    response.from(), response.index(), core.log.lastIndex());
+        }
         if (peer.acknowledged(response.index(), core.log.baseIndex())) {
             advanceCommit();
         }
@@ -265,7 +269,7 @@ final class Leader extends Role {
     }
 
     private void failSecondLeader(Message message) {
-        check(false, "term %d has two leaders, %d and %d", core.term(), core.id(), message.from());
+        throw violation("term %d has two leaders, %x and %x", core.term(), core.id(), message.from());
     }
 
     private void append(Entry.Kind kind, List<Bytes> payloads) {

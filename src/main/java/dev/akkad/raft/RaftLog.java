@@ -1,6 +1,7 @@
 package dev.akkad.raft;
 
 import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.base.Dispatch;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class RaftLog {
 
     /** Takes in the next event. */
     public void apply(RaftEvent event) {
-        check(FOLD.apply(this, event) == this, "a fold has one subject");
+        FOLD.apply(this, event);
     }
 
     /** Fails unless what was folded is a whole log: a base, and every entry from there to the end. */
@@ -196,7 +197,13 @@ public final class RaftLog {
     }
 
     private RaftLog bootstrapped(RaftEvent.Bootstrapped event) {
-        check(!baseKnown && entries.isEmpty(), "bootstrapped twice");
+        check(
+                !baseKnown && entries.isEmpty(),
+                "bootstrapped twice: %s, but the base is %d with %s and the last index %d",
+                event.membership(),
+                baseIndex,
+                baseMembership,
+                entries.last());
         rebase(0, 0, event.membership());
         anchored = true;
         rebuildConfigs();
@@ -213,7 +220,12 @@ public final class RaftLog {
         // The term's own event may be gone with the leading records, so a vote can be the first word of a term.
         check(event.term() >= hardState.term(), "vote of term %d in %d", event.term(), hardState.term());
         boolean free = event.term() > hardState.term() || hardState.votedFor() == 0;
-        check(free || hardState.votedFor() == event.candidate(), "second vote in term %d", event.term());
+        check(
+                free || hardState.votedFor() == event.candidate(),
+                "second vote in term %d: for %x after %x",
+                event.term(),
+                event.candidate(),
+                hardState.votedFor());
         hardState = new HardState(event.term(), event.candidate());
         return this;
     }
@@ -231,7 +243,9 @@ public final class RaftLog {
         long term = entries.isEmpty() && !isComplete() ? 0 : lastTerm();
         anchored = true;
         for (Entry entry : event.entries()) {
-            check(entry.term() >= term, "terms decrease");
+            if (entry.term() < term) {
+                throw violation("entry %d has term %d after term %d", entry.index(), entry.term(), term);
+            }
             term = entry.term();
             entries.add(entry);
             noteConfig(entry);
@@ -248,8 +262,19 @@ public final class RaftLog {
         long index = event.index();
         hardState = event.hardState();
         if (isComplete()) {
-            check(matches(index, event.term()), "compacted at (%d, %d), not in the log", index, event.term());
-            check(membershipAt(index).equals(event.membership()), "compacted with another membership");
+            check(
+                    matches(index, event.term()),
+                    "compacted at index %d with term %d, which is not in the log [%d, %d]",
+                    index,
+                    event.term(),
+                    baseIndex,
+                    lastIndex());
+            check(
+                    membershipAt(index).equals(event.membership()),
+                    "compacted at index %d with %s, but the log has %s",
+                    index,
+                    event.membership(),
+                    membershipAt(index));
             entries.dropThrough(index);
             configs.headMap(index, true).clear();
             rebase(index, event.term(), event.membership());

@@ -1,6 +1,6 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.AppendRequest;
@@ -112,7 +112,9 @@ final class Replica {
             if (entry.index() <= core.commit() || isHere) {
                 continue;
             }
-            check(entry.index() <= log.lastIndex() + 1, "append leaves a gap");
+            if (entry.index() > log.lastIndex() + 1) {
+                throw violation("entry %d leaves a gap after the last index %d", entry.index(), log.lastIndex());
+            }
             core.emit(new EntriesAppended(i == 0 ? entries : List.copyOf(entries.subList(i, entries.size()))));
             return;
         }

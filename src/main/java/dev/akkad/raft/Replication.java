@@ -1,6 +1,6 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.AppendRequest;
@@ -266,7 +266,9 @@ final class Replication {
 
     private void send(long to, Progress peer, List<Entry> entries) {
         long prev = peer.next() - 1;
-        check(prev >= log.baseIndex(), "append from before the base");
+        if (prev < log.baseIndex()) {
+            throw violation("append to member %x after index %d, before the log base %d", to, prev, log.baseIndex());
+        }
         core.out.send(new AppendRequest(core.term(), core.id(), to, prev, log.term(prev), core.commit(), entries));
         long bytes = 0;
         for (Entry entry : entries) {

@@ -1,6 +1,6 @@
 package dev.akkad.member.consensus;
 
-import static dev.akkad.base.Checks.check;
+import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Raft;
@@ -54,7 +54,9 @@ final class ApplyFeed {
         if (!open || outstanding >= BATCHES_MAX || next > limit) {
             return List.of();
         }
-        check(next >= raft.firstIndex(), "machine at %d, log begins at %d", next - 1, raft.firstIndex());
+        if (next < raft.firstIndex()) {
+            throw violation("state machine at index %d, but the log starts at %d", next - 1, raft.firstIndex());
+        }
         List<Entry> batch = raft.slice(next, limit, BATCH_BYTES_MAX);
         next = batch.get(batch.size() - 1).index() + 1;
         outstanding++;

@@ -139,7 +139,8 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
                         logs.registered(event.persistenceId()).nanoClock().getAsLong();
             }
             if (!records.isEmpty() && !journalId.equals(event.persistenceId())) {
-                throw new UnsupportedOperationException("one call, two journals");
+                throw new UnsupportedOperationException(
+                        "one write for two journals: " + journalId + " and " + event.persistenceId());
             }
             journalId = event.persistenceId();
             JournalRecord record = (JournalRecord) event.payload();
