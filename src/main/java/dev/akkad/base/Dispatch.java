@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * A table from the kinds of a sealed type to what is done with each, complete by construction.
@@ -38,6 +39,14 @@ public final class Dispatch<S, T, R> {
 
     public static <S, T, R> Builder<S, T, R> over(Class<T> sealed) {
         return new Builder<>(sealed);
+    }
+
+    /** Adapts a handler without a result, for tables whose result type is the subject. */
+    public static <S, K> Handler<S, K, S> run(BiConsumer<S, K> handler) {
+        return (subject, value) -> {
+            handler.accept(subject, value);
+            return subject;
+        };
     }
 
     public R apply(S subject, T value) {

@@ -187,9 +187,6 @@ final class Core {
     /** Hands out what is committed, but never before it is durable here: the machine's store must not run ahead. */
     private void release() {
         long upTo = Defect.APPLIES_UNWRITTEN.isOn() ? commit : Math.min(commit, durability.index());
-        if (upTo > released) {
-            out.committed(log.slice(released + 1, upTo, Long.MAX_VALUE));
-            released = upTo;
-        }
+        released = Math.max(released, upTo);
     }
 }

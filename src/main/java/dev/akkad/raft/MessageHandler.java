@@ -1,5 +1,7 @@
 package dev.akkad.raft;
 
+import static dev.akkad.base.Dispatch.run;
+
 import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.raft.Message.AppendRequest;
@@ -101,18 +103,5 @@ final class MessageHandler {
 
     private Role role() {
         return core.role();
-    }
-
-    /** A rule that gives nothing back. */
-    @FunctionalInterface
-    private interface Rule<M> {
-        void run(MessageHandler reception, M message);
-    }
-
-    private static <M> Dispatch.Handler<MessageHandler, M, MessageHandler> run(Rule<M> rule) {
-        return (reception, message) -> {
-            rule.run(reception, message);
-            return reception;
-        };
     }
 }

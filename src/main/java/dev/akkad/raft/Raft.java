@@ -1,5 +1,7 @@
 package dev.akkad.raft;
 
+import static dev.akkad.base.Dispatch.run;
+
 import dev.akkad.base.Dispatch;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Step step = raft.step(input);
  * send(step.messages());
  * journal(step.events(), () -> { send(step.messagesAfterWrite()); raft.step(new Persisted(step.sequence())); });
- * apply(step.committed());
+ * apply(raft.slice(applied + 1, raft.released(), bytesMax));
  * }</pre>
  *
  * <p>Not thread-safe; the values that leave it are immutable.
@@ -84,7 +86,7 @@ public final class Raft {
         return core.commit();
     }
 
-    /** Last index handed out in {@link Step#committed}, or covered by the machine's state from the start. */
+    /** Last index that may be applied: committed and durable here, or covered by a snapshot or by the store. */
     public long released() {
         return core.released();
     }
@@ -195,18 +197,5 @@ public final class Raft {
         if (role() != RoleName.LEADER && core.mayCampaign()) {
             core.campaign(false);
         }
-    }
-
-    /** A rule that gives nothing back. */
-    @FunctionalInterface
-    private interface Rule<I> {
-        void run(Raft raft, I input);
-    }
-
-    private static <I> Dispatch.Handler<Raft, I, Raft> run(Rule<I> rule) {
-        return (raft, input) -> {
-            rule.run(raft, input);
-            return raft;
-        };
     }
 }

@@ -11,7 +11,6 @@ import java.util.List;
  * @param events facts to make durable, in order
  * @param messages may leave at once
  * @param messagesAfterWrite may leave once all events up to {@code sequence} are durable
- * @param committed entries newly committed <em>and</em> durable here, in order, to be applied
  * @param reads linearizable reads that may be answered once their index is applied
  * @param signals the rest, rare: proposals dropped, snapshots needed
  */
@@ -20,7 +19,6 @@ public record Step(
         List<RaftEvent> events,
         List<Message> messages,
         List<Message> messagesAfterWrite,
-        List<Entry> committed,
         List<ReadReady> reads,
         List<Signal> signals) {
 

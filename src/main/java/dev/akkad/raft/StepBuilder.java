@@ -29,7 +29,6 @@ final class StepBuilder {
     private final Gathered<RaftEvent> events = new Gathered<>();
     private final Gathered<Message> messages = new Gathered<>();
     private final Gathered<Message> messagesAfterWrite = new Gathered<>();
-    private List<Entry> committed = List.of();
     private final Gathered<ReadReady> reads = new Gathered<>();
     private final Gathered<Signal> signals = new Gathered<>();
 
@@ -49,16 +48,6 @@ final class StepBuilder {
         messagesAfterWrite.add(message);
     }
 
-    void committed(List<Entry> entries) {
-        if (committed.isEmpty()) {
-            committed = entries;
-        } else {
-            List<Entry> both = new ArrayList<>(committed);
-            both.addAll(entries);
-            committed = Collections.unmodifiableList(both);
-        }
-    }
-
     void read(long context, long index) {
         reads.add(new ReadReady(context, index));
     }
@@ -68,15 +57,7 @@ final class StepBuilder {
     }
 
     Step take(long sequence) {
-        List<Entry> entries = committed;
-        committed = List.of();
         return new Step(
-                sequence,
-                events.take(),
-                messages.take(),
-                messagesAfterWrite.take(),
-                entries,
-                reads.take(),
-                signals.take());
+                sequence, events.take(), messages.take(), messagesAfterWrite.take(), reads.take(), signals.take());
     }
 }

@@ -353,16 +353,18 @@ final class Cluster {
         Raft raft = member.raft();
         RoleName roleBefore = raft.role();
         long termBefore = raft.term();
+        long releasedBefore = raft.released();
         Step step = raft.step(input);
+        member.released = Cores.releasedAfter(raft, releasedBefore);
         invariants.check(this, member, step);
         if (traced) {
-            TraceText.lines(raft, roleBefore, termBefore, step).forEach(trace);
+            TraceText.lines(raft, roleBefore, termBefore, step, member.released).forEach(trace);
         }
         step.messages().forEach(this::send);
         if (!step.events().isEmpty() || !step.messagesAfterWrite().isEmpty()) {
             member.writes.add(new TestMember.Write(step.sequence(), step.events(), step.messagesAfterWrite()));
         }
-        step.committed().forEach(entry -> member.applied(entry.index()));
+        member.released.forEach(entry -> member.applied(entry.index()));
         step.reads().forEach(read -> openReads.remove(read.context()));
         member.reads.addAll(step.reads());
         step.signals().forEach(signal -> onSignal(member, signal));

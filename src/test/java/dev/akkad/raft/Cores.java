@@ -99,6 +99,11 @@ final class Cores {
         return new Message.AppendResponse(term, from, to, true, index, 0, 0);
     }
 
+    /** The entries that may be applied after {@code index}, without those that a snapshot covers. */
+    static List<Entry> releasedAfter(Raft raft, long index) {
+        return raft.slice(Math.max(index + 1, raft.firstIndex()), raft.released(), Long.MAX_VALUE);
+    }
+
     static List<Long> terms(Raft raft) {
         return raft.slice(raft.firstIndex(), raft.lastIndex(), Long.MAX_VALUE).stream()
                 .map(Entry::term)

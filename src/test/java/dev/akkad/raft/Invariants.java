@@ -251,7 +251,7 @@ final class Invariants {
         @Override
         public void check(Cluster cluster, TestMember member, Step step) {
             long expected = member.applied() + 1;
-            for (Entry entry : step.committed()) {
+            for (Entry entry : member.released) {
                 require(entry.index() == expected, "member %s applied %s, not %s", member.id, entry, expected);
                 Entry known = committed.get(entry.index());
                 require(entry.equals(known), "applied %s, committed is %s", entry, known);

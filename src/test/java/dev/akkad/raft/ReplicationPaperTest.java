@@ -48,9 +48,9 @@ final class ReplicationPaperTest {
         leader.step(receive(matches(1, 2, 1, 2)));
         assertThat(leader.committed()).isEqualTo(1);
 
-        Step persisted = leader.step(new Input.Persisted(proposed.sequence()));
+        leader.step(new Input.Persisted(proposed.sequence()));
         assertThat(leader.committed()).isEqualTo(2);
-        assertThat(persisted.committed()).extracting(Entry::index).containsExactly(2L);
+        assertThat(Cores.releasedAfter(leader, 1)).extracting(Entry::index).containsExactly(2L);
     }
 
     /** Thesis 10.2.1: a majority of the others may commit an entry even before the leader's own disk has it. */
@@ -60,12 +60,12 @@ final class ReplicationPaperTest {
         Step proposed = leader.step(propose("a"));
         leader.step(receive(matches(1, 2, 1, 2)));
 
-        Step committed = leader.step(receive(matches(1, 3, 1, 2)));
+        leader.step(receive(matches(1, 3, 1, 2)));
         assertThat(leader.committed()).isEqualTo(2);
-        assertThat(committed.committed()).isEmpty();
+        assertThat(Cores.releasedAfter(leader, 1)).isEmpty();
 
-        Step persisted = leader.step(new Input.Persisted(proposed.sequence()));
-        assertThat(persisted.committed()).extracting(Entry::index).containsExactly(2L);
+        leader.step(new Input.Persisted(proposed.sequence()));
+        assertThat(Cores.releasedAfter(leader, 1)).extracting(Entry::index).containsExactly(2L);
     }
 
     /** etcd #14370: a cluster of one has a quorum of one, which is its disk. */
@@ -75,10 +75,11 @@ final class ReplicationPaperTest {
         assertThat(leader.committed()).isEqualTo(1);
 
         Step proposed = leader.step(propose("a"));
-        assertThat(proposed.committed()).isEmpty();
+        assertThat(Cores.releasedAfter(leader, 1)).isEmpty();
         assertThat(leader.committed()).isEqualTo(1);
 
-        assertThat(persist(leader, proposed).committed()).hasSize(1);
+        persist(leader, proposed);
+        assertThat(Cores.releasedAfter(leader, 1)).hasSize(1);
     }
 
     /** Paper 5.3: "A log entry is committed once the leader … has replicated it on a majority", with all before it. */
@@ -90,9 +91,9 @@ final class ReplicationPaperTest {
         leader.step(receive(matches(1, 2, 1, 3)));
         assertThat(leader.committed()).isZero();
 
-        Step step = leader.step(receive(matches(1, 3, 1, 2)));
+        leader.step(receive(matches(1, 3, 1, 2)));
         assertThat(leader.committed()).isEqualTo(2);
-        assertThat(step.committed()).extracting(Entry::index).containsExactly(1L, 2L);
+        assertThat(Cores.releasedAfter(leader, 0)).extracting(Entry::index).containsExactly(1L, 2L);
     }
 
     /** Paper 5.3: the leader "includes that index in future AppendEntries RPCs so that the other servers find out". */
@@ -115,7 +116,7 @@ final class ReplicationPaperTest {
         persist(follower, follower.step(receive(append(1, 1, 2, 0, 0, 0, 1, 1))));
 
         Step notice = follower.step(receive(append(1, 1, 2, 2, 1, 2)));
-        assertThat(notice.committed()).hasSize(2);
+        assertThat(Cores.releasedAfter(follower, 0)).hasSize(2);
         assertThat(notice.messagesAfterWrite()).isEmpty();
 
         Step repeated = follower.step(receive(append(1, 1, 2, 2, 1, 2)));
@@ -205,9 +206,10 @@ final class ReplicationPaperTest {
         Step step = follower.step(receive(append(1, 1, 2, 0, 0, 1, 1)));
         assertThat(step.messages()).isEmpty();
         assertThat(step.messagesAfterWrite()).containsExactly(matches(1, 2, 1, 1));
-        assertThat(step.committed()).isEmpty();
+        assertThat(Cores.releasedAfter(follower, 0)).isEmpty();
 
-        assertThat(persist(follower, step).committed()).hasSize(1);
+        persist(follower, step);
+        assertThat(Cores.releasedAfter(follower, 0)).hasSize(1);
     }
 
     /** The write of a replaced entry must not count for the one that took its place (fault model 5.2, ABA). */
@@ -217,14 +219,14 @@ final class ReplicationPaperTest {
         Step old = follower.step(receive(append(1, 1, 2, 1, 1, 0, 1, 1)));
         Step fresh = follower.step(receive(append(2, 3, 2, 1, 1, 3, 2, 2)));
 
-        assertThat(fresh.committed()).extracting(Entry::index).containsExactly(1L);
+        assertThat(Cores.releasedAfter(follower, 0)).extracting(Entry::index).containsExactly(1L);
 
-        Step persistedOld = follower.step(new Input.Persisted(old.sequence()));
+        follower.step(new Input.Persisted(old.sequence()));
         assertThat(follower.durable()).isEqualTo(1);
-        assertThat(persistedOld.committed()).isEmpty();
+        assertThat(Cores.releasedAfter(follower, 1)).isEmpty();
 
-        Step persistedFresh = follower.step(new Input.Persisted(fresh.sequence()));
-        assertThat(persistedFresh.committed()).extracting(Entry::term).containsExactly(2L, 2L);
+        follower.step(new Input.Persisted(fresh.sequence()));
+        assertThat(Cores.releasedAfter(follower, 1)).extracting(Entry::term).containsExactly(2L, 2L);
     }
 
     /** Paper 5.4.2, figure 8: "Raft never commits log entries from previous terms by counting replicas." */
@@ -374,9 +376,12 @@ final class ReplicationPaperTest {
         Raft follower = Raft.recover(Cores.settings(2), new SplittableRandom(1), log, 2);
 
         assertThat(follower.committed()).isEqualTo(2);
-        Step step = follower.step(receive(append(1, 1, 2, 4, 1, 3)));
+        long releasedAtStart = follower.released();
+        follower.step(receive(append(1, 1, 2, 4, 1, 3)));
 
-        assertThat(step.committed()).extracting(Entry::index).containsExactly(3L);
+        assertThat(Cores.releasedAfter(follower, releasedAtStart))
+                .extracting(Entry::index)
+                .containsExactly(3L);
     }
 
     /** Members that are equally far are sent the very same list: it need be encoded only once. */

@@ -153,7 +153,7 @@ final class SnapshotTest {
 
         assertThat(step.events()).isEmpty();
         assertThat(step.signals()).isEmpty();
-        assertThat(step.committed()).extracting(Entry::index).containsExactly(1L, 2L);
+        assertThat(Cores.releasedAfter(follower, 0)).extracting(Entry::index).containsExactly(1L, 2L);
         assertThat(follower.lastIndex()).isEqualTo(3);
     }
 

@@ -20,6 +20,8 @@ final class TestMember {
     final List<Step.ReadReady> reads = new ArrayList<>();
     /** Whether writes wait until they are asked for. */
     boolean holdsWrites;
+    /** The entries that the last step released to be applied. */
+    List<Entry> released = List.of();
 
     private @Nullable Raft raft;
     private long applied;

@@ -63,14 +63,14 @@ final class TraceText {
 
     private TraceText() {}
 
-    static List<String> lines(Raft raft, RoleName roleBefore, long termBefore, Step step) {
+    static List<String> lines(Raft raft, RoleName roleBefore, long termBefore, Step step, List<Entry> released) {
         List<String> lines = new ArrayList<>();
         if (raft.role() != roleBefore || raft.term() != termBefore) {
             lines.add(raft.id() + " is " + raft.role() + " in term " + raft.term());
         }
         step.events().forEach(event -> lines.add(raft.id() + " writes " + EVENT.apply("", event)));
-        if (!step.committed().isEmpty()) {
-            lines.add(raft.id() + " applies " + entries(step.committed()));
+        if (!released.isEmpty()) {
+            lines.add(raft.id() + " applies " + entries(released));
         }
         step.reads().forEach(read -> lines.add(raft.id() + " may read " + read.context() + " at " + read.index()));
         step.signals().stream()

@@ -50,13 +50,12 @@ final class ElectionLog {
         this.clock = clock;
     }
 
-    /** @return whether a line was logged */
-    boolean log(Step.ElectionNotice notice) {
+    void log(Step.ElectionNotice notice) {
         long now = clock.monotonicMillis();
         loggedAtMillis.values().removeIf(at -> now - at >= PERIOD.toMillis());
         if (loggedAtMillis.size() >= LINES_MAX || loggedAtMillis.putIfAbsent(notice, now) != null) {
             suppressed++;
-            return false;
+            return;
         }
         var line = suppressed == 0 ? LOG.atInfo() : LOG.atInfo().addKeyValue("suppressed-lines", suppressed);
         suppressed = 0;
@@ -78,7 +77,6 @@ final class ElectionLog {
                     hex(lost.refused()),
                     hex(lost.unanswered()));
         }
-        return true;
     }
 
     private static String describe(VoteRefusal.LogBehind log) {

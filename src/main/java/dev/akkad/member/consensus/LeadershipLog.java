@@ -64,11 +64,10 @@ final class LeadershipLog {
     }
 
     /** @param to who is asked to lead instead, 0 = nobody in particular */
-    boolean yielded(long to) {
+    void yielded(long to) {
         LOG.warn(
                 "the disk has not written for an election time-out what a majority of the others holds; {}",
                 to == 0 ? "this member stops leading" : "handing over to " + Long.toHexString(to));
-        return true;
     }
 
     void storeStuck(long heir) {

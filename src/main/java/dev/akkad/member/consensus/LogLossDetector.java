@@ -30,8 +30,8 @@ final class LogLossDetector {
                         .formatted(heartbeat.commit(), raft.lastIndex()));
     }
 
-    boolean diverged(Step.Diverged at) {
-        return end("committed entry %d has term %d here and term %d at the leader: a member lost what it acknowledged"
+    void diverged(Step.Diverged at) {
+        end("committed entry %d has term %d here and term %d at the leader: a member lost what it acknowledged"
                 .formatted(at.index(), at.term(), at.leaderTerm()));
     }
 

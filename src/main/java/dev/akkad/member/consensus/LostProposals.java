@@ -30,9 +30,8 @@ final class LostProposals {
     }
 
     /** Raft did not take {@code payloads}: they wait for the next leader. */
-    boolean putBack(List<Bytes> payloads) {
+    void putBack(List<Bytes> payloads) {
         payloads.forEach(payload -> putBack(EntryCodec.requestId(payload)));
-        return true;
     }
 
     /** Call when Raft may have committed. @return whether proposals wait again */

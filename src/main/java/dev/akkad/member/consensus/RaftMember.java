@@ -1,5 +1,7 @@
 package dev.akkad.member.consensus;
 
+import static dev.akkad.base.Dispatch.run;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -92,16 +94,16 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     record FromJournal(JournalReply reply) implements RaftCommand.Internal {}
 
-    private static final Dispatch<RaftMember, Step.Signal, Boolean> SIGNALS =
-            Dispatch.<RaftMember, Step.Signal, Boolean>over(Step.Signal.class)
-                    .on(Step.ProposalsDropped.class, (raft, dropped) -> raft.lost.putBack(dropped.payloads()))
-                    .on(Step.ChangeDropped.class, RaftMember::onChangeDropped)
-                    .on(Step.SnapshotNeeded.class, RaftMember::onSnapshotNeeded)
-                    .on(Step.SnapshotAccepted.class, RaftMember::onSnapshotAccepted)
-                    .on(Step.ReadDropped.class, RaftMember::onReadDropped)
-                    .on(Step.LeadershipYielded.class, (raft, yielded) -> raft.leadership.yielded(yielded.to()))
-                    .on(Step.Diverged.class, (raft, diverged) -> raft.promises.diverged(diverged))
-                    .onEach(Step.ElectionNotice.class, (raft, notice) -> raft.elections.log(notice))
+    private static final Dispatch<RaftMember, Step.Signal, RaftMember> SIGNALS =
+            Dispatch.<RaftMember, Step.Signal, RaftMember>over(Step.Signal.class)
+                    .on(Step.ProposalsDropped.class, run((raft, dropped) -> raft.lost.putBack(dropped.payloads())))
+                    .on(Step.ChangeDropped.class, run(RaftMember::onChangeDropped))
+                    .on(Step.SnapshotNeeded.class, run(RaftMember::onSnapshotNeeded))
+                    .on(Step.SnapshotAccepted.class, run(RaftMember::onSnapshotAccepted))
+                    .on(Step.ReadDropped.class, run(RaftMember::onReadDropped))
+                    .on(Step.LeadershipYielded.class, run((raft, yielded) -> raft.leadership.yielded(yielded.to())))
+                    .on(Step.Diverged.class, run((raft, diverged) -> raft.promises.diverged(diverged)))
+                    .onEach(Step.ElectionNotice.class, run((raft, notice) -> raft.elections.log(notice)))
                     .build();
 
     /** The state that this actor shares with others, and that outlives it. */
@@ -547,28 +549,24 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         }
     }
 
-    private boolean onChangeDropped(Step.ChangeDropped dropped) {
+    private void onChangeDropped(Step.ChangeDropped dropped) {
         getContext()
                 .getLog()
                 .warn("membership change dropped: {}", dropped.change().type());
-        return true;
     }
 
-    private boolean onSnapshotNeeded(Step.SnapshotNeeded needed) {
+    private void onSnapshotNeeded(Step.SnapshotNeeded needed) {
         senders.start(needed.to());
-        return true;
     }
 
-    private boolean onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
+    private void onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
         adoption.begin(snapshot.index(), raft);
         feed.pause(); // the log begins behind what the machine needs next
         keyspace = Optional.empty(); // it goes away: reads wait for the next one
-        return true;
     }
 
-    private boolean onReadDropped(Step.ReadDropped dropped) {
+    private void onReadDropped(Step.ReadDropped dropped) {
         rounds.dropped(dropped.context());
-        return true;
     }
 
     private static Behavior<RaftCommand> crash(Crash crash) {

@@ -90,6 +90,7 @@ final class ElectionLogTest {
         assertThat(lines.all()).hasSize(ElectionLog.LINES_MAX);
 
         nowMillis += ElectionLog.PERIOD.toMillis();
-        assertThat(log.log(lost(false, 1001, new ElectionLoss.TimedOut()))).isTrue();
+        log.log(lost(false, 1001, new ElectionLoss.TimedOut()));
+        assertThat(lines.all()).hasSize(ElectionLog.LINES_MAX + 1);
     }
 }

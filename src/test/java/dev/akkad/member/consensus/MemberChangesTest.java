@@ -65,7 +65,8 @@ final class MemberChangesTest {
 
     private void carryOut(Raft core, Step first) {
         for (Step step = first; ; step = core.step(new Input.Persisted(step.sequence()))) {
-            step.committed().forEach(this::apply);
+            core.slice(machine.appliedIndex() + 1, core.released(), Long.MAX_VALUE)
+                    .forEach(this::apply);
             if (step.events().isEmpty()) {
                 return;
             }

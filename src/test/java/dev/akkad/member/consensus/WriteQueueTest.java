@@ -17,7 +17,7 @@ final class WriteQueueTest {
     private final WriteQueue writes = new WriteQueue(8 << 20);
 
     private static Step step(long sequence, List<RaftEvent> events, List<Message> afterWrite) {
-        return new Step(sequence, events, List.of(), afterWrite, List.of(), List.of(), List.of());
+        return new Step(sequence, events, List.of(), afterWrite, List.of(), List.of());
     }
 
     @Test
