@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Immutable bytes in unsigned lexicographic order, the order in which etcd compares keys.
  *
- * <p>{@link #wrap} and {@link #unsafeArray} share the array to spare a copy on the hot path; whoever shares it must not
- * change it afterwards.
+ * <p>{@link #wrap} and {@link #unsafeArray} share the array to spare a copy on the hot path; the caller must not modify
+ * it afterwards.
  */
 public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);

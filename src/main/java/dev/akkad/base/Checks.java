@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that stay on in production.
  *
  * <p>{@link #check} guards an invariant: when it fails, state may be wrong, so the member must stop rather than serve
- * it. {@link #require} guards an argument; its text names the value and what was expected.
+ * it. {@link #require} guards an argument; its message names the value and what was expected.
  */
 public final class Checks {
     private Checks() {}

@@ -3,19 +3,20 @@ package dev.akkad.base;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bugs on purpose, each in the one place where it could have been made: a judge that never found anybody guilty proves
- * nothing. None is ever in force unless a simulation puts it there, for its own thread.
+ * Deliberate bugs (mutants) that prove that the simulation's checks can fail. Each is switched on at the one place in
+ * the production code where the mistake could be made, which is why this enum is not test code. Only a simulation
+ * enables one, and only for its own thread.
  *
- * <p>Outside of simulations each question costs one look at a field that never changes.
+ * <p>Outside a simulation, {@link #isOn} costs one read of a field that never changes.
  */
 public enum Defect {
-    /** Votes and acknowledgements leave before they are on disk. */
+    /** Votes and acknowledgements are sent before they are on disk. */
     ACK_BEFORE_FSYNC,
-    /** A vote is given without being written down. */
+    /** A vote is granted without being persisted. */
     VOTE_NOT_DURABLE,
     /** A second candidate of a term gets a vote too. */
     VOTE_TWICE,
-    /** A candidate gets a vote whatever its log lacks. */
+    /** A candidate gets a vote even if its log is behind. */
     VOTE_FOR_SHORTER_LOG,
     /** A leader counts itself for what is not on its own disk. */
     LEADER_COUNTS_UNWRITTEN,
@@ -23,47 +24,47 @@ public enum Defect {
     APPLIES_UNWRITTEN,
     /** One member less than a majority is enough. */
     COMMIT_BY_MINORITY,
-    /** Messages of older terms are obeyed. */
+    /** Messages of older terms are accepted. */
     STALE_TERM_OBEYED,
-    /** Entries are appended whatever stands before them. */
+    /** Entries are appended without checking the previous index and term. */
     APPEND_UNCHECKED,
-    /** An append that was overtaken cuts off what came after it. */
+    /** A delayed append truncates the entries that arrived after it. */
     OLD_APPEND_CUTS,
-    /** Heartbeats tell of commits that the follower may not have. */
+    /** Heartbeats carry a commit index beyond the follower's match index. */
     HEARTBEAT_COMMITS_TOO_FAR,
-    /** A write that was under way counts for the entries that replaced its own. */
+    /** A pending write counts for the entries that replaced its own. */
     OLD_WRITE_COUNTS,
-    /** A leader answers reads without asking anybody. */
+    /** A leader answers reads without confirming its leadership. */
     READ_UNCONFIRMED,
     /** A new leader answers reads before anything of its own term is committed. */
     READ_BEFORE_OWN_COMMIT,
-    /** A read takes the answers to a round that began before it came. */
+    /** A read joins a heartbeat round that started before it arrived. */
     READ_JOINS_ROUND,
-    /** Rounds of reads are numbered as in a former life. */
+    /** Read rounds reuse the numbers of a previous incarnation. */
     READ_NUMBERS_REUSED,
-    /** Every read is answered from what is here. */
+    /** Every read is answered from local state. */
     READ_LOCAL,
     /** The last entry is applied once more after a restart. */
     APPLIED_TWICE,
     /** One entry is left out after a restart. */
     ENTRY_FORGOTTEN,
-    /** A compare with a key that is not there holds. */
+    /** A compare against a missing key succeeds. */
     COMPARE_MISSING_HOLDS,
-    /** A watch that goes on somewhere begins one revision late. */
+    /** A resumed watch starts one revision late. */
     WATCH_RESUMES_LATE,
-    /** A watch that goes on somewhere begins one revision early. */
+    /** A resumed watch starts one revision early. */
     WATCH_RESUMES_EARLY,
-    /** A watch loses the next revision when the machine is opened anew. */
+    /** A watch loses the next revision when the state machine is reopened. */
     WATCH_SKIPS_AT_RESTART,
     /** Progress is announced while events are still to come. */
     PROGRESS_TOO_EARLY,
-    /** A lease whose end is on its way may be renewed once more after its manager died. */
+    /** A lease that is being revoked can be renewed again after its manager restarts. */
     LEASE_REVIVED,
-    /** A deposed leader goes on ending leases. */
+    /** A deposed leader keeps expiring leases. */
     LEASE_ENDED_BY_DEPOSED,
-    /** A new leader does not give leases their whole time anew. */
+    /** A new leader does not reset leases to their full TTL. */
     LEASE_NOT_REARMED,
-    /** A renewal is acknowledged while a checkpoint says that less is left. */
+    /** A renewal is acknowledged while a checkpoint still records a shorter remaining TTL. */
     CHECKPOINT_NOT_CLEARED,
     /** A follower answers keep-alives itself. */
     LEASE_RENEWED_BY_FOLLOWER,
@@ -71,29 +72,29 @@ public enum Defect {
     LEASE_LEAVES_KEY,
     /** A snapshot has no leases in it. */
     SNAPSHOT_WITHOUT_LEASES,
-    /** What is read from the journal is not checked. */
+    /** Journal checksums are not verified. */
     CHECKSUM_IGNORED,
-    /** A member makes itself known before anything of it is on its disk. */
+    /** A member publishes its attributes before it has written anything to disk. */
     PUBLISHED_UNWRITTEN,
     /** A leader begins a change of the membership while another one is under way. */
     CHANGES_OVERLAP,
-    /** What a learner has counts like what a voter has. */
+    /** A learner's replica counts toward the quorum. */
     LEARNER_COUNTS,
     /** The log's decoder reads fewer levels of transactions than were accepted. */
     ENTRY_TOO_DEEP,
-    /** The answer to a write is read whole, whoever waits for it and whatever it takes. */
+    /** A write's response is built in full, regardless of its size and of whether a client is waiting. */
     ANSWER_UNBOUNDED,
-    /** All that gathers during one write of the journal becomes one record. */
+    /** All events that accumulate during one journal write become a single record. */
     JOURNAL_WRITE_UNBOUNDED,
-    /** The log grows while the store stands still. */
+    /** The log grows while the store is stalled. */
     LOG_UNBOUNDED,
     /** Requests that timed out stay in their queues until there is a leader. */
     EXPIRED_STAY_QUEUED,
-    /** A member goes on after one of its actors met an Error. */
+    /** A member keeps running after one of its actors throws an Error. */
     ERROR_UNNOTICED,
-    /** The store's writer forgets at a restart that batches wait. */
+    /** The store's writer forgets its queued batches when it restarts. */
     WRITER_FORGETS,
-    /** A leader does not hear that the sender of a snapshot has died. */
+    /** A leader does not notice that a snapshot sender has died. */
     SENDER_UNWATCHED,
     /** Reads in a ReadIndex round are lost with RaftMember. */
     READS_DIE_WITH_RAFT,
@@ -101,54 +102,54 @@ public enum Defect {
     READS_DIE_WITH_KEYSPACE,
     /** A physical compaction is not answered once KeyspaceActor has died. */
     COMPACTION_FORGOTTEN,
-    /** A leader whose journal hangs goes on leading. */
+    /** A leader whose journal hangs stays leader. */
     HANGING_DISK_LEADS,
-    /** A leader whose store takes no writes goes on leading. */
+    /** A leader whose store accepts no writes stays leader. */
     STUCK_STORE_LEADS,
-    /** A founder with an empty disk takes part when the others are slow to say whether they know it. */
+    /** A founding member with an empty disk participates before a majority has answered the founding check. */
     FOUNDS_UNANSWERED,
-    /** Writes that were lost with a change of the leader are left to their time-out. */
+    /** Writes lost in a leader change are left to time out. */
     PROPOSALS_STAY_LOST,
-    /** The renewal of a lease waits until the leader has applied everything, while its end does not. */
+    /** Lease renewal waits until the leader has applied everything, while lease expiry does not. */
     RENEWAL_AWAITS_APPLY,
-    /** Until the store is open, anybody may list leases. */
+    /** Until the store is open, unauthenticated clients may list leases. */
     UNGUARDED_AT_START,
-    /** A member that was forced to be alone removes the others whenever RaftMember starts again. */
+    /** With force-new-cluster, every restart of RaftMember removes the other members again. */
     FORCED_ALONE_AGAIN,
-    /** A removed member ends before those who stay know of it. */
+    /** A removed member shuts down before its removal is confirmed. */
     REMOVED_LEAVES_EARLY,
     /** The log is compacted past a change of voters that is not confirmed. */
     UNCONFIRMED_CHANGE_COMPACTED,
-    /** A leader hands over to the longest log, whether its member answers or not. */
+    /** A leader transfers leadership to the longest log even if that member is unresponsive. */
     HEIR_UNHEARD,
     /** A new RaftMember does not ask to be woken for reads. */
     READS_WAKE_NOBODY,
     /** An actor is restarted however often it fails. */
     RESTARTS_UNLIMITED,
-    /** A watcher that a compaction has overtaken goes on without former values. */
+    /** A watcher overtaken by a compaction continues without previous values. */
     WATCH_LOSES_FORMER_VALUES,
     /** A progress request waits for watches that were created after it. */
     PROGRESS_AWAITS_NEW_WATCH,
-    /** A renewal is answered with the revision at its end. */
+    /** A renewal's response carries the revision at its completion instead of at its arrival. */
     RENEWAL_REVISION_LATE,
-    /** Members compare their keys, and not leases, users, alarms or members. */
+    /** The corruption check compares only keys, not leases, users, alarms or members. */
     KEYS_COMPARED_ALONE,
     /** A member that lags gives no hash until it has caught up. */
     HASH_AWAITS_APPLY,
     /** Entries that the receiver of a snapshot needs next are dropped when memory runs short. */
     OVERFLOW_DROPPED;
 
-    /** Never true but in a process that simulates. */
+    /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;
 
     private static final ThreadLocal<@Nullable Defect> ON = new ThreadLocal<>();
 
-    /** Whether what runs on this thread has this bug. */
+    /** Whether this bug is enabled on the current thread. */
     public boolean isOn() {
         return anyIsOn && ON.get() == this;
     }
 
-    /** Whether it makes clients wait in vain, rather than tell them anything wrong. */
+    /** Whether it breaks liveness (clients wait in vain) rather than safety (clients get wrong results). */
     public boolean stalls() {
         return switch (this) {
             case ENTRY_TOO_DEEP,
@@ -170,7 +171,7 @@ public enum Defect {
         };
     }
 
-    /** From now on what runs on this thread has this bug, and no other; null = it has none. For simulations only. */
+    /** Enables this bug, and no other, on the current thread; null disables it. For simulations only. */
     public static void onThisThread(@Nullable Defect defect) {
         if (defect == null) {
             ON.remove();
@@ -180,12 +181,12 @@ public enum Defect {
         }
     }
 
-    /** As it is written on a command line. */
+    /** The name used on the command line. */
     public String key() {
         return Keys.of(this);
     }
 
-    /** The defect that is written so. */
+    /** The defect with this command-line name. */
     public static Defect named(String key) {
         return Keys.named(Defect.class, key, "a mutant");
     }

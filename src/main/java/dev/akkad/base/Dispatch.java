@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * A table from the kinds of a sealed type to what is done with each, complete by construction.
+ * An exhaustive table from the subtypes of a sealed type to their handlers.
  *
- * <p>Java 17 has no exhaustive switch over types. {@link Builder#build} compares the table with the permitted kinds, so
- * a kind without a handler fails when the class that holds the table is loaded, not when the first such value arrives.
+ * <p>Java 17 has no exhaustive switch over types. {@link Builder#build} compares the table with the permitted subtypes,
+ * so a missing handler fails when the class that holds the table is loaded, not when the first such value arrives.
  *
  * <pre>{@code
  * private static final Dispatch<HardState, RaftEvent, HardState> AFTER =
@@ -20,12 +20,12 @@ import java.util.function.BiConsumer;
  *         .build();
  * }</pre>
  *
- * @param <S> who handles
+ * @param <S> the object that handlers are called on
  * @param <T> the sealed type
- * @param <R> what a handler gives back
+ * @param <R> the handlers' result type
  */
 public final class Dispatch<S, T, R> {
-    /** What is done with one kind. */
+    /** Handles one subtype. */
     @FunctionalInterface
     public interface Handler<S, T, R> {
         R handle(S subject, T value);
@@ -69,11 +69,11 @@ public final class Dispatch<S, T, R> {
 
         public <K extends T> Builder<S, T, R> on(Class<K> kind, Handler<S, K, R> handler) {
             Handler<S, T, R> cast = (subject, value) -> handler.handle(subject, kind.cast(value));
-            Checks.require(handlers.put(kind, cast) == null, "%s (expected: one handler a kind)", kind);
+            Checks.require(handlers.put(kind, cast) == null, "%s (expected: one handler per subtype)", kind);
             return this;
         }
 
-        /** One handler for every kind of a sealed group. */
+        /** Registers one handler forevery subtype of a sealed group. */
         public <K extends T> Builder<S, T, R> onEach(Class<K> group, Handler<S, K, R> handler) {
             Checks.require(group.isSealed(), "%s (expected: a sealed type)", group);
             for (Class<?> kind : group.getPermittedSubclasses()) {

@@ -1,6 +1,6 @@
 package dev.akkad.base;
 
-/** The release of etcd whose behaviour akkad has; {@code bin/akkad} says the same. */
+/** The etcd release whose behaviour akkad implements; {@code bin/akkad} reports the same version. */
 public final class EtcdVersion {
     public static final String MINOR = "3.7";
     public static final String RELEASE = MINOR + ".4";

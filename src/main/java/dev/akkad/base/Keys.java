@@ -2,7 +2,7 @@ package dev.akkad.base;
 
 import java.util.Locale;
 
-/** Constants as they are written on a command line: {@code VOTE_TWICE} is {@code vote-twice}. */
+/** Command-line names of enum constants: {@code VOTE_TWICE} is {@code vote-twice}. */
 public final class Keys {
     private Keys() {}
 
@@ -11,9 +11,9 @@ public final class Keys {
     }
 
     /**
-     * The constant that is written so.
+     * The constant with this command-line name.
      *
-     * @param what such as {@code a fault}, for the text of the refusal
+     * @param what such as {@code a fault}, for the error message
      */
     public static <E extends Enum<E>> E named(Class<E> kind, String key, String what) {
         for (E constant : kind.getEnumConstants()) {

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A field that came to a message of members after its first release: who runs an older one passes it over, and sends
- * none. It is read as 0, false or empty then. Such fields stand last in their record.
+ * Marks a field that was added to a peer message after its first release. Older members ignore it and do not send it;
+ * it then reads as 0, false or empty. Such fields come last in their record.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)

@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Those of whom nothing is known yet, the longest waiting first. When there are too many the longest waiting goes, but
- * not before it has had the time that an honest one takes, unless there are as many as there can be. For one thread
- * at a time.
+ * Unidentified connections, oldest first. When there are too many, the oldest is evicted, but not before it has had the
+ * time that a legitimate client needs, unless the hard limit is reached. Not thread-safe.
  *
  * @param <T> compared by {@code equals}
  */
@@ -19,9 +18,9 @@ public final class PendingConnections<T> {
     private final Map<T, Long> sinceNanos = new LinkedHashMap<>();
 
     /**
-     * @param few so many are not too many
-     * @param max so many never are
-     * @param graceNanos within which nobody goes in favour of others, unless there are {@code max}
+     * @param few up to this many, nothing is evicted
+     * @param max the hard limit
+     * @param graceNanos a connection younger than this is evicted only at the hard limit
      */
     public record Limits(int few, int max, long graceNanos) {}
 
@@ -30,17 +29,17 @@ public final class PendingConnections<T> {
     }
 
     /**
-     * One more begins to wait.
+     * Adds a connection.
      *
-     * @return who has to go for it, and does not wait any more
+     * @return the connection that was evicted to make room
      */
-    public Optional<T> add(T newcomer, long nowNanos) {
-        Optional<T> tooMany = sinceNanos.size() < limits.few() ? Optional.empty() : oneTooMany(nowNanos);
-        sinceNanos.put(newcomer, nowNanos);
-        return tooMany;
+    public Optional<T> add(T connection, long nowNanos) {
+        Optional<T> evicted = sinceNanos.size() < limits.few() ? Optional.empty() : evictOldest(nowNanos);
+        sinceNanos.put(connection, nowNanos);
+        return evicted;
     }
 
-    private Optional<T> oneTooMany(long nowNanos) {
+    private Optional<T> evictOldest(long nowNanos) {
         Iterator<Map.Entry<T, Long>> longestFirst = sinceNanos.entrySet().iterator();
         Map.Entry<T, Long> longest = longestFirst.next();
         boolean hadTime = nowNanos - longest.getValue() >= limits.graceNanos();
@@ -51,18 +50,18 @@ public final class PendingConnections<T> {
         return Optional.of(longest.getKey());
     }
 
-    /** It is known now, or gone. */
+    /** Removes a connection that was identified or closed. */
     public void remove(T known) {
         sinceNanos.remove(known);
     }
 
-    /** Takes out all who have waited for so long. */
+    /** Removes and returns the connections that have waited at least {@code patienceNanos}. */
     public List<T> removeLate(long patienceNanos, long nowNanos) {
         List<T> late = new ArrayList<>();
         for (Iterator<Map.Entry<T, Long>> all = sinceNanos.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<T, Long> next = all.next();
             if (nowNanos - next.getValue() < patienceNanos) {
-                break; // and so have all behind it
+                break; // the rest are younger
             }
             late.add(next.getKey());
             all.remove();

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads protobuf's wire form field by field; the counterpart of {@link ProtoWriter}.
+ * Reads the protobuf wire format field by field; the counterpart of {@link ProtoWriter}.
  *
  * <pre>{@code
  * while (reader.next()) {

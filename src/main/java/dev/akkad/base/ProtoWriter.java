@@ -4,7 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes protobuf's wire form for the few records that pure code must store exactly as etcd stores them.
+ * Writes the protobuf wire format for the few records that must be stored exactly as etcd stores them. It exists
+ * because the pure packages do not depend on the protobuf library.
  *
  * <p>Zero and empty fields are omitted and varints are minimal, as Go's encoder does; fields come out in the order of
  * the calls, which therefore must be the order of their numbers.
@@ -36,13 +37,13 @@ public final class ProtoWriter {
         return this;
     }
 
-    /** One element of a repeated string: written even when empty, since it counts. */
+    /** One element of a repeated string: written even when empty, because it still counts as an element. */
     public ProtoWriter stringElement(int field, String value) {
         element(field, value.getBytes(StandardCharsets.UTF_8));
         return this;
     }
 
-    /** A message inside this one: written even when empty, since it is there. */
+    /** A message inside this one: written even when empty, because its presence is significant. */
     public ProtoWriter message(int field, Bytes value) {
         element(field, value.unsafeArray());
         return this;

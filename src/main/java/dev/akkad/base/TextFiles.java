@@ -10,7 +10,7 @@ public final class TextFiles {
 
     private TextFiles() {}
 
-    /** By the first two bytes. */
+    /** Detects the charset from the first two bytes. */
     public static Charset charset(byte[] start) {
         boolean isWide = start.length >= 2 && (start[0] == -1 && start[1] == -2 || start[0] == -2 && start[1] == -1);
         return isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;

@@ -1,7 +1,10 @@
 /**
- * What every floor shares: bytes as a value, checks that stay on, and dispatch over sealed types.
+ * Small utilities that every package may use. It depends on no other package, and uses no clock, file or socket.
  *
- * <p>Starting points: {@link dev.akkad.base.Bytes} for keys and values, {@link dev.akkad.base.Checks} for invariants.
+ * <p>Start with {@link dev.akkad.base.Bytes} (keys and values), {@link dev.akkad.base.Checks} (invariants that stay on
+ * in production) and {@link dev.akkad.base.Dispatch} (exhaustive dispatch over sealed types).
+ * {@link dev.akkad.base.Defect} lists the deliberate bugs that the simulation can switch on; production code behaves as
+ * if every {@code isOn()} were false.
  */
 @NullMarked
 package dev.akkad.base;

@@ -2,7 +2,7 @@ package dev.akkad.check;
 
 import java.util.List;
 
-/** What a client asked, cut down to what the checks must understand. Keys and values are ASCII text. */
+/** A client's request, reduced to what the checks need. Keys and values are ASCII text. */
 public sealed interface Action {
     /**
      * Reads keys in [from, to).
@@ -16,7 +16,7 @@ public sealed interface Action {
         }
     }
 
-    /** Makes all changes at one revision if every guard holds, none otherwise. No key stands in two changes. */
+    /** Makes all changes at one revision if every guard holds, none otherwise. A key appears in at most one change. */
     record Write(List<Guard> guards, List<Change> changes) implements Action {
         public static Write put(String key, String value) {
             return new Write(List.of(), List.of(new Put(key, value)));
@@ -36,7 +36,7 @@ public sealed interface Action {
         }
     }
 
-    /** @param modRevision what the key's must be, 0 = absent */
+    /** @param modRevision the key's required mod revision, 0 = absent */
     record Guard(String key, long modRevision) {}
 
     /** One change of one key. */

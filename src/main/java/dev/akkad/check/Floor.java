@@ -3,7 +3,7 @@ package dev.akkad.check;
 import java.util.Comparator;
 import java.util.List;
 
-/** The highest revision that anyone had been told of before a moment. */
+/** The highest revision that any client had received before a given time. */
 final class Floor {
     private final long[] returnedAt;
     private final long[] revisionMax;
@@ -22,7 +22,7 @@ final class Floor {
         }
     }
 
-    /** Intervals are closed: what returned at the very moment does not count. */
+    /** Intervals are closed, so a response at exactly {@code moment} does not count. */
     long before(long moment) {
         int low = 0;
         int high = returnedAt.length;

@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 
 /**
- * What clients did and saw, written down by many threads at once.
+ * A thread-safe record of client operations.
  *
- * <p>A call is on record from the moment it is made, so that one whose thread dies still counts as unanswered.
+ * <p>A call is recorded when it starts, so one whose thread dies still counts as unanswered.
  */
 public final class History {
     private final LongSupplier clock;
@@ -24,7 +24,7 @@ public final class History {
         this.clock = clock;
     }
 
-    /** Writes down a call; exactly one of its methods must follow. */
+    /** Records a call; finish it with exactly one method of the result. */
     public Call call(int client, String member, Action action) {
         Call call = new Call(client, member, action, clock.getAsLong());
         open.add(call);
@@ -57,7 +57,7 @@ public final class History {
             finish(new Op(client, member, action, result, calledAt, clock.getAsLong()));
         }
 
-        /** No answer, or one that leaves open whether it took effect. A read just disappears. */
+        /** No response, or one that leaves the outcome unknown. A read is dropped from the history. */
         public void unknown() {
             if (action instanceof Action.Read) {
                 open.remove(this);
@@ -66,7 +66,7 @@ public final class History {
             }
         }
 
-        /** Refused for certain: it cannot have taken effect. */
+        /** Definitely refused: it cannot have taken effect. */
         public void refused() {
             open.remove(this);
         }

@@ -10,8 +10,8 @@ public final class KvModel implements Model<KvModel.State> {
     /**
      * The whole store at a revision.
      *
-     * @param hash of all that lives, kept up to date with each change: a search asks for it too often to walk the keys,
-     *     and the revision alone is the same for all that may have happened in the place of one another
+     * @param hash of all live keys, updated incrementally. The search needs it too often to iterate the keys, and the
+     *     revision alone does not distinguish alternative orderings
      */
     public record State(long revision, NavigableMap<String, Result.Version> live, int hash) {
         public State(long revision, NavigableMap<String, Result.Version> live) {
@@ -91,7 +91,7 @@ public final class KvModel implements Model<KvModel.State> {
         Replay next = state.copy();
         next.apply(write.changes());
         int hash = state.hash();
-        // No key stands in two changes.
+        // A key appears in at most one change.
         for (Action.Change change : write.changes()) {
             hash += hashOf(next.version(change.key())) - hashOf(state.live().get(change.key()));
         }

@@ -12,15 +12,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for one order of all operations that a single copy could have produced and that respects real time.
+ * Searches for a sequential order of all operations that the model allows and that respects real time.
  *
- * <p>The search of Wing and Gong with Lowe's memory of what was tried: calls and returns stand in one list by time; an
- * operation may come next if its call stands before the first return. Operations without an answer carry the search on
- * as
- * a set of possible states. Exponential in the number of clients at worst, hence the budget.
+ * <p>This is Wing and Gong's algorithm with Lowe's memoization: calls and returns form one list ordered by time, and an
+ * operation may come next if its call precedes the first return. Unanswered operations turn the current state into a
+ * set of possible states. The worst case is exponential in the number of clients, hence the budget.
  */
 public final class LinearizabilityCheck<S> {
-    /** What the search found out. */
     public enum Verdict {
         LINEARIZABLE,
         ILLEGAL,
@@ -46,10 +44,10 @@ public final class LinearizabilityCheck<S> {
         }
     }
 
-    /** One operation put next, with what is needed to take it back. */
+    /** The choice of the next operation, with what is needed to backtrack. */
     private record Decision<S>(Node call, Set<S> statesBefore, boolean noChoice) {}
 
-    /** What was put in order already, and where that led; compared in full, not by hash. */
+    /** The operations already ordered and the resulting states; compared in full, not by hash. */
     private record Seen<S>(BitSet done, Set<S> states) {}
 
     private final Model<S> model;
@@ -67,7 +65,7 @@ public final class LinearizabilityCheck<S> {
         link();
     }
 
-    /** @param budget steps of the search, each from each state that is possible, before it gives up */
+    /** @param budget the number of model steps (one per operation and possible state) before the search gives up */
     public static <S> Verdict check(Model<S> model, List<Op> ops, long budget) {
         List<Op> linearizable = ops.stream().filter(op -> !op.isSerializable()).toList();
         return new LinearizabilityCheck<>(model, linearizable).search(budget);
@@ -134,10 +132,10 @@ public final class LinearizabilityCheck<S> {
     }
 
     /**
-     * Takes decisions back, the latest first, until one is found that could have been another. An operation that passed
-     * without changing anything is never one: putting it later gains nothing.
+     * Backtracks to the latest decision that has an alternative. An operation that changed nothing has none, because
+     * ordering it later gains nothing.
      *
-     * @return where to go on, the head = nowhere
+     * @return the node to continue from; the head if the search is exhausted
      */
     private @Nullable Node takeBack() {
         while (!decisions.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.akkad.check;
 import java.util.Set;
 
 /**
- * How a single copy that does one thing at a time would behave.
+ * The sequential specification that a history is checked against.
  *
  * @param <S> its state, compared by value
  */
@@ -14,9 +14,8 @@ public interface Model<S> {
     Set<S> step(S state, Op op);
 
     /**
-     * Whether, given its result, the operation can change no state wherever it stands. Never true without a result:
-     * what
-     * fails here might succeed later.
+     * Whether the operation, given its result, changes no state at any position. Never true without a result, because
+     * an operation that fails here might succeed later.
      */
     boolean filterOnly(Op op);
 }

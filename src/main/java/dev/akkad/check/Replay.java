@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The store as a reader of the contract would build it: keys at one revision, growing by whole revisions. */
+/** A reference model of the store: the keys at one revision, advanced one whole revision at a time. */
 final class Replay {
     private final NavigableMap<String, Result.Version> live;
     private long revision;
@@ -46,7 +46,7 @@ final class Replay {
         return version == null ? 0 : version.modRevision();
     }
 
-    /** The changes that would change something: all but deletes of nothing. */
+    /** The changes that would change something: all but deletes of absent keys. */
     List<Action.Change> effective(List<Action.Change> changes) {
         List<Action.Change> effective = new ArrayList<>();
         for (Action.Change change : changes) {

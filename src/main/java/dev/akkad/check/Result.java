@@ -2,7 +2,7 @@ package dev.akkad.check;
 
 import java.util.List;
 
-/** What a client was told. */
+/** The response that a client received. */
 public sealed interface Result {
     /** The store revision of the answer's header. */
     long revision();

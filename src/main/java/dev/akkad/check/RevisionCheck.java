@@ -10,22 +10,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a history against the order that revisions claim, in linear time.
+ * Checks a history against the order given by its revisions, in linear time.
  *
- * <p>Given everything that was committed since revision 1: revisions are dense; each is explained by one request, and
- * no
- * request explains two; every acknowledged write stands at its revision; every answer equals the state at its revision;
- * and no revision runs against real time. Serializable reads may be old, but never go back on one member for one
- * client.
+ * <p>Given all commits since revision 1, it verifies that revisions have no gaps; each revision comes from exactly one
+ * request and no request causes two; every acknowledged write is at its reported revision; every response matches the
+ * state at its revision; and revisions respect real time. Serializable reads may be stale, but never go backwards for
+ * one client on one member.
  */
 public final class RevisionCheck {
-    private record Asker(int client, String member) {}
+    private record Session(int client, String member) {}
 
     private final List<Op> ops;
     private final List<Commit> log;
     private final List<String> violations = new ArrayList<>();
 
-    /** What each revision was explained by. */
+    /** The operation that caused each revision. */
     private final Map<Long, Op> explained = new HashMap<>();
 
     /** Writes without an answer whose changes carry no value to recognise them by. */
@@ -41,7 +40,7 @@ public final class RevisionCheck {
 
     /**
      * @param log everything committed, from revision 2 on
-     * @return what is wrong, in words; empty if nothing is
+     * @return a description of each violation
      */
     public static List<String> violations(List<Op> ops, List<Commit> log) {
         RevisionCheck check = new RevisionCheck(ops, log);
@@ -57,7 +56,8 @@ public final class RevisionCheck {
         long expected = 2;
         for (Commit commit : log) {
             if (commit.revision() != expected) {
-                violations.add("the log goes on with revision %d instead of %d".formatted(commit.revision(), expected));
+                violations.add(
+                        "the log continues with revision %d instead of %d".formatted(commit.revision(), expected));
             }
             expected = commit.revision() + 1;
         }
@@ -161,7 +161,7 @@ public final class RevisionCheck {
         }
     }
 
-    /** Going up the revisions, whoever might explain this one might explain each later one: any choice will do. */
+    /** Revisions are visited in order, and a candidate for this one also fits each later one, so any choice works. */
     private @Nullable Op takeAnonymous(Commit commit, Replay before) {
         for (Iterator<Op> left = anonymous.iterator(); left.hasNext(); ) {
             Op op = left.next();
@@ -189,13 +189,14 @@ public final class RevisionCheck {
                 boolean holds = state.holds(write.guards());
                 if (holds != wrote.succeeded()
                         || holds && !state.effective(write.changes()).isEmpty()) {
-                    violations.add("%s changed nothing, but not so at revision %d".formatted(op, state.revision()));
+                    violations.add("%s changed nothing, which contradicts the state at revision %d"
+                            .formatted(op, state.revision()));
                 }
             }
         }
     }
 
-    /** Nothing may stand before what was already answered when it was called. */
+    /** An operation must not be ordered before one that had returned when it was called. */
     private void realTime() {
         for (Op op : ops) {
             long before = floor.before(op.calledAt());
@@ -215,12 +216,12 @@ public final class RevisionCheck {
     }
 
     private void serializableReadsStayForward() {
-        Map<Asker, Long> seen = new HashMap<>();
+        Map<Session, Long> seen = new HashMap<>();
         for (Op op : ops) {
             if (op.result() != null) {
-                Asker asker = new Asker(op.client(), op.member());
+                Session session = new Session(op.client(), op.member());
                 long revision = op.result().revision();
-                Long before = seen.put(asker, revision);
+                Long before = seen.put(session, revision);
                 if (before != null && revision < before && op.isSerializable()) {
                     violations.add("went back from revision %d: %s".formatted(before, op));
                 }

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a watch was told with what was committed: in order, once, without gaps, whole revisions at a time,
- * nothing from before its start, and no progress announced that had not been delivered.
+ * Compares a watch's events with the commits. Events must arrive in order, exactly once, in whole revisions and not
+ * from before the start revision; a progress notification must not run ahead of them.
  */
 public final class WatchCheck {
     private final WatchRecord watch;
@@ -30,8 +30,8 @@ public final class WatchCheck {
 
     /**
      * @param log everything committed, from revision 2 on
-     * @param completeTo the watch must have been told everything up to this revision, 0 = up to where it came
-     * @return what is wrong, in words; empty if nothing is
+     * @param completeTo the watch must have received everything up to this revision, 0 = no requirement
+     * @return a description of each violation
      */
     public static List<String> violations(WatchRecord watch, List<Commit> log, long completeTo) {
         WatchCheck check = new WatchCheck(watch, log);
@@ -43,7 +43,7 @@ public final class WatchCheck {
         return check.violations.stream().map(text -> watch.name() + ": " + text).toList();
     }
 
-    /** The commits that a complete watch of all keys from the first revision on was told. */
+    /** Reconstructs the commits from a complete watch on all keys that started at the first revision. */
     public static List<Commit> commits(WatchRecord watch) {
         Map<Long, List<Action.Change>> changes = new LinkedHashMap<>();
         for (WatchRecord.Delivery delivery : watch.deliveries()) {
@@ -110,11 +110,11 @@ public final class WatchCheck {
     private void event(WatchRecord.Seen seen) {
         Integer place = placeOf.get(seen);
         if (seen.modRevision() < watch.startRevision()) {
-            violations.add("began at revision %d but told of %s".formatted(watch.startRevision(), seen));
+            violations.add("began at revision %d but received %s".formatted(watch.startRevision(), seen));
         } else if (place == null) {
             violations.add("never happened: " + seen);
         } else if (place < next) {
-            violations.add("told again, or late: " + seen);
+            violations.add("delivered again, or late: " + seen);
         } else {
             if (place > next) {
                 violations.add("skipped: " + expected.subList(next, place));
@@ -129,7 +129,8 @@ public final class WatchCheck {
             missing++;
         }
         if (missing > next) {
-            violations.add("not told %s (revision %d): %s".formatted(when, revision, expected.subList(next, missing)));
+            violations.add(
+                    "not delivered %s (revision %d): %s".formatted(when, revision, expected.subList(next, missing)));
         }
     }
 

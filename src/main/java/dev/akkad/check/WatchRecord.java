@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one watch was told, on keys in [from, to), from its creation to its end.
+ * The responses that one watch received, on keys in [from, to), from its creation to its end.
  *
  * @param startRevision the first revision wanted; for "from now on" the revision after the one it was created at
- * @param previous each event carries the version before
+ * @param previous each event carries the previous version
  */
 public record WatchRecord(
         String name, String from, String to, long startRevision, boolean previous, List<Delivery> deliveries) {
@@ -24,8 +24,9 @@ public record WatchRecord(
      * One event.
      *
      * @param value null = a delete
-     * @param createRevision 0 for a delete, @param version 0 for a delete
-     * @param before value of the version before, null if there was none or it was not asked for
+     * @param createRevision 0 for a delete,
+     * @param version 0 for a delete
+     * @param before value of the previous version, null if there was none or it was not asked for
      */
     public record Seen(
             String key,

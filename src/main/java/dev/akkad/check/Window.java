@@ -9,9 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a long history between two revisions, short enough for {@link LinearizabilityCheck}. The log is trusted
- * for
- * the cut, and for nothing else.
+ * The part of a long history between two revisions, short enough for {@link LinearizabilityCheck}. The commit log is
+ * trusted only to select the operations and the initial state.
  *
  * @param model begins with the state at the first revision
  */
@@ -44,7 +43,7 @@ public record Window(KvModel model, List<Op> ops) {
         return new Window(new KvModel(new KvModel.State(state.revision(), state.live())), inside);
     }
 
-    /** Without an answer and without a value to look for: it may stand anywhere. */
+    /** An unanswered delete has no value to identify it by, so it could be at any revision. */
     private static boolean isAnonymous(Op op) {
         return op.result() == null && op.action() instanceof Action.Write write && write.onlyDeletes();
     }
@@ -55,7 +54,7 @@ public record Window(KvModel model, List<Op> ops) {
         return write.changes().size() > 1 || deleted.contains(write.changes());
     }
 
-    /** Where the operation stands, {@link Long#MAX_VALUE} = nowhere, as far as the log shows. */
+    /** The operation's revision; {@link Long#MAX_VALUE} if the log does not show it. */
     private static long revision(Op op, Map<String, Long> revisionOfValue) {
         @Nullable Result result = op.result();
         if (result != null) {

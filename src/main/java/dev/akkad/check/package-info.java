@@ -1,12 +1,16 @@
 /**
- * Judges a cluster by what its clients saw.
+ * Checks a cluster's consistency from what its clients observed, without any knowledge of akkad's internals.
  *
- * <p>Clients write down every operation with the moment of its call and of its return ({@link History}); watchers write
- * down every response ({@link WatchRecord}). Three checks read that afterwards, none of which knows how akkad works:
- * {@link RevisionCheck} replays the order that revisions claim and is linear in the length of the history, {@link
- * LinearizabilityCheck} searches for an order without trusting any revision, {@link WatchCheck} compares what a watcher
- * was told with what was committed. An operation without an answer may have happened or not; each check allows for
- * both.
+ * <p>Start with {@link History}, where clients record each operation with its call and return time; watchers record
+ * their responses in a {@link WatchRecord}. Three checks run afterwards:
+ *
+ * <ul>
+ *   <li>{@link RevisionCheck} replays the order given by the revisions, in linear time.
+ *   <li>{@link LinearizabilityCheck} searches for a valid order without trusting the revisions.
+ *   <li>{@link WatchCheck} compares a watcher's events with the commits.
+ * </ul>
+ *
+ * <p>An unanswered operation may or may not have taken effect; the checks allow for both.
  */
 @NullMarked
 package dev.akkad.check;

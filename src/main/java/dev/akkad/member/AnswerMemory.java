@@ -8,30 +8,30 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of a member's memory its answers to clients take: from the moment that a reader loads a value until the
- * client has taken the answer, or is gone. Beyond a limit large answers are refused, for a few clients that ask for
- * everything and do not read would otherwise end the member for all.
+ * Accounts for the memory that responses use, from when a reader loads a value until the client has received the
+ * response or disconnected. Above the limit, large responses are refused; otherwise a few clients that request
+ * everything and never read could exhaust the heap.
  *
- * <p>Made for many threads.
+ * <p>Thread-safe.
  */
 public final class AnswerMemory {
-    /** An answer up to this is not worth counting: a client's window holds it. */
+    /** Responses up to this size are not counted: they fit in a client's flow-control window. */
     public static final int SMALL_BYTES = 16 * 1024;
 
     private static final long STEP_BYTES = 256 * 1024;
 
-    /** What was read, the message made of it, and its text, which JSON makes longer, are in memory together. */
+    /** The loaded values, the protobuf message and its longer JSON text are in memory at the same time. */
     private static final int COPIES = 5;
 
     private final AtomicLong held = new AtomicLong();
     private volatile long bytesMax = Long.MAX_VALUE;
 
-    /** Sets the limit; there is none before. */
+    /** Sets the limit; unlimited until then. */
     public void bytesMax(long bytes) {
         bytesMax = bytes;
     }
 
-    /** @return false: there is not so much left, and nothing was taken */
+    /** @return false if not enough is left; nothing is reserved then */
     public boolean take(long bytes) {
         long before = held.get();
         while (bytes <= bytesMax - before) {
@@ -43,7 +43,7 @@ public final class AnswerMemory {
         return false;
     }
 
-    /** For what is there already and cannot be refused any more. */
+    /** Accounts for memory that is already in use, even above the limit. */
     public void takeAnyway(long bytes) {
         held.addAndGet(bytes);
     }
@@ -52,7 +52,7 @@ public final class AnswerMemory {
         held.addAndGet(-bytes);
     }
 
-    /** Whether nothing more may be taken. */
+    /** Whether the limit is reached. */
     public boolean isFull() {
         return held.get() >= bytesMax;
     }
@@ -61,12 +61,12 @@ public final class AnswerMemory {
         return held.get();
     }
 
-    /** About what an answer takes while it waits for its client. */
+    /** Estimated memory of a range response that is waiting to be sent. */
     public static long bytes(Response.Range range) {
         return ReadBudget.bytes(range.kvs());
     }
 
-    /** About what an answer takes while it becomes one message, as all but ranges do. */
+    /** Estimated memory of a response that is encoded as a single message, as all but ranges are. */
     public static long bytes(Outcome outcome) {
         return outcome instanceof Outcome.Done done ? COPIES * keptBytes(done.response()) : 0;
     }
@@ -96,7 +96,7 @@ public final class AnswerMemory {
         return new Loan(request instanceof Request.Range ? 1 : COPIES);
     }
 
-    /** What one read has taken; of one thread. It takes in steps, and nothing at all for a small answer. */
+    /** One read's reservation; not thread-safe. It grows in steps, and a small response reserves nothing. */
     public final class Loan implements ReadBudget {
         private long needed;
         private long taken = SMALL_BYTES;

@@ -1,6 +1,8 @@
 package dev.akkad.member;
 
-/** A member's own time: monotonic for durations, wall for what is shown. Injected, so that a simulation can own it. */
+/**
+ * A member's clock: monotonic time for durations, wall time for display. Injected, so that a simulation controls it.
+ */
 public interface Clock {
     /** Milliseconds since some fixed moment; never goes back. */
     long monotonicMillis();

@@ -8,9 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log is to say about the members as a whole: version and protocol of the lowest of them. As in etcd, only a
- * downgrade that somebody asked for lowers the version, and a cluster that is founded while a member is away begins
- * with the lowest version there is.
+ * Decides the cluster version and protocol to record in the log: those of the oldest member. As in etcd, only a
+ * requested downgrade lowers the version, and a cluster founded while a member is down starts at the lowest version.
  */
 public final class ClusterVersion {
     static final String LOWEST = "3.0.0";
@@ -18,12 +17,12 @@ public final class ClusterVersion {
     private ClusterVersion() {}
 
     /**
-     * The next entry, if one is due.
+     * The next entry to propose, if one is due.
      *
-     * @param version as the log has it, such as {@code 3.7.0}; empty = none yet
-     * @param protocol as the log has it
-     * @param lowest what all members speak, empty while one of them has not told
-     * @param waited whether they had time enough to tell
+     * @param version currently in the log, such as {@code 3.7.0}; empty = none yet
+     * @param protocol currently in the log
+     * @param lowest the protocol that all members support; empty until each has announced one
+     * @param waited whether the members have had enough time to announce it
      */
     public static Optional<SetClusterVersion> next(
             String version,
@@ -35,7 +34,7 @@ public final class ClusterVersion {
             return version.isEmpty() && waited ? Optional.of(new SetClusterVersion(LOWEST)) : Optional.empty();
         }
         if (downgrade != null && downgrade.enabled()) {
-            // Older members are to come: nothing may begin that they cannot read.
+            // Older members are about to join, so enable nothing that they cannot read.
             return version.equals(downgrade.targetVersion())
                     ? Optional.empty()
                     : Optional.of(new SetClusterVersion(downgrade.targetVersion(), protocol));

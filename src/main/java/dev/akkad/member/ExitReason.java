@@ -1,19 +1,19 @@
 package dev.akkad.member;
 
-/** Why a member cannot go on: decides the exit code, and whether starting it again can help. */
+/** Why a member ends. Determines the exit code, and whether starting it again can help. */
 public enum ExitReason {
-    /** The disk refuses, or what is on it is damaged. */
+    /** A disk operation failed, or the data on disk is damaged. */
     DISK,
     /** State may be wrong: nothing may be served from it. */
     INVARIANT,
-    /** An actor failed again and again: what keeps it from working may be gone at the next start. */
+    /** An actor failed too often; the cause may be gone at the next start. */
     FAILING,
-    /** The actor system is gone and does not come back. */
+    /** The actor system terminated and was not rebuilt. */
     TERMINATED,
-    /** A port, or the other members, do not allow this start. */
+    /** A port is unavailable, or the other members refuse this start. */
     REFUSED,
-    /** The member has lost what it promised the others: it must come back as a new one. */
+    /** The member has lost its data; it must be removed and added again. */
     FORGOTTEN,
-    /** The member was removed from the cluster: there is nothing left to do for it. */
+    /** The member was removed from the cluster. */
     REMOVED
 }

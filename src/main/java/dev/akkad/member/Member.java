@@ -9,35 +9,35 @@ import dev.akkad.member.meter.MemberMeters;
 import java.util.List;
 
 /**
- * What the client port may ask of a member. Every call returns at once, from any thread; answers come through {@link
- * Reply} handles, refusals and time-outs included, so an edge never needs a timer of its own.
+ * The interface between the client port and a member. Every method is thread-safe and returns at once. Results,
+ * including errors and timeouts, arrive through a {@link Reply}, so callers need no timers.
  */
 public interface Member {
     /**
      * Carries out any request: a Range or a read-only Txn as a read (linearizable unless serializable), everything else
-     * through the log. Time-outs are etcd's (semantics 9.2): 5 s + 2 × election time-out.
+     * through the log. Timeouts are etcd's (semantics 9.2): 5 s + 2 × election timeout.
      */
     void submit(Request request, Reply<Outcome> reply);
 
     /**
-     * The same member for somebody else: what it may do there, and what not, follows from who it is. Without this
-     * nobody asks, and nobody may do next to nothing while authentication is enabled.
+     * A view of this member that acts with the caller's permissions. Without it calls are anonymous, and almost all of
+     * them are refused while authentication is enabled.
      */
     Member as(Credentials caller);
 
-    /** Whether it matters who asks: one look, for the hot path. It does until the member knows. */
+    /** Whether authentication is enabled; cheap enough for the hot path. True until the store is open. */
     boolean isAuthEnabled();
 
-    /** Completes with a {@code Response.Done} if the caller may do what needs this; for calls about no keys. */
+    /** Completes with a {@code Response.Done} if the caller has this privilege; for calls that involve no keys. */
     void authorize(Privilege privilege, Reply<Outcome> reply);
 
-    /** Compares a password: {@code Response.Authenticated} with a token. */
+    /** Verifies a password: {@code Response.Authenticated} with a token. */
     void authenticate(String name, String password, Reply<Outcome> reply);
 
-    /** Adds a user; the password is hashed here, off the caller's thread, and goes no further. */
+    /** Adds a user; the password is hashed here, off the caller's thread, and only the hash is proposed. */
     void addUser(String name, String password, boolean noPassword, Reply<Outcome> reply);
 
-    /** As {@link #addUser}; the user's tokens end. */
+    /** As {@link #addUser}; invalidates the user's tokens. */
     void changePassword(String name, String password, Reply<Outcome> reply);
 
     /** Completes with a {@code Response.Done} once a linearizable read may be answered here; for MemberList. */
@@ -59,36 +59,36 @@ public interface Member {
     void hash(Reply<Outcome> reply);
 
     /**
-     * Makes the store give back what compactions freed. {@code Response.Done} when that is done, or under way in the
-     * background after two seconds; nothing waits for it meanwhile.
+     * Frees the disk space of compacted revisions. Returns {@code Response.Done} when finished, or after two seconds if
+     * it is still running in the background. Other requests are not blocked.
      */
     void defragment(Reply<Outcome> reply);
 
     /**
-     * Changes who is a member: {@code Response.Members} once that is applied here. Through any member; there is no
-     * time-out but the client's own, as in etcd.
+     * Changes the membership: {@code Response.Members} once the change is applied here. Works on any member. As in
+     * etcd, only the client's own deadline applies.
      *
-     * @param memberId whom it concerns; a new member is given an id
-     * @param peerUrls of a new member, or the new ones on UPDATE
+     * @param memberId the affected member; a new member is assigned an ID
+     * @param peerUrls of a new member, or the new URLs for UPDATE
      */
     void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply);
 
-    /** Lets another member lead, if this one does: {@code Response.Done} once it leads. */
+    /** Transfers leadership, if this member is the leader: {@code Response.Done} once the target is the leader. */
     void moveLeader(long memberId, Reply<Outcome> reply);
 
     /** Opens a session for one client stream; see {@link WatchStream}. */
     WatchStream openWatch(WatchListener listener);
 
-    /** Copies everything stored into a file of etcd's, as of now or a little later; see {@link SnapshotStream}. */
+    /** Streams the store as an etcd snapshot file, as of now or a little later; see {@link SnapshotStream}. */
     SnapshotStream openSnapshotStream(SnapshotStreamListener listener);
 
-    /** What its answers take; whoever is given a long one takes what it keeps, at once and on the same thread. */
+    /** Memory accounting for responses. The receiver of a large one must reserve for it at once, on the same thread. */
     AnswerMemory answers();
 
-    /** What the member has counted so far. */
+    /** The member's metrics. */
     MemberMeters meters();
 
-    /** A recent picture of the member; cheap, never blocks. */
+    /** The member's recent status; cheap, never blocks. */
     MemberStatus status();
 
     /** The membership as applied here, sorted by id. */

@@ -13,17 +13,19 @@ import java.util.Collection;
 public final class MemberIds {
     private MemberIds() {}
 
-    /** Of a member of a new cluster; {@code token} is that of the cluster. */
+    /** The ID of a founding member; {@code token} is the initial cluster token. */
     public static long founder(Collection<String> peerUrls, String token) {
         return firstEightBytes((concatenated(peerUrls) + token).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Of a member added to a running cluster at {@code unixSeconds}: no token, so that it can come back later. */
+    /**
+     * The ID of a member added to a running cluster. The time replaces the token, so a re-added member gets a new ID.
+     */
     public static long added(Collection<String> peerUrls, long unixSeconds) {
         return founder(peerUrls, Long.toString(unixSeconds));
     }
 
-    /** Of a cluster: over the ids of all its founders. */
+    /** The cluster ID, derived from the IDs of all founding members. */
     public static long cluster(Collection<Long> memberIds) {
         ByteBuffer bytes = ByteBuffer.allocate(memberIds.size() * Long.BYTES);
         memberIds.stream().sorted(Long::compareUnsigned).forEach(bytes::putLong);

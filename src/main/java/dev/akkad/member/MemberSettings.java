@@ -8,13 +8,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How one member runs; validated by whoever reads flags, checked again here.
+ * A member's configuration; validated when the flags are parsed, and checked again here.
  *
  * @param name member name, published when it starts
- * @param founding the initial cluster, used only while the data directory is new; empty: the member joins a cluster
- *     that runs, which will tell it who the members are
- * @param clientUrls what clients are told to dial
- * @param auth how users prove who they are
+ * @param founding the initial cluster, used only while the data directory is new; empty: the member joins a running
+ *     cluster and learns the membership from it
+ * @param clientUrls the advertised client URLs
+ * @param auth authentication settings
  * @param reconfiguration how the membership may change
  */
 public record MemberSettings(
@@ -32,10 +32,10 @@ public record MemberSettings(
         Reconfiguration reconfiguration) {
 
     /**
-     * @param tick granularity of Raft's time; a heartbeat and an election time-out are whole numbers of it
+     * @param tick granularity of Raft's time; a heartbeat and an election timeout are whole numbers of it
      * @param watchProgress interval of automatic progress notifications
-     * @param slowApply a request whose applying takes longer is told of in the log
-     * @param preVote whether the member asks before it campaigns
+     * @param slowApply requests that take longer to apply are logged
+     * @param preVote whether a pre-vote precedes each election
      */
     public record Timing(
             Duration tick,
@@ -53,12 +53,12 @@ public record MemberSettings(
             return tick.multipliedBy(electionTicks);
         }
 
-        /** 5 s + 2 × election time-out (semantics 9.2). */
+        /** 5 s + 2 × election timeout (semantics 9.2). */
         public Duration requestTimeout() {
             return electionTimeout().multipliedBy(2).plusSeconds(5);
         }
 
-        /** ⌈1.5 × election time-out⌉ in seconds (semantics 8.1). */
+        /** ⌈1.5 × election timeout⌉ in seconds (semantics 8.1). */
         public long leaseTtlSecondsMin() {
             return (electionTimeout().toMillis() * 3 / 2 + 999) / 1000;
         }
@@ -78,7 +78,7 @@ public record MemberSettings(
             long catchUpEntries,
             long logBytesMax,
             QueueLimits queues) {
-        /** With the queues of a real member. */
+        /** With the production queue limits. */
         public Limits(
                 long quotaBytes,
                 int requestBytesMax,
@@ -108,14 +108,14 @@ public record MemberSettings(
     }
 
     /**
-     * How a member looks after what it holds.
+     * Corruption checks, compaction, defragmentation and lease checkpoints.
      *
-     * @param compareFirst whether members are compared before this one serves
-     * @param compareEvery while it leads; 0 = never
-     * @param compareCompactionsEvery by what compactions left behind, while it leads; 0 = never
-     * @param compactionBatch revisions removed in one go
-     * @param defragmentAbove bytes that can be given back at the start, above which they are; 0 = never
-     * @param leaseCheckpointEvery how often a leader records what is left of a lease that is not renewed; 0 = never
+     * @param compareFirst whether to run the corruption check before serving
+     * @param compareEvery interval of the leader's corruption check; 0 = never
+     * @param compareCompactionsEvery interval of the leader's check of compaction hashes; 0 = never
+     * @param compactionBatch revisions deleted per batch
+     * @param defragmentAbove defragment at startup if more bytes than this can be freed; 0 = never
+     * @param leaseCheckpointEvery how often the leader records the remaining TTL of idle leases; 0 = never
      */
     public record Maintenance(
             boolean compareFirst,
@@ -142,14 +142,14 @@ public record MemberSettings(
 
     /**
      * @param strict refuse changes for which too few members have started or are connected
-     * @param learnersMax learners at a time
-     * @param alone at its start the member makes itself a cluster of one, with what it has
+     * @param learnersMax maximum number of learners
+     * @param alone {@code --force-new-cluster}: at startup the member removes all others and keeps its data
      */
     public record Reconfiguration(boolean strict, int learnersMax, boolean alone) {
         public static final Reconfiguration DEFAULT = new Reconfiguration(true, 1, false);
     }
 
-    /** Under which the journal is known to Akka Persistence. */
+    /** The journal's Akka persistence ID. */
     public String journalId() {
         return "raft-" + Long.toHexString(memberId);
     }

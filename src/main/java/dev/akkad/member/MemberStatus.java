@@ -28,11 +28,14 @@ public record MemberStatus(
      */
     public record Raft(long term, long committed, long applied, long leaderChanges, long pending, long failed) {}
 
-    /** @param cluster such as {@code 3.7.0}, empty when not agreed yet, @param downgrade null = never asked for */
+    /**
+     * @param cluster such as {@code 3.7.0}, empty when not agreed yet,
+     * @param downgrade null = never requested
+     */
     public record Version(String cluster, @Nullable Downgrade downgrade) {
         public static final Version UNKNOWN = new Version("", null);
 
-        /** The cluster's without its last number, such as {@code 3.7}; empty when not agreed yet. */
+        /** The cluster version without its patch number, such as {@code 3.7}; empty when not agreed yet. */
         public String majorMinor() {
             return cluster.substring(0, Math.max(0, cluster.lastIndexOf('.')));
         }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lines of the log that people and tools wait for, in etcd's words. */
+/** Log messages that operators and tools wait for, in etcd's wording. */
 public final class Milestones {
     private static final Logger LOG = LoggerFactory.getLogger(Milestones.class);
 
@@ -38,7 +38,7 @@ public final class Milestones {
                 .log("finished scheduled compaction");
     }
 
-    /** The store stands for the entries up to {@code index} from now on. */
+    /** The log is compacted: the store replaces the entries up to {@code index}. */
     public static void savedSnapshot(long index) {
         LOG.atInfo().addKeyValue("snapshot-index", index).log("saved snapshot to disk");
     }

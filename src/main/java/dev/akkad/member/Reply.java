@@ -1,15 +1,15 @@
 package dev.akkad.member;
 
 /**
- * Where an answer goes: a local handle, completed exactly once, on a thread of the member.
+ * A callback for a response, completed exactly once, on one of the member's threads.
  *
- * <p>It must return at once; an edge with its own thread hops there itself.
+ * <p>It must return at once; a caller that needs its own thread must switch to it.
  */
 @FunctionalInterface
 public interface Reply<T> {
     void complete(T value);
 
-    /** Whether somebody still waits; work for an answer that nobody takes may be left out. Asked on any thread. */
+    /** Whether the client is still waiting; if not, the work may be skipped. Called on any thread. */
     default boolean isWanted() {
         return true;
     }

@@ -1,10 +1,10 @@
 package dev.akkad.member;
 
-/** One copy of the store on its way to a client, at the client's pace. From any thread. */
+/** A snapshot being streamed to a client, at the client's pace. Thread-safe. */
 public interface SnapshotStream {
-    /** Asks for the next piece: comes as {@link SnapshotStreamListener#onPiece}. One is asked for at a time. */
+    /** Requests the next piece, delivered to {@link SnapshotStreamListener#onPiece}. Request one at a time. */
     void next();
 
-    /** Lets go of everything, whether or not the copy is whole. */
+    /** Releases all resources, whether or not the snapshot was sent completely. */
     void close();
 }

@@ -3,19 +3,19 @@ package dev.akkad.member;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 
-/** Hears of an {@link SnapshotStream}, on the thread that reads the store: take it and return. */
+/** Receives a {@link SnapshotStream}, on the thread that reads the store; must not block. */
 public interface SnapshotStreamListener {
     /**
-     * The picture stands: everything that was applied when it was asked for is in it.
+     * The snapshot is open. It contains everything that was applied when it was requested.
      *
-     * @param bytes length of the copy
+     * @param bytes length of the snapshot file
      * @param storageVersion such as {@code 3.7.0}
      */
     void onOpened(long bytes, String storageVersion);
 
-    /** The next bytes of the copy; the last ones are followed by nothing. */
+    /** The next bytes of the snapshot. No call follows the last piece. */
     void onPiece(Bytes piece);
 
-    /** There will be no more. */
+    /** The stream has failed; no call follows. */
     void onFailed(EtcdError error);
 }

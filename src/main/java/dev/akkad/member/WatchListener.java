@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public interface WatchListener {
     void onResponse(WatchResponse response);
 
-    /** The session cannot go on (no leader for too long on a stream that requires one, member stopping). */
+    /** The session cannot continue (no leader for too long on a stream that requires one, member stopping). */
     void onError(dev.akkad.machine.EtcdError error);
 
     /**
@@ -42,9 +42,9 @@ public interface WatchListener {
         }
     }
 
-    /** @param prevKv the version before, when asked for and still there */
+    /** @param prevKv the previous version, if requested and not compacted */
     record WatchEvent(Event event, @Nullable KeyValue prevKv) {
-        /** Of keys and values, the former ones included. */
+        /** Size of the keys and values, including the previous version's. */
         public long bytes() {
             return bytes(event.kv()) + bytes(prevKv);
         }

@@ -3,10 +3,10 @@ package dev.akkad.member;
 import dev.akkad.mvcc.KeyRange;
 
 /**
- * The client port's end of one watch stream. Calls return at once and keep their order.
+ * The client port's end of one watch stream. Calls return at once and are processed in order.
  *
- * <p>Flow control: the session sends responses as long as it has credit, given through {@link
- * #request}; without credit it buffers nothing but the revision it reached, and reads history when credit returns.
+ * <p>Flow control: the session sends responses while it has credit, granted through {@link #request}. Without credit it
+ * keeps only the revision that it has reached, and catches up from history when it gets more.
  */
 public interface WatchStream {
     /**

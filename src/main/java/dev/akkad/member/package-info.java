@@ -1,7 +1,10 @@
 /**
- * The actors of one member, and {@link dev.akkad.member.Member}, the only thing the client port knows of them.
+ * The interface between the client port and a member: calls, responses, streams and settings. Start with
+ * {@link dev.akkad.member.Member}.
  *
- * <p>Starting points: {@code MemberGuardian} for the hierarchy, {@code RaftMember} for the shell around the pure core.
+ * <p>Every call is thread-safe and returns at once; its {@link dev.akkad.member.Reply} is completed exactly once. The
+ * actors behind it are in the subpackages: {@code node} assembles them, {@code consensus} runs Raft, and
+ * {@code keyspace} applies the log. They depend on this package, not the other way round.
  */
 @NullMarked
 package dev.akkad.member;

@@ -6,8 +6,8 @@ import dev.akkad.raft.RaftEvent.TermStarted;
 import dev.akkad.raft.RaftEvent.VoteCast;
 
 /**
- * Stands for election in a new term (paper 5.2). Its own vote is a vote like any other: it leads to requests, and
- * counts, only once it is durable; otherwise a crash could let it vote again in the same term.
+ * Runs an election in a new term (paper 5.2). The candidate requests votes, and counts its own, only once its own vote
+ * is durable; otherwise it could vote again in the same term after a crash.
  */
 final class Candidate extends Electing {
     private final boolean transfer;

@@ -4,16 +4,16 @@ import dev.akkad.base.Bytes;
 import java.util.Arrays;
 
 /**
- * One change of the membership, one server at a time (thesis 4.1), in force once it is committed (as in etcd).
+ * A single-server membership change (thesis 4.1). As in etcd, it takes effect once it is committed.
  *
  * @param type what changes
- * @param memberId whom it concerns
- * @param context opaque to Raft: what the machine needs besides (addresses, names)
+ * @param memberId the affected member
+ * @param context opaque to Raft: extra data for the state machine (addresses, names)
  */
 public record ConfigChange(Type type, long memberId, Bytes context) {
     /**
-     * UPDATE changes only what {@code context} says. CONFIRM changes nothing: where it stands, the change before it is
-     * known to be committed. Order is part of the stored form: append only.
+     * UPDATE changes only the data in {@code context}. CONFIRM changes nothing: its presence in a log proves that the
+     * preceding change is committed. Ordinals are stored on disk, so add constants only at the end.
      */
     public enum Type {
         ADD_VOTER,

@@ -6,7 +6,7 @@ import static dev.akkad.base.Checks.violation;
 import dev.akkad.base.Defect;
 import java.util.random.RandomGenerator;
 
-/** What all roles share: the log, what is durable and committed, the way out, and the one place where roles change. */
+/** State shared by all roles: the log, the durable and commit indexes, the step being built, and the current role. */
 final class Core {
     static final long NOBODY = 0;
 
@@ -50,7 +50,7 @@ final class Core {
         return commit;
     }
 
-    /** Last index that was handed out to be applied, or is in the machine since the start. */
+    /** Last index that may be applied, or that the state machine already held at startup. */
     long released() {
         return released;
     }
@@ -70,7 +70,7 @@ final class Core {
         role.onTick();
     }
 
-    /** Changes durable state, and says so: the only way it changes. */
+    /** Applies an event and adds it to the step. This is the only way durable state changes. */
     void emit(RaftEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             durability.clip(appended.entries().get(0).index() - 1);
@@ -88,38 +88,38 @@ final class Core {
         role.onEnter();
     }
 
-    /** A follower of {@code leader} in the present term. */
+    /** Becomes a follower of {@code leader} in the current term. */
     void follow(long leader) {
         become(new Follower(this, leader));
     }
 
-    /** A follower of {@code leader}, 0 = not known yet, in a term that is new here. */
+    /** Moves to a higher term as a follower of {@code leader}, 0 = not known yet. */
     void enterTerm(long term, long leader) {
         emit(new RaftEvent.TermStarted(term));
         follow(leader);
     }
 
     /**
-     * Whether this member may ask for votes. One that was removed may until it knows that those who stay know it: it
-     * can be the only one whose log is long enough, and those who do not know wait for its vote (thesis 4.2.2, figure
-     * 4.6).
+     * Whether this member may campaign. A removed member still may until its removal is confirmed: it could be the only
+     * one whose log is long enough, and members that have not learned of the removal still need its vote (thesis 4.2.2,
+     * figure 4.6).
      */
     boolean mayCampaign() {
         return membership().isVoter(id())
                 || !isChangeConfirmed() && log.membershipBeforeChange().isVoter(id());
     }
 
-    /** Whether a majority of those who vote since the last change of voters is known to know of it. */
+    /** Whether a majority of the new voters is known to have learned that the last voter change is committed. */
     boolean isChangeConfirmed() {
         return log.confirmationOfChange() <= commit;
     }
 
-    /** @param transfer the leader asked for it, so there is no need to ask around first */
+    /** @param transfer the leader requested this election, so the pre-vote is skipped */
     void campaign(boolean transfer) {
         become(settings.preVote() && !transfer ? new PreCandidate(this) : new Candidate(this, transfer));
     }
 
-    /** Drawn for each attempt, so that rivals do not collide for ever (paper 5.2). */
+    /** Randomized for each attempt, so that split votes do not repeat (paper 5.2). */
     int drawElectionWaitTicks() {
         return settings.electionTicks() + random.nextInt(settings.electionTicks());
     }
@@ -144,22 +144,22 @@ final class Core {
         release();
     }
 
-    /** The CONFIG entry at {@code index} is committed: that becomes durable with this step, once. */
+    /** Records durably, once, that the CONFIG entry at {@code index} is committed. */
     void noteCommit(long index) {
         if (log.committedConfigIndex() < index) {
             emit(new RaftEvent.ConfigCommitted(index));
         }
     }
 
-    /** The machine comes to {@code index} by a snapshot instead of by entries. */
+    /** The state machine reaches {@code index} through a snapshot instead of through entries. */
     void skipTo(long index) {
         commit = index;
         released = index;
     }
 
     /**
-     * Not past a change of voters that is not confirmed: once it is out of the log, nobody remembers that those who
-     * stay may not know of it.
+     * Never compacts past an unconfirmed voter change: the log is the only record that the remaining voters may not
+     * have learned of it yet.
      */
     void compact(long index) {
         long upTo = Math.min(index, released);
@@ -172,7 +172,7 @@ final class Core {
     }
 
     Step takeStep() {
-        release(); // the first step hands out what the journal knows to be committed
+        release(); // the first step releases what the journal records as committed
         if (log.baseIndex() > released || released > commit || commit > log.lastIndex()) {
             throw violation(
                     "expected base %d <= released %d <= commit %d <= last %d",
@@ -184,7 +184,7 @@ final class Core {
         return out.take(durability.sequence());
     }
 
-    /** Hands out what is committed, but never before it is durable here: the machine's store must not run ahead. */
+    /** Releases committed entries only once they are durable here, so that the store is never ahead of the journal. */
     private void release() {
         long upTo = Defect.APPLIES_UNWRITTEN.isOn() ? commit : Math.min(commit, durability.index());
         released = Math.max(released, upTo);

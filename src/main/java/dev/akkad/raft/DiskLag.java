@@ -3,20 +3,20 @@ package dev.akkad.raft;
 import dev.akkad.base.Defect;
 
 /**
- * Notices that a leader's disk holds the cluster up: a majority of the voters, this leader not among them, has held an
- * entry for an election time-out, and it is still not written here. The others commit then, while this leader cannot
- * apply what is committed, nor answer for it.
+ * Detects that the leader's disk is stalling the cluster: a majority of the voters, not counting the leader, has held
+ * an entry for an election timeout, and the leader has still not written it. Such entries commit, but the leader can
+ * neither apply them nor answer its clients.
  *
- * <p>It compares with the others because a slow disk alone is no reason to go: where all are as slow, whoever came next
- * would have to go as well. So the leader has, beyond the election time-out, as long as the majority took, within
- * limits: the others may have been away for hours. And where they cannot commit without it, nobody could do better.
+ * <p>A slow disk alone is no reason to step down, because the successor might be just as slow. So on top of the
+ * election timeout the leader gets as long as the majority took (capped, because the followers may have been down for
+ * hours). A leader without whose disk nothing could commit stays: no other member could do better.
  */
 final class DiskLag {
     private static final long NOT_YET = -1;
 
     private final Core core;
     private final Replication replication;
-    // The last write that was under way when the one watched before had ended, and the end of the log then.
+    // The watched write (the newest one when the previously watched one finished), and the last log index at that time.
     private long watchedSequence;
     private long watchedIndex;
     private long begunTick;

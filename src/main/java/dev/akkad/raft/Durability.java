@@ -7,10 +7,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How much of the log, as it is in memory, is known to be on disk.
+ * Tracks how much of the in-memory log is on disk.
  *
- * <p>Writes finish in order. A write that is still under way when its entries are replaced must not count for the new
- * entries at the same indexes (they may have another term), so a truncation clips what is durable and what will be.
+ * <p>Writes finish in order. A pending write whose entries are replaced must not count for the new entries at the same
+ * indexes, which may have another term. So a truncation clips both the durable index and the pending writes.
  */
 final class Durability {
     private static final class Write {
@@ -27,7 +27,7 @@ final class Durability {
     private long sequence;
     private long persisted;
     private long index;
-    // The oldest write that was under way at the last tick, 0 = none was.
+    // The oldest write that was pending at the last tick, 0 = none.
     private long oldestAtTick;
     private boolean slow;
 
@@ -45,7 +45,7 @@ final class Durability {
         return sequence;
     }
 
-    /** Sequence that the step under way gets, once it has events. */
+    /** Sequence that the current step gets if it has events. */
     long nextSequence() {
         return sequence + 1;
     }
@@ -55,19 +55,18 @@ final class Durability {
         return persisted;
     }
 
-    /** One unit of time has passed. */
     void tick() {
         long oldest = pending.isEmpty() ? 0 : pending.element().sequence;
         slow = oldest != 0 && oldest == oldestAtTick;
         oldestAtTick = oldest;
     }
 
-    /** Whether a whole tick went by without any write finished, though one was under way. */
+    /** Whether a write stayed pending for a whole tick. */
     boolean isSlow() {
         return slow;
     }
 
-    /** A step with events ended with the log at {@code lastIndex}. */
+    /** Registers the write of a step that left the log ending at {@code lastIndex}. */
     void wrote(long lastIndex) {
         sequence++;
         pending.add(new Write(sequence, lastIndex));

@@ -7,14 +7,14 @@ import dev.akkad.raft.Message.Heartbeat;
 import dev.akkad.raft.Message.InstallSnapshot;
 import java.util.List;
 
-/** What both kinds of candidate have in common: a count, a wait, and obedience to a leader that shows up meanwhile. */
+/** Shared by pre-candidate and candidate: the tally, the election timer, and conceding to another leader. */
 abstract sealed class Electing extends Role permits PreCandidate, Candidate {
     private final Tally tally;
     // The term that this member campaigns for.
     private final long term;
     private final int waitTicks;
     private int elapsedTicks;
-    // In which the disk did not answer: the disks of those who are asked may be as slow.
+    // Ticks during which the local disk stalled. They extend the timeout, because the voters' disks may be as slow.
     private int slowTicks;
 
     Electing(Core core) {
@@ -82,7 +82,7 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
         core.out.signal(tally.lost(name() == RoleName.PRE_CANDIDATE, term, reason));
     }
 
-    /** The voters that are asked: all but this member. */
+    /** All voters except this member. */
     final List<Long> electorate() {
         return core.membership().voters().stream().filter(id -> id != core.id()).toList();
     }

@@ -16,7 +16,7 @@ public record Entry(long index, long term, Kind kind, Bytes data) {
         CONFIG
     }
 
-    /** Bytes that an entry costs beyond its data, in memory and on the wire, for limits. */
+    /** Per-entry overhead in memory and on the wire, counted against size limits. */
     public static final int OVERHEAD_BYTES = 32;
 
     public int sizeBytes() {

@@ -8,10 +8,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Entries in a row, each reached by its index in constant time. Grows at the end, shrinks at both ends; dropping costs
- * what is dropped.
+ * Consecutive entries with constant-time access by index. Grows at the end and shrinks at both ends, in time
+ * proportional to the number of entries dropped.
  *
- * <p>A ring whose size is a power of two: the entry at {@code index} sits in slot {@code index & mask}.
+ * <p>A ring buffer whose size is a power of two: the entry at {@code index} is in slot {@code index & mask}.
  */
 final class EntryRing {
     private static final int SLOTS_MIN = 64;
@@ -85,7 +85,7 @@ final class EntryRing {
     }
 
     /**
-     * Entries in [{@code from}, {@code to}] as far as {@code bytesMax} goes, but at least one unless the range is
+     * Entries in [{@code from}, {@code to}] up to a total of {@code bytesMax}, but at least one unless the range is
      * empty.
      */
     List<Entry> slice(long from, long to, long bytesMax) {
@@ -124,7 +124,7 @@ final class EntryRing {
         resize(slots.length * 2);
     }
 
-    /** A burst must not keep its slots for ever; the quarter keeps add and drop from resizing in turns. */
+    /** Frees the slots left over from a burst. Waiting until only a quarter is used avoids resizing back and forth. */
     private void shrink() {
         int size = slots.length;
         while (size > SLOTS_MIN && last - first + 1 < size / 4) {

@@ -16,9 +16,9 @@ import dev.akkad.raft.Step.ReadDropped;
 import java.util.Collections;
 import java.util.List;
 
-/** Obeys the leader of its term, once it knows one, and campaigns when it has been silent for too long. */
+/** Follows the leader of its term, once known, and campaigns when the leader is silent for an election timeout. */
 final class Follower extends Role {
-    /** A forwarded read takes up to three round trips, and a leader may lead while each takes an election time-out. */
+    /** A forwarded read takes up to three round trips, and under a healthy leader each may take an election timeout. */
     static final int READ_ELECTIONS = 3;
 
     private final long leader;
@@ -26,10 +26,10 @@ final class Follower extends Role {
     private final ForwardedReads reads;
     private final int waitTicks;
     private int elapsedTicks;
-    // Those of them in which the disk did not answer.
+    // Elapsed ticks during which the local disk stalled.
     private int slowTicks;
 
-    /** @param leader who leads this term, 0 = not known yet */
+    /** @param leader the leader of this term, 0 = not known yet */
     Follower(Core core, long leader) {
         super(core);
         this.leader = leader;
@@ -61,7 +61,7 @@ final class Follower extends Role {
         if (elapsedTicks < waitTicks) {
             return;
         }
-        // Whose disk does not answer cannot win, for its own vote would be written after all that waits.
+        // A member whose disk stalls cannot win, because its own vote would queue behind the pending writes.
         if (core.mayCampaign() && elapsedTicks - slowTicks >= waitTicks) {
             core.campaign(false);
         } else if (leader != NOBODY) {
@@ -76,22 +76,22 @@ final class Follower extends Role {
 
     @Override
     void onVoteGranted(long candidate) {
-        waitAnew();
+        resetElectionTimer();
     }
 
     @Override
     void onAppendRequest(AppendRequest request) {
-        heard(request.from()).replica.onAppendRequest(request);
+        onLeaderContact(request.from()).replica.onAppendRequest(request);
     }
 
     @Override
     void onInstallSnapshot(InstallSnapshot snapshot) {
-        heard(snapshot.from()).replica.onInstallSnapshot(snapshot);
+        onLeaderContact(snapshot.from()).replica.onInstallSnapshot(snapshot);
     }
 
     @Override
     void onHeartbeat(Heartbeat heartbeat) {
-        heard(heartbeat.from()).replica.onHeartbeat(heartbeat);
+        onLeaderContact(heartbeat.from()).replica.onHeartbeat(heartbeat);
         core.out.send(new HeartbeatResponse(core.term(), core.id(), heartbeat.from(), heartbeat.round()));
     }
 
@@ -137,8 +137,8 @@ final class Follower extends Role {
         }
     }
 
-    /** The follower that obeys {@code from}: this one, or one that has just learned who leads. */
-    private Follower heard(long from) {
+    /** Handles contact from the leader. Returns this follower, or its replacement if the leader was not known yet. */
+    private Follower onLeaderContact(long from) {
         if (leader == NOBODY) {
             Follower follower = new Follower(core, from);
             core.become(follower);
@@ -147,11 +147,11 @@ final class Follower extends Role {
         if (leader != from) {
             throw violation("term %d has two leaders, %x and %x", core.term(), leader, from);
         }
-        waitAnew();
+        resetElectionTimer();
         return this;
     }
 
-    private void waitAnew() {
+    private void resetElectionTimer() {
         elapsedTicks = 0;
         slowTicks = 0;
     }

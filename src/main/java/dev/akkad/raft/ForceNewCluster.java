@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes a cluster of one out of the log of a member whose cluster is lost (etcd's {@code --force-new-cluster}).
+ * Turns the log of a surviving member into that of a one-member cluster (etcd's {@code --force-new-cluster}).
  *
- * <p>Nothing in Raft allows this: whatever others have acknowledged and this log does not hold is given up. What the
- * log holds stays, committed or not, for nobody knows any more which is which.
+ * <p>This is outside Raft's guarantees: entries that only other members acknowledged are lost. Every entry in this log
+ * is kept, committed or not, because there is no longer a way to tell.
  */
 public final class ForceNewCluster {
     private ForceNewCluster() {}
 
     /**
-     * What is to be written after the log, as one record: everybody else is removed, in a term of its own. Empty when
-     * {@code self} is alone already, or no member.
+     * The events to append as one record: they remove all other members, in a new term. Empty if {@code self} is
+     * already the only member, or is not a member.
      */
     public static List<RaftEvent> events(RaftLog log, long self) {
         Membership membership = log.membership();

@@ -6,18 +6,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads that a follower has asked its leader about. One whose question or answer was lost ends after a while. */
+/** ReadIndex requests that a follower has sent to its leader. They expire, in case a request or response is lost. */
 final class ForwardedReads {
-    private final int patienceTicks;
-    // In the order they were asked, so that the oldest is first; value: tick at which patience ends.
+    private final int timeoutTicks;
+    // Oldest first; the value is the tick at which the read expires.
     private final Map<Long, Long> deadlines = new LinkedHashMap<>();
 
-    ForwardedReads(int patienceTicks) {
-        this.patienceTicks = patienceTicks;
+    ForwardedReads(int timeoutTicks) {
+        this.timeoutTicks = timeoutTicks;
     }
 
     void add(long context, long nowTicks) {
-        deadlines.put(context, nowTicks + patienceTicks);
+        deadlines.put(context, nowTicks + timeoutTicks);
     }
 
     boolean remove(long context) {

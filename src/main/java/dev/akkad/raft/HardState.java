@@ -1,7 +1,7 @@
 package dev.akkad.raft;
 
 /**
- * What a member must never forget besides its log (figure 2 of the paper, persistent state).
+ * Durable state besides the log (figure 2 of the paper, persistent state).
  *
  * @param term latest term seen
  * @param votedFor candidate that got this member's vote in {@code term}, 0 = none

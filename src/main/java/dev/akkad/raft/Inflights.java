@@ -3,8 +3,8 @@ package dev.akkad.raft;
 import static dev.akkad.base.Checks.violation;
 
 /**
- * Last indexes of the appends that are on their way to one follower, oldest first: bounded in number, and in bytes,
- * because all of them may wait in the memory of a follower that was asleep. One larger than that still travels alone.
+ * The unacknowledged appends to one follower, oldest first. Bounded in number and in bytes, because a paused follower
+ * receives all of them at once when it resumes. A single append may exceed the byte limit.
  */
 final class Inflights {
     private final long[] lastIndexes;
@@ -37,7 +37,7 @@ final class Inflights {
         count++;
     }
 
-    /** Appends that end at or before {@code index} have arrived: acknowledgements come for all up to one. */
+    /** Frees the appends that end at or before {@code index}; acknowledgements are cumulative. */
     void freeThrough(long index) {
         while (count > 0 && lastIndexes[start] <= index) {
             bytes -= sizes[start];

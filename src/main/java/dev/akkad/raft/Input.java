@@ -3,7 +3,7 @@ package dev.akkad.raft;
 import dev.akkad.base.Bytes;
 import java.util.List;
 
-/** Everything that can happen to a member. */
+/** The inputs of {@link Raft#step}. */
 public sealed interface Input {
     /** One unit of time has passed. */
     enum Tick implements Input {
@@ -18,7 +18,7 @@ public sealed interface Input {
     /** One membership change; dropped while another is uncommitted (thesis 4.1). */
     record ProposeChange(ConfigChange change) implements Input {}
 
-    /** Asks for an index from which on a linearizable read is safe; {@code context} comes back with it. */
+    /** Requests the index that must be applied before a linearizable read; the result carries {@code context}. */
     record ReadIndex(long context) implements Input {}
 
     /** All events of steps up to {@link Step#sequence} {@code sequence} are durable. */
@@ -30,13 +30,13 @@ public sealed interface Input {
     /** Drop the log up to {@code index}; the machine's store already holds its effects durably. */
     record Compact(long index) implements Input {}
 
-    /** The snapshot asked for in {@link Step#snapshotsNeeded} has left, or could not. */
+    /** The snapshot requested by {@link Step.SnapshotNeeded} was delivered, or its transfer failed. */
     record SnapshotSent(long to, boolean delivered) implements Input {}
 
-    /** A message to {@code to} was lost for certain: stop pipelining to it until it answers again. */
+    /** A message to {@code to} is known to be lost: stop pipelining to it until it answers again. */
     record Unreachable(long to) implements Input {}
 
-    /** Campaign now, without waiting for the election time-out. For tests and for the first start of one voter. */
+    /** Campaign now, without waiting for the election timeout. For tests, and for a single voter at startup. */
     enum Campaign implements Input {
         INSTANCE
     }

@@ -21,10 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Orders everything that is proposed, for as long as a quorum answers.
+ * Appends proposals to the log and commits them, for as long as a quorum responds.
  *
- * <p>Appends leave before the leader's own write (thesis 10.2.1); it counts itself only for what is durable. Entries of
- * older terms are committed only through one of its own (paper 5.4.2), hence the empty entry at the start.
+ * <p>Appends are sent before the leader's own write finishes (thesis 10.2.1); it counts itself only for durable
+ * entries. Entries of older terms are committed only through an entry of its own term (paper 5.4.2), so it starts by
+ * appending an empty one.
  */
 final class Leader extends Role {
     private final Replication replication;
@@ -35,15 +36,15 @@ final class Leader extends Role {
     private long transferTo = NOBODY;
     private long transferDeadlineTick;
     private boolean hasYielded;
-    // Proposals of others that came while leadership was being handed over.
+    // Forwarded proposals that arrived during a leadership transfer.
     private final List<ForwardedProposal> held = new ArrayList<>();
     private long heldBytes;
-    // The CONFIG entry whose commit is being noted in the journal, and the step that does so.
+    // The CONFIG entry whose commit is being recorded in the journal, and the sequence of that write.
     private long notedChange;
     private long notedSequence;
-    // The CONFIG entry up to which replication follows the membership.
+    // The last CONFIG entry that replication's set of peers reflects.
     private long followedConfig;
-    // The CONFIG entry up to which every change is confirmed, or will be by what follows it.
+    // The last CONFIG entry that is confirmed, or whose confirmation is already in the log.
     private long confirmedConfig;
 
     Leader(Core core) {
@@ -63,7 +64,7 @@ final class Leader extends Role {
         return core.id();
     }
 
-    /** True even without a quorum: the leader finds that out by itself and steps down. */
+    /** True even without a quorum: the leader detects that itself and steps down. */
     @Override
     boolean knowsLiveLeader() {
         return true;
@@ -73,7 +74,7 @@ final class Leader extends Role {
         return replication;
     }
 
-    /** Whom leadership is being handed to, 0 = nobody. */
+    /** The target of the current leadership transfer, 0 = none. */
     long transferTo() {
         return transferTo;
     }
@@ -97,7 +98,7 @@ final class Leader extends Role {
     @Override
     void onTick() {
         if (!replication.hasActiveQuorum()) {
-            // Somebody else may lead by now, or nobody can: stop promising (thesis 6.2).
+            // Check-quorum: another member may be the leader by now (thesis 6.2).
             core.follow(NOBODY);
             return;
         }
@@ -142,8 +143,8 @@ final class Leader extends Role {
     }
 
     /**
-     * While leadership is being handed over it waits: should that fail, it is taken after all. If not, the proposer
-     * finds out that it was lost from the entries of the next term.
+     * During a leadership transfer the proposal is held, and appended if the transfer fails. If the transfer succeeds,
+     * the proposer learns from the entries of the next term that its proposal was lost.
      */
     @Override
     void onForwardedProposal(ForwardedProposal proposal) {
@@ -298,9 +299,8 @@ final class Leader extends Role {
     }
 
     /**
-     * One change at a time, each on top of one that is committed, so that any two quorums in use meet; and none before
-     * an entry of the own term is committed, or two leaders could each hold a change that the other does not know of
-     * (thesis 4.1 and its erratum).
+     * Only one uncommitted change at a time, so that any two quorums in use overlap. And none before an entry of this
+     * term is committed, or two leaders could each hold a change that the other lacks (thesis 4.1 and its erratum).
      */
     boolean isReadyForChange() {
         boolean isOnCommitted = core.log.lastConfigIndex() <= core.commit() || Defect.CHANGES_OVERLAP.isOn();
@@ -314,7 +314,7 @@ final class Leader extends Role {
     private void advanceCommit() {
         long before = core.commit();
         while (commitNext()) {
-            // A change alters who counts for what follows it.
+            // A committed voter change alters the quorum for the entries after it.
         }
         if (core.commit() > before) {
             confirmChange();
@@ -326,7 +326,12 @@ final class Leader extends Role {
         }
     }
 
-    /** @return whether there may be more to commit */
+    /**
+     * The commit rule: an entry of this term is committed, with all before it, once it is durable on a majority of the
+     * voters.
+     *
+     * @return whether there may be more to commit
+     */
     private boolean commitNext() {
         long index = replication.quorumIndex();
         if (index <= core.commit() || core.log.term(index) != core.term()) {
@@ -342,15 +347,17 @@ final class Leader extends Role {
     }
 
     /**
-     * The entry at {@code change} alters who counts. It is committed by those who counted so far, and counts from now
-     * on (etcd's rule: by the thesis it would count as soon as it is in the log, and a second member could only be
-     * added while it runs already). Nobody is told before that is durable here: whoever is removed then goes away, and
-     * those who stay can elect this leader again without that vote, whatever they know themselves.
+     * Commits the voter change at {@code change}. The old voters commit it, and it takes effect from then on. This is
+     * etcd's rule; in the thesis a change takes effect when appended, so a second member could be added only if it were
+     * already running.
+     *
+     * <p>The commit is announced only once it is durable here. The removed member may then shut down, and the remaining
+     * members can still re-elect this leader without its vote, even if they have not learned of the commit.
      */
     private boolean commitChange(long change) {
         if (notedChange < change) {
             notedChange = change;
-            boolean isNoted = core.log.committedConfigIndex() >= change; // when this member led before
+            boolean isNoted = core.log.committedConfigIndex() >= change; // in an earlier term as leader
             core.noteCommit(change);
             notedSequence = isNoted ? core.durability.sequence() : core.durability.nextSequence();
         }
@@ -372,8 +379,9 @@ final class Leader extends Role {
     }
 
     /**
-     * Lets a majority of those who vote since a change note that it is committed, before the next one, and before a
-     * leader that it removes goes away: nobody will wait for the vote of who is gone.
+     * Appends a CONFIRM entry after a committed voter change. Once that commits, a majority of the new voters knows
+     * that the change is committed, and will not wait for a removed member's vote. The next change, and the departure
+     * of a removed leader, wait for this.
      */
     private void confirmChange() {
         long last = core.log.lastConfigIndex();
@@ -387,8 +395,8 @@ final class Leader extends Role {
     }
 
     /**
-     * This leader's own removal is committed, and those who stay know: its work is done (thesis 4.2.2). Somebody need
-     * not wait to succeed it.
+     * Steps down because this leader's own removal is committed and confirmed (thesis 4.2.2). TimeoutNow spares the
+     * successor the election timeout.
      */
     private void leave() {
         long successor = replication.heir();
@@ -399,10 +407,10 @@ final class Leader extends Role {
     }
 
     /**
-     * The disk holds the others up: whoever has the most of the log should lead. Should that fail, they elect somebody
-     * by themselves once this leader is silent; it does not campaign before its disk answers.
+     * Transfers leadership because the local disk is stalling the cluster. If that was tried and failed, steps down,
+     * and the others hold an election. This member does not campaign until its disk responds.
      *
-     * @return whether this member still leads
+     * @return whether this member is still the leader
      */
     private boolean yieldLeadership() {
         long heir = hasYielded ? NOBODY : replication.heir();
@@ -427,7 +435,10 @@ final class Leader extends Role {
         advanceReads();
     }
 
-    /** Answers what is confirmed and starts the next round, unless one is under way or must not start yet. */
+    /**
+     * The ReadIndex rule (thesis 6.4): a read gets the commit index from the start of its heartbeat round, once a
+     * quorum has answered that round. One round runs at a time, and none before an entry of this term is committed.
+     */
     private void advanceReads() {
         if (!hasCommittedInTerm() && !Defect.READ_BEFORE_OWN_COMMIT.isOn()) {
             return;

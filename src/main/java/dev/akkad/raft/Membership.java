@@ -5,7 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Who votes and who only listens. Sets are sorted so that every walk over them has the same order on every member.
+ * The voters and learners of a cluster. The sets are sorted, so every member iterates them in the same order.
  *
  * @param voters members whose votes and replicas count
  * @param learners members that replicate but never count (thesis 4.2.1)
@@ -25,8 +25,8 @@ public record Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
     }
 
     /**
-     * This membership after one change. Total, so that every member folds the same log to the same membership: a change
-     * that asks for what already is (or promotes who is no learner) leaves it as it is.
+     * This membership after one change. Never fails, so every member derives the same membership from the same log: a
+     * redundant change, or the promotion of a non-learner, has no effect.
      */
     public Membership after(ConfigChange change) {
         long id = change.memberId();
@@ -56,7 +56,7 @@ public record Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
         return new Membership(nextVoters, nextLearners);
     }
 
-    /** Whether anything is known at all: a member that was just added has not learned yet who the others are. */
+    /** False for a newly added member that has not yet learned who the others are. */
     public boolean isKnown() {
         return !voters.isEmpty();
     }

@@ -3,7 +3,7 @@ package dev.akkad.raft;
 import dev.akkad.base.Bytes;
 import java.util.List;
 
-/** What members say to each other. {@code term} is the sender's term, or the term asked for in a pre-vote. */
+/** Raft messages between members. {@code term} is the sender's term, or the term asked for in a pre-vote. */
 public sealed interface Message {
     long term();
 
@@ -11,7 +11,7 @@ public sealed interface Message {
 
     long to();
 
-    /** Would you vote for me in {@code term}? Changes nothing at the receiver (thesis 9.6). */
+    /** Asks whether the receiver would grant a vote in {@code term}, without changing its state (thesis 9.6). */
     record PreVoteRequest(long term, long from, long to, long lastIndex, long lastTerm) implements Message {}
 
     record PreVoteResponse(long term, long from, long to, boolean granted) implements Message {}
@@ -31,32 +31,31 @@ public sealed interface Message {
      *
      * @param success whether the log matched at the request's {@code prevIndex}
      * @param index success: last index known to match; refusal: the request's {@code prevIndex}
-     * @param hintIndex refusal: largest index at which the logs may still agree; -1: the receiver has no base at all
-     * and
-     *     needs a snapshot, because entries alone would not tell it who founded the cluster
+     * @param hintIndex refusal: largest index at which the logs may still agree; -1: the receiver has no log base and
+     *     needs a snapshot, because entries do not name the founding members
      * @param hintTerm refusal: term of the receiver's entry at {@code hintIndex}
      */
     record AppendResponse(long term, long from, long to, boolean success, long index, long hintIndex, long hintTerm)
             implements Message {}
 
-    /** I still lead. {@code round} numbers the leader's read rounds: an answer confirms leadership for that round. */
+    /** Asserts leadership. {@code round} is the leader's latest read round; a response confirms that round. */
     record Heartbeat(long term, long from, long to, long commit, long round) implements Message {}
 
     record HeartbeatResponse(long term, long from, long to, long round) implements Message {}
 
-    /** The machine's state at ({@code index}, {@code snapshotTerm}) has been delivered beside this message. */
+    /** The snapshot at ({@code index}, {@code snapshotTerm}) has been delivered separately; install it. */
     record InstallSnapshot(long term, long from, long to, long index, long snapshotTerm, Membership membership)
             implements Message {}
 
-    /** Proposals of a follower on their way to the leader. */
+    /** Proposals that a follower forwards to the leader. */
     record ForwardedProposal(long term, long from, long to, List<Entry.Kind> kinds, List<Bytes> payloads)
             implements Message {}
 
-    /** A follower asks the leader from which index on a linearizable read may be answered. */
+    /** A follower asks the leader for the index that a linearizable read must wait for. */
     record ReadIndexRequest(long term, long from, long to, long context) implements Message {}
 
     record ReadIndexResponse(long term, long from, long to, long context, long index) implements Message {}
 
-    /** The leader hands leadership over: campaign now (thesis 3.10). */
+    /** Leadership transfer: the receiver must campaign now (thesis 3.10). */
     record TimeoutNow(long term, long from, long to) implements Message {}
 }

@@ -18,7 +18,7 @@ import dev.akkad.raft.Message.TimeoutNow;
 import dev.akkad.raft.Message.VoteRequest;
 import dev.akkad.raft.Message.VoteResponse;
 
-/** The rules about terms, the same for every role (paper 5.1), before a message reaches the role. */
+/** Applies the term rules that all roles share (paper 5.1), then passes the message to the current role. */
 final class MessageHandler {
     private static final Dispatch<MessageHandler, Message, MessageHandler> DELIVER =
             Dispatch.<MessageHandler, Message, MessageHandler>over(Message.class)
@@ -54,7 +54,7 @@ final class MessageHandler {
             return;
         }
         if (message instanceof PreVoteResponse response && response.granted()) {
-            // Its term is the one that was asked for, which nobody is in yet.
+            // A granted pre-vote carries the requested term, which has not started yet.
             if (response.term() == core.term() + 1) {
                 deliver(message);
             }
@@ -76,8 +76,8 @@ final class MessageHandler {
     }
 
     /**
-     * While a leader is alive, requests for votes do not even raise the term: they come from a member that was cut off
-     * or removed (thesis 4.2.3), unless the leader itself asked for the election.
+     * While a leader is alive, vote requests are ignored and do not raise the term: they come from a partitioned or
+     * removed member (thesis 4.2.3). The exception is an election that the leader requested.
      */
     private boolean isIgnoredVoteRequest(Message message) {
         boolean unasked = message instanceof PreVoteRequest || message instanceof VoteRequest vote && !vote.transfer();
@@ -85,8 +85,8 @@ final class MessageHandler {
     }
 
     /**
-     * A message of an older term changes nothing, but its sender may need to hear the newer term: a deposed leader that
-     * would otherwise go on, and a candidate that votes would be ignored of. Both are harmless before it is durable.
+     * A message of an older term changes nothing, but a deposed leader or an outdated candidate needs the reply to
+     * learn the current term. The reply promises nothing, so it may be sent before that term is durable.
      */
     private void answerStale(Message message) {
         long to = message.from();

@@ -4,8 +4,8 @@ import dev.akkad.raft.Message.PreVoteRequest;
 import dev.akkad.raft.Message.PreVoteResponse;
 
 /**
- * Asks around whether an election could be won before it starts a term (thesis 9.6), so that a member that was cut off
- * does not depose a working leader with a higher term when it returns. Changes nothing durable.
+ * Checks whether an election could be won before starting a term (thesis 9.6), so that a partitioned member does not
+ * depose a healthy leader with a higher term when it returns. Changes no durable state.
  */
 final class PreCandidate extends Electing {
     PreCandidate(Core core) {
@@ -27,7 +27,7 @@ final class PreCandidate extends Electing {
         count(core.id(), true);
     }
 
-    /** A vote is about to leave for another candidate: one's own attempt is over. */
+    /** Voting for another candidate ends this member's own attempt. */
     @Override
     void onVoteGranted(long candidate) {
         reportLoss(new ElectionLoss.VotedForOther(candidate));

@@ -3,7 +3,7 @@ package dev.akkad.raft;
 import dev.akkad.raft.PeerProgress.State;
 
 /**
- * What a leader knows and assumes of one other member.
+ * The leader's replication state for one peer.
  *
  * <pre>
  *             acknowledged                      needs what was compacted
@@ -13,7 +13,7 @@ import dev.akkad.raft.PeerProgress.State;
  *                              REPLICATE ◄──── SNAPSHOT   acknowledged at or after the base
  * </pre>
  *
- * Invariant: {@code match < next}. PROBE has one append under way, REPLICATE a window full, SNAPSHOT none.
+ * Invariant: {@code match < next}. At most one append is in flight in PROBE, a window in REPLICATE, none in SNAPSHOT.
  */
 final class Progress {
     private State state = State.PROBE;
@@ -32,7 +32,7 @@ final class Progress {
     Progress(long next, RaftSettings settings, long nowTicks) {
         this.next = next;
         this.window = new Inflights(settings.inflightAppendsMax(), settings.inflightBytesMax());
-        // A grace period: silence counts from now on.
+        // Grace period: the peer counts as active for one election timeout.
         this.heardTick = nowTicks;
     }
 
@@ -56,7 +56,7 @@ final class Progress {
         };
     }
 
-    /** An append up to {@code last} left, with entries of {@code bytes}; pipelining assumes that it arrives. */
+    /** Records an append up to {@code last} with {@code bytes} of entries; pipelining assumes that it arrives. */
     void sent(long last, long bytes, long commit, long nowTicks) {
         sentTick = nowTicks;
         commitSent = Math.max(commitSent, Math.min(commit, last));
@@ -77,12 +77,12 @@ final class Progress {
         paused = false;
     }
 
-    /** Whether an append with no entries would tell the member of a commit that it does not know of. */
+    /** Whether an empty append would advance the peer's commit index. */
     boolean owesCommit(long commit) {
         return state == State.REPLICATE && commitSent < Math.min(commit, next - 1);
     }
 
-    /** @return whether more is known to match than before */
+    /** @return whether the match index advanced */
     boolean acknowledged(long index, long baseIndex) {
         boolean advanced = index > match;
         match = Math.max(match, index);
@@ -97,7 +97,7 @@ final class Progress {
         return advanced;
     }
 
-    /** A refusal of an append that was overtaken by what is known since. */
+    /** Whether a rejection is outdated by later progress. */
     boolean isStaleRefusal(long prevIndex) {
         return switch (state) {
             case PROBE -> prevIndex != next - 1;
@@ -121,7 +121,7 @@ final class Progress {
         giveUpTick = Long.MAX_VALUE;
     }
 
-    /** The snapshot has left: its acknowledgement is due. */
+    /** The snapshot was delivered; its acknowledgement is due by {@code giveUpTick}. */
     void snapshotLeft(long giveUpTick) {
         this.giveUpTick = giveUpTick;
     }
@@ -143,7 +143,7 @@ final class Progress {
         return nowTicks - heardTick < electionTicks;
     }
 
-    /** Whether nothing was sent for so long that what is unanswered may be lost. */
+    /** Whether the last append is so old that unacknowledged ones may have been lost. */
     boolean isQuiet(long nowTicks, int heartbeatTicks) {
         return nowTicks - sentTick >= heartbeatTicks;
     }
@@ -156,7 +156,7 @@ final class Progress {
         return confirmedRound;
     }
 
-    /** Index of the entry that removed this member, 0 = it stays. */
+    /** Index of the entry that removed this member, 0 = not removed. */
     long departsAt() {
         return departsAt;
     }
@@ -170,7 +170,7 @@ final class Progress {
         return leaveTick != Long.MAX_VALUE;
     }
 
-    /** The removal is committed: serve this member until then, so that it can learn of it. */
+    /** The removal is committed: keep replicating to this peer until {@code tick}, so that it learns of it. */
     void leaveAt(long tick) {
         leaveTick = tick;
     }

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's consensus, as a deterministic state machine: {@link #step} is the only way in.
+ * One member's Raft as a deterministic state machine; {@link #step} is the only method that changes it.
  *
  * <pre>{@code
  * Step step = raft.step(input);
@@ -19,42 +19,42 @@ import org.jspecify.annotations.Nullable;
  * apply(raft.slice(applied + 1, raft.released(), bytesMax));
  * }</pre>
  *
- * <p>Not thread-safe; the values that leave it are immutable.
+ * <p>Not thread-safe; the values that it returns are immutable.
  */
 public final class Raft {
     private static final Dispatch<Raft, Input, Raft> STEP = Dispatch.<Raft, Input, Raft>over(Input.class)
             .on(Input.Tick.class, run((r, i) -> r.core.tick()))
-            .on(Input.Receive.class, run((r, i) -> r.reception.receive(i.message())))
-            .on(Input.Propose.class, run((r, i) -> r.behavior().onPropose(i.payloads())))
-            .on(Input.ProposeChange.class, run((r, i) -> r.behavior().onProposeChange(i.change())))
-            .on(Input.ReadIndex.class, run((r, i) -> r.behavior().onReadIndex(i.context())))
+            .on(Input.Receive.class, run((r, i) -> r.messages.receive(i.message())))
+            .on(Input.Propose.class, run((r, i) -> r.currentRole().onPropose(i.payloads())))
+            .on(Input.ProposeChange.class, run((r, i) -> r.currentRole().onProposeChange(i.change())))
+            .on(Input.ReadIndex.class, run((r, i) -> r.currentRole().onReadIndex(i.context())))
             .on(Input.Persisted.class, run((r, i) -> r.core.onPersisted(i.sequence())))
-            .on(Input.TransferLeadership.class, run((r, i) -> r.behavior().onTransferLeadership(i.to())))
+            .on(Input.TransferLeadership.class, run((r, i) -> r.currentRole().onTransferLeadership(i.to())))
             .on(Input.Compact.class, run((r, i) -> r.core.compact(i.index())))
-            .on(Input.SnapshotSent.class, run((r, i) -> r.behavior().onSnapshotSent(i.to(), i.delivered())))
-            .on(Input.Unreachable.class, run((r, i) -> r.behavior().onUnreachable(i.to())))
+            .on(Input.SnapshotSent.class, run((r, i) -> r.currentRole().onSnapshotSent(i.to(), i.delivered())))
+            .on(Input.Unreachable.class, run((r, i) -> r.currentRole().onUnreachable(i.to())))
             .on(Input.Campaign.class, run((r, i) -> r.campaign()))
             .build();
 
     private final Core core;
-    private final MessageHandler reception;
+    private final MessageHandler messages;
 
     private Raft(Core core) {
         this.core = core;
-        this.reception = new MessageHandler(core);
+        this.messages = new MessageHandler(core);
     }
 
     /**
-     * A member as its journal left it: a follower that knows no leader.
+     * Restores a member from its journal, as a follower with no known leader.
      *
-     * @param log the fold of the whole journal; belongs to this member from now on
-     * @param appliedIndex up to which the machine's store has applied: those entries are not handed out again
+     * @param log the result of replaying the whole journal; the returned member takes ownership
+     * @param appliedIndex last index that the state machine's store has applied
      */
     public static Raft recover(RaftSettings settings, RandomGenerator random, RaftLog log, long appliedIndex) {
         return new Raft(new Core(settings, random, log, appliedIndex));
     }
 
-    /** Takes one input; what comes back is everything that must happen because of it. */
+    /** Processes one input and returns everything that the caller must do as a result. */
     public Step step(Input input) {
         STEP.apply(this, input);
         return core.takeStep();
@@ -72,7 +72,7 @@ public final class Raft {
         return core.log.hardState();
     }
 
-    /** Who leads the present term, 0 = not known. */
+    /** The leader of the current term, 0 = not known. */
     public long leader() {
         return core.role().leader();
     }
@@ -134,14 +134,14 @@ public final class Raft {
     }
 
     /**
-     * Whether a majority of those who vote since the last change of voters is known to know of it: only then may who
-     * was removed go away, for nobody waits for its vote any more.
+     * Whether a majority of the new voters is known to have learned that the last voter change is committed. Only then
+     * may a removed member shut down, because its vote is no longer needed.
      */
     public boolean isChangeConfirmed() {
         return core.isChangeConfirmed();
     }
 
-    /** Whether this member leads and would take a change of the membership now. */
+    /** Whether this member is the leader and would accept a membership change now. */
     public boolean isReadyForChange() {
         return core.role() instanceof Leader leader && leader.isReadyForChange();
     }
@@ -151,7 +151,7 @@ public final class Raft {
         return core.log.membershipAt(index);
     }
 
-    /** How far the others are, as this leader knows; empty at a non-leader. */
+    /** The replication progress of each peer; empty on a non-leader. */
     public SortedMap<Long, PeerProgress> progress() {
         return core.role() instanceof Leader leader
                 ? Collections.unmodifiableSortedMap(leader.replication().view())
@@ -167,7 +167,7 @@ public final class Raft {
         return id == id() && role() == RoleName.LEADER ? durable() : 0;
     }
 
-    /** Whether this leader heard from {@code id} within an election time-out. */
+    /** Whether this leader heard from {@code id} within an election timeout. */
     public boolean recentlyActive(long id) {
         Progress peer = peer(id);
         return peer != null
@@ -175,12 +175,12 @@ public final class Raft {
                 && leader.replication().isActive(peer);
     }
 
-    /** Whom this leader is handing leadership to, 0 = nobody. */
+    /** The target of this leader's current leadership transfer, 0 = none. */
     public long transferring() {
         return core.role() instanceof Leader leader ? leader.transferTo() : Core.NOBODY;
     }
 
-    /** Whom this leader would best hand leadership to, 0 = nobody else votes and answers, or this is no leader. */
+    /** The best target for a leadership transfer; 0 if no other voter is active, or this member is not the leader. */
     public long heir() {
         return core.role() instanceof Leader leader ? leader.replication().heir() : Core.NOBODY;
     }
@@ -189,7 +189,7 @@ public final class Raft {
         return core.role() instanceof Leader leader ? leader.replication().get(id) : null;
     }
 
-    private Role behavior() {
+    private Role currentRole() {
         return core.role();
     }
 

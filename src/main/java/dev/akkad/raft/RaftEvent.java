@@ -2,12 +2,12 @@ package dev.akkad.raft;
 
 import java.util.List;
 
-/** A durable fact of one member. The journal is a list of these; everything else is a fold over it. */
+/** A change to one member's durable state. The journal is a list of these, and {@link RaftLog} folds them. */
 public sealed interface RaftEvent {
     /** A new cluster was founded with this membership; first event of a founding member's journal. */
     record Bootstrapped(Membership membership) implements RaftEvent {}
 
-    /** A higher term was seen; the vote of the old term is void. */
+    /** A higher term was seen; this member has not voted in it yet. */
     record TermStarted(long term) implements RaftEvent {}
 
     /** The vote of {@code term} was given to {@code candidate}. */
@@ -17,8 +17,9 @@ public sealed interface RaftEvent {
     record EntriesAppended(List<Entry> entries) implements RaftEvent {}
 
     /**
-     * The CONFIG entry at {@code index}, and all before it, are known to be committed. Only a removal needs this to be
-     * durable: who was removed goes away, and a restart that had forgotten it would wait for that vote for ever.
+     * The CONFIG entry at {@code index}, and all entries before it, are committed. This must be durable because of
+     * removals: the removed member shuts down, and a member that forgot the commit in a restart would wait for its vote
+     * forever.
      */
     record ConfigCommitted(long index) implements RaftEvent {}
 

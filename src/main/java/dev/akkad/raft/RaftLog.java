@@ -17,9 +17,9 @@ import java.util.TreeMap;
  *                  index, term, membership
  * </pre>
  *
- * <p>A journal drops the records that a compaction covers, but only leading ones. So a replay may begin in the middle:
- * with entries before any base is known, and with bases that lie before or inside those entries. The fold takes them in
- * any such order; {@link #checkComplete} then says whether a whole log came out. Mutable, owned by one {@link Raft}.
+ * <p>The journal drops only the leading records that a compaction covers. So a replay may start in the middle: with
+ * entries before any base is known, and with bases before or among those entries. {@link #apply} accepts any such
+ * order, and {@link #checkComplete} verifies the result. Mutable, owned by one {@link Raft}.
  *
  * <p>Invariant once complete: entries are contiguous from {@code baseIndex() + 1}, their terms never decrease.
  */
@@ -39,21 +39,20 @@ public final class RaftLog {
     private long baseIndex;
     private long baseTerm;
     private boolean baseKnown;
-    // Until entries were seen, a base may be older than the one that dropped what lay in between.
+    // False during replay until entries were seen: until then the base may be superseded by a later compaction.
     private boolean anchored;
     private Membership baseMembership = Membership.NONE;
     private Membership membership = Membership.NONE;
     private long committedConfigIndex;
     private final EntryRing entries = new EntryRing();
-    // Membership from the index of each CONFIG entry in the log on.
+    // The resulting membership, by the index of each CONFIG entry in the log.
     private final NavigableMap<Long, Membership> configs = new TreeMap<>();
 
-    /** Takes in the next event. */
     public void apply(RaftEvent event) {
         FOLD.apply(this, event);
     }
 
-    /** Fails unless what was folded is a whole log: a base, and every entry from there to the end. */
+    /** Fails unless the replayed events form a complete log: a base, and every entry from there to the end. */
     public void checkComplete() {
         boolean untouched = !baseKnown && entries.isEmpty();
         anchored |= baseKnown;
@@ -122,9 +121,9 @@ public final class RaftLog {
     }
 
     /**
-     * The configuration that counts for a member that knows entries up to {@code commit} to be committed: the latest
-     * one that is committed. Every CONFIG entry but the last one of a log is, known or not, for a leader appends one
-     * only once the one before is committed; so what counts is the last one or the one before it.
+     * The latest committed configuration, for a member whose commit index is {@code commit}. A leader appends a CONFIG
+     * entry only after the previous one is committed, so every CONFIG entry in a log but the last is committed, even
+     * beyond {@code commit}. The result is therefore the last configuration or the one before it.
      */
     Membership membershipInForce(long commit) {
         return lastConfigIndex() <= commit ? membership : membershipBeforeLast();
@@ -135,7 +134,7 @@ public final class RaftLog {
         return configs.isEmpty() ? baseMembership : membershipAt(configs.lastKey() - 1);
     }
 
-    /** Index of the last CONFIG entry in the log that alters who votes, 0 = none. */
+    /** Index of the last CONFIG entry in the log that changes the voters, 0 = none. */
     long changeOfVoters() {
         for (long index : configs.descendingKeySet()) {
             if (!membershipAt(index).voters().equals(membershipAt(index - 1).voters())) {
@@ -152,8 +151,8 @@ public final class RaftLog {
     }
 
     /**
-     * Index of the CONFIG entry that follows {@link #changeOfVoters}: it was appended when the change was committed, so
-     * whoever has it knows. 0 = there is no change; {@code Long.MAX_VALUE} = nothing follows it yet.
+     * Index of the CONFIG entry that follows {@link #changeOfVoters}: it was appended after that change was committed,
+     * so holding it proves the commit. 0 = there is no change; {@code Long.MAX_VALUE} = nothing follows it yet.
      */
     long confirmationOfChange() {
         long change = changeOfVoters();
@@ -161,7 +160,7 @@ public final class RaftLog {
         return next == null ? Long.MAX_VALUE : next;
     }
 
-    /** The last CONFIG entry of which it is durable that it is committed, 0 = of none. */
+    /** Index of the last CONFIG entry whose commit is recorded in the journal, 0 = none. */
     public long committedConfigIndex() {
         return committedConfigIndex;
     }
@@ -173,7 +172,8 @@ public final class RaftLog {
 
     /**
      * The last index at or before {@code index} whose term is at most {@code term}: no later one can agree with a log
-     * that has {@code term} there, because terms never decrease. Below the base nothing is known, so anything may.
+     * that has {@code term} there, because terms never decrease. Terms below the base are unknown, so such an index is
+     * returned as it is.
      */
     public long lastIndexNotAfterTerm(long index, long term) {
         if (index < baseIndex) {
@@ -217,7 +217,7 @@ public final class RaftLog {
     }
 
     private RaftLog voteCast(RaftEvent.VoteCast event) {
-        // The term's own event may be gone with the leading records, so a vote can be the first word of a term.
+        // TermStarted may have been dropped with the leading records, so a vote can be the first event of a term.
         check(event.term() >= hardState.term(), "vote of term %d in %d", event.term(), hardState.term());
         boolean free = event.term() > hardState.term() || hardState.votedFor() == 0;
         check(
@@ -286,7 +286,7 @@ public final class RaftLog {
             entries.dropThrough(index);
         }
         rebase(index, event.term(), event.membership());
-        // Entries came before their base: only now is it known what their changes changed.
+        // The entries were replayed before their base, so their memberships can only be computed now.
         rebuildConfigs();
         return this;
     }

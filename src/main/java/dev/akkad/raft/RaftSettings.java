@@ -3,16 +3,16 @@ package dev.akkad.raft;
 import static dev.akkad.base.Checks.require;
 
 /**
- * How one member takes part.
+ * Raft parameters of one member.
  *
  * @param id this member, not 0
  * @param electionTicks silence after which a follower campaigns; each wait is drawn from [electionTicks, 2 ×
  *     electionTicks). Lower finds a dead leader sooner; too low and a pause of the leader costs an election
  * @param heartbeatTicks ticks between two heartbeats of a leader, below electionTicks
- * @param appendBytesMax size of one append's entries; a single larger entry still travels alone
+ * @param appendBytesMax size of one append's entries; a single larger entry is sent alone
  * @param inflightAppendsMax appends a leader may have unanswered at one follower
- * @param inflightBytesMax size of their entries at which no further append leaves
- * @param preVote ask before campaigning, so that a member that was cut off does not disturb (thesis 9.6)
+ * @param inflightBytesMax total size of their entries at which sending pauses
+ * @param preVote hold a pre-vote first, so that a partitioned member cannot disrupt the cluster (thesis 9.6)
  */
 public record RaftSettings(
         long id,
@@ -22,7 +22,7 @@ public record RaftSettings(
         int inflightAppendsMax,
         long inflightBytesMax,
         boolean preVote) {
-    /** Beyond so many election time-outs a disk is not slow, it hangs. */
+    /** A disk that takes more than this many election timeouts counts as hung, not slow. */
     private static final int SLOW_ELECTIONS = 8;
 
     public RaftSettings {
@@ -34,7 +34,7 @@ public record RaftSettings(
         require(inflightBytesMax > 0, "inflightBytesMax: %d (expected: > 0)", inflightBytesMax);
     }
 
-    /** The most that may be waited for others because one disk was slow: else an outage would last twice as long. */
+    /** Cap on the extra wait granted because a disk was slow. Without it, an outage would last twice as long. */
     int slowTicksMax() {
         return SLOW_ELECTIONS * electionTicks;
     }

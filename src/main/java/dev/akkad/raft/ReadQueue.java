@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads that wait for their leader to be confirmed (thesis 6.4). One round of heartbeats answers all reads that had
- * arrived before it started; a read that arrives meanwhile waits for the next round, because an answer to the one under
- * way may be older than the read.
+ * Reads that wait for a quorum to confirm the leader (thesis 6.4). One heartbeat round serves all reads that arrived
+ * before it started. A read that arrives during a round waits for the next one, because responses to the current round
+ * may predate the read.
  */
 final class ReadQueue {
-    /** @param from who asked: a follower, or this leader itself */
+    /** @param from the requesting member: a follower, or this leader itself */
     record Read(long from, long context) {}
 
     private List<Read> waiting = new ArrayList<>();
@@ -36,7 +36,7 @@ final class ReadQueue {
         return round;
     }
 
-    /** The commit index when the round started, which its reads may be answered at. */
+    /** The commit index when the round started: the read index of its reads. */
     long index() {
         return index;
     }
@@ -48,7 +48,7 @@ final class ReadQueue {
         round++;
     }
 
-    /** The round is confirmed: its reads, in the order they came. */
+    /** Ends a confirmed round and returns its reads in arrival order. */
     List<Read> finishRound() {
         List<Read> confirmed = asked;
         asked = List.of();

@@ -14,8 +14,8 @@ import dev.akkad.raft.Step.SnapshotAccepted;
 import java.util.List;
 
 /**
- * A follower's log under its leader (paper 5.3). Every acknowledgement waits for the disk and covers only what the
- * request itself proved to match; refusals prove nothing and leave at once.
+ * The follower's side of log replication (paper 5.3). An acknowledgement waits for the disk and covers only what the
+ * request proved to match. A rejection promises nothing and is sent at once.
  */
 final class Replica {
     private final Core core;
@@ -47,14 +47,14 @@ final class Replica {
         core.commitTo(Math.min(request.commit(), matched));
         boolean onlyCommitNotice =
                 request.entries().isEmpty() && matched <= acknowledged && core.commit() > committedBefore;
-        // Telling the leader again what it was told would cost a message per commit. Should the first answer have been
-        // lost, it asks again, and then the commit index does not move.
+        // Repeating the same acknowledgement would cost one message per commit. If the first one was lost, the leader
+        // retries; the retry does not advance the commit index, so it is acknowledged.
         if (!onlyCommitNotice) {
             acknowledge(request.from(), matched);
         }
     }
 
-    /** Every leader holds all that is committed, so where the logs differ a promise was broken. */
+    /** A leader holds every committed entry, so a conflict at a committed index means that a member lost data. */
     private boolean isDiverged(AppendRequest request) {
         if (request.prevIndex() >= log.baseIndex() && differs(request.prevIndex(), request.prevTerm())) {
             return true;
@@ -78,7 +78,7 @@ final class Replica {
         return differs;
     }
 
-    /** The leader names a commit index that it knows to match here. One beyond the log is not for us to believe. */
+    /** The leader sends only a commit index that it knows to match here. An index beyond the log is ignored. */
     void onHeartbeat(Heartbeat heartbeat) {
         if (heartbeat.commit() <= log.lastIndex()) {
             core.commitTo(heartbeat.commit());
@@ -104,7 +104,7 @@ final class Replica {
         acknowledge(snapshot.from(), snapshot.index());
     }
 
-    /** Keeps what is there already: a request that was overtaken must not cut off what came after it. */
+    /** Keeps matching entries, so that a delayed request cannot truncate entries that arrived after it. */
     private void append(List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);

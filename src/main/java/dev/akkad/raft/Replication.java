@@ -19,17 +19,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a leader's log to the other members and counts what arrived (paper 5.3). Learners are served like voters, but
- * only voters of the configuration in force count. A member that was removed is served until it could learn of it.
+ * Replicates the leader's log and tracks what each peer holds (paper 5.3). Learners receive entries like voters, but
+ * only voters of the configuration in force count. A removed member receives entries until it has had time to learn of
+ * its removal.
  */
 final class Replication {
-    /** Beyond these a member is probably dead, though not yet given up. */
+    /** A peer that missed more heartbeats than this is probably dead, although it still counts as active. */
     private static final int HEARTBEATS_MISSED_MAX = 2;
 
     private final Core core;
     private final RaftLog log;
     private final SortedMap<Long, Progress> peers = new TreeMap<>();
-    // Members that are equally far get the very same list, so that whoever encodes it need do so once.
+    // Peers at the same index get the same list instance, so that it is encoded only once.
     private List<Entry> shared = List.of();
     private long sharedAtLastIndex;
 
@@ -53,7 +54,7 @@ final class Replication {
         return peer.isActive(core.ticks(), core.settings.electionTicks());
     }
 
-    /** Follows the configuration in force; who is new is first sent the entry at {@code next}. */
+    /** Matches the peers to the configuration in force. A new peer is probed from index {@code next}. */
     void followMembership(long next) {
         Membership membership = core.membership();
         for (long id : membership.all()) {
@@ -81,7 +82,7 @@ final class Replication {
         peers.forEach(this::replicate);
     }
 
-    /** Sends as much as may be on its way, or at least the news of a commit. */
+    /** Sends as many entries as the window allows, or else an empty append if the commit index has advanced. */
     void replicate(long to, Progress peer) {
         boolean sent = false;
         while (peer.maySend() && peer.next() <= log.lastIndex()) {
@@ -122,7 +123,7 @@ final class Replication {
         replicate(to, peer);
     }
 
-    /** An answer to a heartbeat: the member lives, so what it has not acknowledged may have been lost. */
+    /** Handles a heartbeat response: the peer is alive, so its unacknowledged appends may have been lost. */
     void onAlive(long to, Progress peer) {
         boolean behind = peer.match() < log.lastIndex() && peer.state() != State.SNAPSHOT;
         if (!behind || !peer.isQuiet(core.ticks(), core.settings.heartbeatTicks())) {
@@ -202,7 +203,7 @@ final class Replication {
         return isQuorum(peer -> false);
     }
 
-    /** Whether those who answer could commit what is at {@code index} without this leader's disk. */
+    /** Whether the active voters could commit {@code index} without this leader's disk. */
     boolean isHeldByOthers(long index) {
         int count = 0;
         for (Map.Entry<Long, Progress> peer : peers.entrySet()) {
@@ -213,15 +214,15 @@ final class Replication {
     }
 
     /**
-     * Who should lead next, 0 = no other voter answers: the one with the longest log among those that answered the last
-     * heartbeats. Whoever died a moment ago has as long a log as the others, and would cost an election.
+     * The best successor, 0 = no other voter is active. Prefers voters that answered the latest heartbeats, then the
+     * longest log. A member that just died has as long a log as the others, and choosing it would cost an election.
      */
     long heir() {
         long heir = Core.NOBODY;
         Progress best = null;
         for (Map.Entry<Long, Progress> peer : peers.entrySet()) {
             boolean isCounted = core.membership().isVoter(peer.getKey()) && isActive(peer.getValue());
-            if (isCounted && (best == null || isBetterHeir(peer.getValue(), best))) {
+            if (isCounted && (best == null || isBetterSuccessor(peer.getValue(), best))) {
                 heir = peer.getKey();
                 best = peer.getValue();
             }
@@ -229,7 +230,7 @@ final class Replication {
         return heir;
     }
 
-    private boolean isBetterHeir(Progress peer, Progress than) {
+    private boolean isBetterSuccessor(Progress peer, Progress than) {
         if (Defect.HEIR_UNHEARD.isOn()) {
             return peer.match() > than.match();
         }
@@ -286,7 +287,7 @@ final class Replication {
         return shared;
     }
 
-    /** Asks for a snapshot, but not for a member that would not receive it: its next sign of life leads here again. */
+    /** Requests a snapshot, unless the peer is inactive; in that case its next response triggers the request. */
     private void needSnapshot(long to, Progress peer) {
         if (isActive(peer)) {
             peer.awaitSnapshot();
@@ -297,8 +298,8 @@ final class Replication {
     }
 
     /**
-     * Whoever is removed votes until those who stay know of it. Once that is so, heartbeats still tell of it for one
-     * election time-out.
+     * A removed member keeps voting until its removal is confirmed. After that it gets heartbeats for one more election
+     * timeout, so that it learns of the confirmation.
      */
     private boolean hasDeparted(Progress peer) {
         if (core.commit() < peer.departsAt() || !core.isChangeConfirmed()) {

@@ -18,19 +18,48 @@ import dev.akkad.raft.Step.ReadDropped;
 import java.util.List;
 
 /**
- * What a member does as long as it is what it is. Messages reach a role only in its own term ({@link MessageHandler}).
+ * The behavior of a member in one role. {@link MessageHandler} applies the term rules before a role sees a message.
+ *
+ * <p>Every transition goes through {@link Core#become}. These are all of them:
+ *
+ * <pre>
+ * from          to            trigger                                              decided in
+ * (recovery)    Follower      always, with no known leader                         Core
+ * any           Follower      message with a higher term (1)                       MessageHandler.receive
+ * Follower      Follower      first message from the leader of this term           Follower.onLeaderContact
+ * Follower      Follower      election timeout, but it may not campaign or its     Follower.onTick
+ *                             disk is stalled: forgets the leader
+ * Follower      PreCandidate  election timeout (2)                                 Follower.onTick
+ * Follower      Candidate     TimeoutNow from the leader, if it is a voter         Follower.onTimeoutNow
+ * non-leader    PreCandidate  Input.Campaign, if it may campaign (2)               Raft.campaign
+ * PreCandidate  Candidate     a quorum granted the pre-vote                        PreCandidate.onWon
+ * PreCandidate  Follower      it granted its vote to another candidate             PreCandidate.onVoteGranted
+ * Candidate     Leader        a quorum granted the vote                            Candidate.onWon
+ * Electing (3)  PreCandidate  election timeout (2)                                 Electing.onTick
+ * Electing      Follower      so many refused that no quorum is left               Electing.count
+ * Electing      Follower      append, heartbeat or snapshot in the current term    Electing.concedeTo
+ * Leader        Follower      no quorum heard from for an election timeout         Leader.onTick
+ * Leader        Follower      its disk stalls, and a transfer failed or has no     Leader.yieldLeadership
+ *                             target
+ * Leader        Follower      its own removal is committed and confirmed           Leader.leave
+ *
+ * (1) Except pre-vote requests, granted pre-votes, and vote requests ignored because a leader is alive. This is also
+ *     how a successful leadership transfer ends.
+ * (2) Candidate, if pre-vote is disabled.
+ * (3) PreCandidate or Candidate.
+ * </pre>
+ *
+ * <p>What each role does with an input; a dash means that it is ignored as late or misdirected:
  *
  * <pre>
  *                     Follower   PreCandidate  Candidate  Leader
- *   tick              wait       wait          wait       heartbeat, check quorum
- *   leader's messages obey       follow        follow     impossible: one leader a term
- *   vote answers      –          pre-vote      vote       –
- *   append answers    –          –             –          count
- *   proposals, reads  forward    drop          drop       take
- *   TimeoutNow        campaign   –             –          –
+ * tick                wait       wait          wait       heartbeat, check quorum
+ * leader's messages   accept     follow        follow     impossible: one leader per term
+ * vote responses      –          count         count      –
+ * append responses    –          –             –          count
+ * proposals, reads    forward    drop          drop       accept
+ * TimeoutNow          campaign   –             –          –
  * </pre>
- *
- * A dash is an answer that came too late, or a question for someone else: ignored.
  */
 abstract sealed class Role permits Follower, Electing, Leader {
     final Core core;
@@ -41,7 +70,7 @@ abstract sealed class Role permits Follower, Electing, Leader {
 
     abstract RoleName name();
 
-    /** Who leads, as far as known; 0 = nobody. */
+    /** The known leader, 0 = none. */
     abstract long leader();
 
     /** Whether a live leader is known, so that votes for others are ignored (thesis 4.2.3). */

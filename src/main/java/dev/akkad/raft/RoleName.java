@@ -1,6 +1,6 @@
 package dev.akkad.raft;
 
-/** What a member is at the moment, for whoever looks from outside. */
+/** A member's current role, as seen from outside the core. */
 public enum RoleName {
     FOLLOWER,
     PRE_CANDIDATE,

@@ -4,15 +4,15 @@ import dev.akkad.base.Bytes;
 import java.util.List;
 
 /**
- * Everything that must happen because of one input.
+ * Everything that the caller must do as the result of one input, besides applying entries up to {@link Raft#released}.
  *
- * @param sequence number of this step among those with events; told back in {@link Input.Persisted}. Without events:
- *     that of the last step with events
- * @param events facts to make durable, in order
- * @param messages may leave at once
- * @param messagesAfterWrite may leave once all events up to {@code sequence} are durable
+ * @param sequence number of this step among those with events; reported back in {@link Input.Persisted}. Without
+ *     events: that of the last step with events
+ * @param events to be written to the journal, in order
+ * @param messages may be sent at once
+ * @param messagesAfterWrite may be sent once all events up to {@code sequence} are durable
  * @param reads linearizable reads that may be answered once their index is applied
- * @param signals the rest, rare: proposals dropped, snapshots needed
+ * @param signals rare outcomes, such as dropped proposals, needed snapshots and lost elections
  */
 public record Step(
         long sequence,
@@ -25,13 +25,16 @@ public record Step(
     /** The read with {@code context} is linearizable once {@code index} is applied. */
     public record ReadReady(long context, long index) {}
 
-    /** Rare things that the shell must know. */
+    /** A rare outcome that the caller must handle or log. */
     public sealed interface Signal {}
 
-    /** These commands were not taken: there is no leader, or it is handing over. Nothing was changed. */
+    /**
+     * These commands were not accepted: there is no leader, or a leadership transfer is in progress. Nothing was
+     * changed.
+     */
     public record ProposalsDropped(List<Bytes> payloads) implements Signal {}
 
-    /** This change was not taken: no leader, or another change is still uncommitted. */
+    /** This change was not accepted: no leader, or another change is still uncommitted. */
     public record ChangeDropped(ConfigChange change) implements Signal {}
 
     /** Follower {@code to} is behind the compacted log: send it a snapshot, then report {@link Input.SnapshotSent}. */
@@ -41,22 +44,23 @@ public record Step(
     public record SnapshotAccepted(long index, long term) implements Signal {}
 
     /**
-     * This leader's disk has held the cluster up for too long ({@link DiskLag}).
+     * This leader's disk has stalled the cluster for too long ({@link DiskLag}).
      *
-     * @param to who was asked to lead instead, 0 = that did not help: it just stops leading
+     * @param to the target of the leadership transfer; 0 = there is none or the transfer failed, and the leader steps
+     *     down
      */
     public record LeadershipYielded(long to) implements Signal {}
 
     /**
-     * What this member knows to be committed at {@code index} has another term at the leader: one of the disks has lost
-     * what it had promised. Nothing that follows is to be trusted.
+     * The entry that this member committed at {@code index} has another term at the leader, so some member has lost
+     * durable data. The member must not continue.
      */
     public record Diverged(long index, long term, long leaderTerm) implements Signal {}
 
     /** This read will not be answered (leader unknown, deposed, or not yet committed in its term for too long). */
     public record ReadDropped(long context) implements Signal {}
 
-    /** A signal that only explains an election: the shell logs it and need not act on it. */
+    /** A signal that only explains an election: the caller logs it and need not act on it. */
     public sealed interface ElectionNotice extends Signal {}
 
     /** This member refused, or ignored, the request of {@code candidate} for a vote or pre-vote in {@code term}. */

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** What one input has led to so far. */
+/** Collects the output of the current step. */
 final class StepBuilder {
-    /** A list that costs nothing until something is in it. */
-    private static final class Gathered<T> {
+    /** A list that allocates nothing while it is empty. */
+    private static final class LazyList<T> {
         private List<T> items = List.of();
 
         void add(T item) {
@@ -26,11 +26,11 @@ final class StepBuilder {
         }
     }
 
-    private final Gathered<RaftEvent> events = new Gathered<>();
-    private final Gathered<Message> messages = new Gathered<>();
-    private final Gathered<Message> messagesAfterWrite = new Gathered<>();
-    private final Gathered<ReadReady> reads = new Gathered<>();
-    private final Gathered<Signal> signals = new Gathered<>();
+    private final LazyList<RaftEvent> events = new LazyList<>();
+    private final LazyList<Message> messages = new LazyList<>();
+    private final LazyList<Message> messagesAfterWrite = new LazyList<>();
+    private final LazyList<ReadReady> reads = new LazyList<>();
+    private final LazyList<Signal> signals = new LazyList<>();
 
     void event(RaftEvent event) {
         events.add(event);

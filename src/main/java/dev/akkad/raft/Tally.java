@@ -24,7 +24,7 @@ final class Tally {
         return granted.size() >= membership.quorum();
     }
 
-    /** Whether those who have not answered are too few to win. */
+    /** Whether a quorum is out of reach even if every outstanding vote is granted. */
     boolean isLost() {
         return membership.voters().size() - refused.size() < membership.quorum();
     }

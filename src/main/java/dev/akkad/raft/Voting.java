@@ -9,8 +9,8 @@ import dev.akkad.raft.RaftEvent.VoteCast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who gets this member's vote. The configuration is not asked: who counts is for the candidate's configuration to say,
- * which may be newer than ours (thesis 4.1), and a member that was just added may be needed.
+ * Decides vote and pre-vote requests. The local configuration is not consulted: the candidate's configuration decides
+ * whose votes count and may be newer (thesis 4.1), and the vote of a newly added member may be needed.
  */
 final class Voting {
     private final Core core;

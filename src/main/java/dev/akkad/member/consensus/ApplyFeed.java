@@ -7,8 +7,8 @@ import dev.akkad.raft.Raft;
 import java.util.List;
 
 /**
- * How far the machine has been fed: committed entries leave in order, at most {@link #BATCHES_MAX} batches ahead of
- * what it has confirmed, so that a slow store holds back the feed and not the memory.
+ * Feeds committed entries to the state machine in order, with at most {@link #BATCHES_MAX} unconfirmed batches, so that
+ * a slow store cannot fill the memory with queued batches.
  *
  * <p>Invariant: confirmed &lt; next ≤ limit + 1.
  */
@@ -32,7 +32,7 @@ final class ApplyFeed {
         limit = Math.max(limit, index);
     }
 
-    /** The machine (again) says where it stands: feed it from there, forgetting batches of its former life. */
+    /** Resumes after the index that the state machine reports, forgetting batches sent to its previous incarnation. */
     void restart(long applied) {
         next = applied + 1;
         limit = Math.max(limit, applied);
@@ -40,7 +40,7 @@ final class ApplyFeed {
         open = true;
     }
 
-    /** Nothing is fed until the machine says where it stands. */
+    /** Stops feeding until {@link #restart}. */
     void pause() {
         open = false;
     }

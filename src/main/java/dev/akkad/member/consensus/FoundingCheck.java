@@ -28,12 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Before a member with an empty log takes part in anything: have the others known it before? Then it has lost what it
- * promised them, and would vote twice and forget what it acknowledged. As in etcd it is turned away.
+ * Before a member with an empty log participates, asks the other founding members whether it has run before. If so, it
+ * has lost its data, and could vote twice or forget entries that it acknowledged. As in etcd, it then exits.
  *
- * <p>When all are new, some may not run yet, so the others are given one election time-out to answer. But it waits
- * without limit until a majority of the founders, itself included, is there: no leader could exist without them, and
- * who starts slowly may be the one that knows it.
+ * <p>In a new cluster some members may not be running yet, so each gets one election timeout to answer. But the check
+ * waits indefinitely for a majority of the founders, itself included: no leader could exist without them, and the slow
+ * one may be the only one that knows this member.
  */
 final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(FoundingCheck.class);
@@ -49,7 +49,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     private final int silentMax;
     private long asksLeft;
 
-    /** @param next what to become when nobody objects */
+    /** @param next the behavior to switch to if the check passes */
     static Behavior<RaftCommand> create(
             MemberEnvironment env,
             RaftState raftState,
@@ -92,13 +92,13 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
                 .onMessageEquals(RaftMember.AskAgain.INSTANCE, this::ask)
                 .onMessage(RaftCommand.PeerKnows.class, this::onPeerKnows)
                 .onMessage(RaftCommand.HandOver.class, request -> {
-                    request.done().run(); // it leads nobody
+                    request.done().run(); // not a leader, so there is nothing to transfer
                     return this;
                 })
                 .onMessage(RaftCommand.Crash.class, crash -> {
                     throw new IllegalStateException("crash injected: " + crash.reason());
                 })
-                .onAnyMessage(any -> this) // nothing is promised yet; peers and clients repeat themselves
+                .onAnyMessage(any -> this) // safe to drop: peers retry, and client requests stay queued
                 .onSignal(Terminated.class, stopped -> RaftMember.journalStopped(guardian, stopped))
                 .build();
     }

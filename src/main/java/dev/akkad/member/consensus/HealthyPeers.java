@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Etcd's strict check of a change, as far as it is about who is connected: a change must not cost the majority that
- * works now (semantics 12.2).
+ * The connectivity part of etcd's strict reconfiguration check: a change must not break the currently working quorum
+ * (semantics 12.2).
  */
 public final class HealthyPeers {
-    /** A connection that is younger proves nothing yet. */
+    /** A peer counts as healthy only after it has been connected this long. */
     private static final Duration HEALTHY_AFTER = Duration.ofSeconds(5);
 
     private HealthyPeers() {}
@@ -30,7 +30,7 @@ public final class HealthyPeers {
             case REMOVE -> {
                 long id = change.memberId();
                 boolean works = voters.contains(id) && (id == self || connections.isConnected(id, nowMillis));
-                // Who is gone is no part of the majority that works.
+                // Removing a disconnected member cannot break the working quorum.
                 yield !works || healthy - 1 >= (voters.size() - 1) / 2 + 1;
             }
             case PROMOTE, UPDATE -> true;

@@ -18,23 +18,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers those who ask whether this member leads, without waiting for the machine: a leader that has much to apply
+ * Confirms leadership for lease requests without waiting for the state machine, so that a leader with an apply backlog
  * still renews leases in time.
  *
- * <p>One answer depends on the machine all the same: a lease that was revoked by an entry that is not applied here yet
- * is gone. Whoever asks for such a lease waits until it is applied.
+ * <p>The exception is a lease that a committed but unapplied entry revokes: requests for it wait until that entry is
+ * applied.
  */
 final class LeaderProofs {
-    /** By lease, the last committed entry that revokes it and was not applied when it was looked at. */
+    /** By lease ID, the index of the last committed entry that revokes it and was unapplied when scanned. */
     private final Map<Long, Long> revoked = new HashMap<>();
 
     private long seen;
 
     /**
-     * Answers what can be answered now.
+     * Completes the leadership checks that need not wait.
      *
-     * @param ready reads of a round that the leader has answered
-     * @return those that wait for the machine
+     * @param ready the reads of a confirmed round
+     * @return the reads that must wait for the state machine
      */
     List<PendingRead> answer(MachineState machineState, InFlight inFlight, Raft raft, ConfirmedRound ready) {
         List<PendingRead> others = new ArrayList<>(ready.reads().size());
@@ -56,7 +56,7 @@ final class LeaderProofs {
 
     private boolean endsLease(long applied, long committed, Raft raft, long leaseId) {
         if (applied + 1 < raft.firstIndex()) {
-            return true; // what is between is not known any more
+            return true; // the entries in between are no longer in the log
         }
         if (applied >= seen) {
             revoked.clear();

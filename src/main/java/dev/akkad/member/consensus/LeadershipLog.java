@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices changes of term and leader, and publishes them. */
+/** Detects changes of term and leader, publishes them, and logs them. */
 final class LeadershipLog {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLog.class);
 
@@ -24,7 +24,7 @@ final class LeadershipLog {
     private boolean established;
     private long lastTickMillis;
     private long leaderlessSinceMillis;
-    // When it was last looked whether a change is confirmed: what is stays so until the log has another one.
+    // Term and last CONFIG index at the last check. A confirmed change stays confirmed until one of them changes.
     private long changeTerm;
     private long changeIndex;
 
@@ -36,7 +36,7 @@ final class LeadershipLog {
         this.guardian = guardian;
     }
 
-    /** A tick came. A leader that ticks late sends late heartbeats: its peers may call an election. */
+    /** Warns when a leader's tick is late: its heartbeats are then late too, and its peers may start an election. */
     void ticked(Raft raft, long nowMillis) {
         MemberSettings.Timing timing = env.settings().timing();
         long expectedMillis = 2 * timing.tick().toMillis() * timing.heartbeatTicks();
@@ -60,23 +60,26 @@ final class LeadershipLog {
 
     private String cause(Duration held) {
         String cause = env.meters().pauses().during(env.clock().monotonicNanos(), held.toNanos());
-        return cause.isEmpty() ? "not known: too little processor time, perhaps" : cause;
+        return cause.isEmpty() ? "unknown, possibly CPU starvation" : cause;
     }
 
-    /** @param to who is asked to lead instead, 0 = nobody in particular */
+    /** @param to the target of the leadership transfer, 0 = none */
     void yielded(long to) {
         LOG.warn(
-                "the disk has not written for an election time-out what a majority of the others holds; {}",
-                to == 0 ? "this member stops leading" : "handing over to " + Long.toHexString(to));
+                "local disk is an election timeout behind a majority of the other members; {}",
+                to == 0 ? "stepping down" : "transferring leadership to " + Long.toHexString(to));
     }
 
     void storeStuck(long heir) {
-        LOG.warn("the store has written nothing for a request's time-out; handing over to {}", Long.toHexString(heir));
+        LOG.warn(
+                "store has made no progress for a request timeout; transferring leadership to {}",
+                Long.toHexString(heir));
     }
 
     /**
-     * Who was removed stays, and is heard, until those who stay know of it. Call before the machine is given a change:
-     * whoever hears of it there must not find what was so of the change before.
+     * Publishes whether the last voter change is confirmed; until then a removed member keeps running and its messages
+     * are accepted. Call this before feeding the state machine, so that code reacting to an applied change does not see
+     * the previous change's status.
      */
     void noteConfirmedChange(Raft raft) {
         boolean isSame = raft.term() == changeTerm && raft.lastConfigIndex() == changeIndex;
@@ -103,7 +106,11 @@ final class LeadershipLog {
         }
     }
 
-    /** Publishes what changed. @return whether a leader was found that was not known before */
+    /**
+     * Publishes changes of the Raft state.
+     *
+     * @return whether a new leader became known
+     */
     boolean observe(Raft raft) {
         RaftView old = raftState.view;
         boolean learner = raft.membership().learners().contains(raft.id());

@@ -7,7 +7,7 @@ import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;
 
-/** Notices that a disk has lost what its member had promised, and ends this one: nothing more could be trusted. */
+/** Detects that a member has lost acknowledged entries, and ends this member, whose state can no longer be trusted. */
 final class LogLossDetector {
     private final ActorRef<GuardianCommand> guardian;
     private boolean found;
@@ -21,7 +21,7 @@ final class LogLossDetector {
         return found;
     }
 
-    /** A leader names only what this member has acknowledged: it must be here. etcd ends with the same question. */
+    /** A heartbeat's commit index never exceeds what this member acknowledged. The message is etcd's. */
     boolean isLost(Message message, Raft raft) {
         return message instanceof Message.Heartbeat heartbeat
                 && heartbeat.term() >= raft.term()

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader's log drops while a follower still needs it, kept on disk by an {@link OverflowKeeper}: so that a slow
- * follower, which was given a snapshot, comes to the log in memory however much is written meanwhile.
+ * Tracks the entries that an {@link OverflowKeeper} holds on disk: those that the leader dropped from memory while a
+ * follower still needed them after its snapshot. With them a slow follower catches up under any write load.
  *
  * <pre>
  *   snapshot │ kept on disk │ log in memory
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogOverflows {
 
-    /** @param atMillis when it was asked for: what is lost on the way is read again */
+    /** @param atMillis when the read was requested; it is repeated if the append is lost */
     private record Asked(long after, long atMillis) {}
 
     private final Supplier<ActorRef<OverflowCommand>> spawn;
@@ -34,7 +34,7 @@ final class LogOverflows {
     private long keptTo;
     private int unwritten;
 
-    /** @param runBytes of the entries in one append */
+    /** @param runBytes size of the entries in one append */
     LogOverflows(Supplier<ActorRef<OverflowCommand>> spawn, long repeatMillis, long runBytes) {
         this.runBytes = runBytes;
         this.spawn = spawn;
@@ -44,12 +44,12 @@ final class LogOverflows {
     /**
      * The log is about to be dropped up to {@code upTo}.
      *
-     * @param neededAfter index after which a follower needs it, {@link Long#MAX_VALUE} = nobody does
+     * @param neededAfter index after which a follower needs it, {@link Long#MAX_VALUE} = none does
      */
     void dropping(Raft raft, long neededAfter, long upTo) {
-        // While another member led, a snapshot may have replaced the log: then what is kept does not lead to it.
+        // Under another leader a snapshot may have replaced the log; the entries on disk then no longer connect to it.
         boolean isCutOff = keeper != null && keptTo < raft.firstIndex() - 1;
-        // What the disk has not taken since the last time is still in memory: more of it would be too much.
+        // Entries that the keeper has not written yet are still in memory, so queueing more would defeat the limit.
         if (neededAfter >= upTo || unwritten > 0 || isCutOff) {
             stop();
             return;
@@ -70,16 +70,16 @@ final class LogOverflows {
         }
     }
 
-    /** Whether all that follows {@code index} is on disk or in the log. */
+    /** Whether every entry after {@code index} is on disk or in the log. */
     boolean isWholeAfter(long index, Raft raft) {
         boolean isKept = keeper != null && index >= keptAfter && keptTo >= raft.firstIndex() - 1;
         return index >= raft.firstIndex() - 1 || isKept;
     }
 
     /**
-     * A follower has the log up to {@code match}: if memory does not hold what follows, it is read from disk.
+     * Requests the entries after a follower's {@code match} index from disk, if they are no longer in memory.
      *
-     * @return whether that was asked for now: it may take a while, for what was dropped last is written before
+     * @return whether a read was requested now; it may take a while, because it queues behind pending writes
      */
     boolean advance(Raft raft, long to, long match, long nowMillis) {
         ActorRef<OverflowCommand> reading = keeper;
@@ -115,7 +115,7 @@ final class LogOverflows {
         return null;
     }
 
-    /** Nobody needs it, or it cannot be kept: who lacks it is given another snapshot. */
+    /** Discards the entries on disk. A follower that still needs them gets another snapshot. */
     void stop() {
         if (keeper != null) {
             keeper.tell(OverflowCommand.Stop.INSTANCE);

@@ -12,14 +12,14 @@ import dev.akkad.raft.Raft;
 import java.util.List;
 
 /**
- * Bounds the log in memory when the store does not keep up, since only what the store holds can be compacted away.
+ * Bounds the in-memory log when the store falls behind; the log can only be compacted up to the store's durable index.
  *
- * <p>First this member's own clients wait. When the log is full, entries from peers are dropped as if the network had
- * lost them: a leader sends its own again, and a forwarded write times out, as in etcd. A leader whose store stands
- * still lets another member lead.
+ * <p>Above {@link #HIGH} times {@code logBytesMax}, this member's own clients are throttled. Above
+ * {@link QueueLimits#LOG_FULL} times, entries from peers are dropped as if the network had lost them: a leader resends
+ * its appends, and a forwarded write times out, as in etcd. A leader whose store is stalled transfers leadership.
  */
 public final class LogPressure {
-    /** Multiples of the size at which the log is compacted. */
+    /** Throttling starts at this multiple of the size at which the log is compacted. */
     static final int HIGH = 4;
 
     private static final int DOUBLINGS_MAX = 4;
@@ -39,7 +39,7 @@ public final class LogPressure {
         this.movedAtMillis = env.clock().monotonicMillis();
     }
 
-    /** Whether the log and the writes that wait already leave no memory for another. On any thread. */
+    /** Whether the log and the pending writes leave no memory for another write. Thread-safe. */
     public static boolean refusesWrites(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
         MemberSettings.Limits limits = env.settings().limits();
         long waiting = inFlight.pending.bytes();
@@ -48,8 +48,8 @@ public final class LogPressure {
     }
 
     /**
-     * Whether a batch of writes of this member's clients may be proposed now. A high log takes one for each write of
-     * the store, so that the entries of peers do not starve them.
+     * Whether a batch of local clients' writes may be proposed now. Above {@link #HIGH}, one batch is admitted per
+     * store write, so that entries from peers do not starve local clients.
      */
     boolean admitsBatch(Raft raft) {
         if (raft.lastIndex() - raft.committed() > limits.queues().uncommittedEntries()) {
@@ -66,7 +66,7 @@ public final class LogPressure {
 
     /**
      * Whether there is no room for the entries in a peer's message. A follower whose store holds all that is committed
-     * takes them anyway: the rest of its log may need the entry of a new term to be committed.
+     * accepts them anyway: the rest of its log may only commit through an entry of the new term.
      */
     boolean drops(Message message, Raft raft) {
         if (!isAbove(QueueLimits.LOG_FULL, raft)) {
@@ -79,8 +79,8 @@ public final class LogPressure {
     }
 
     /**
-     * To whom this member should hand over now, 0 = nobody. That is when it leads, and its store has held its clients
-     * up for a request's time-out; twice as long each further time, since all stores may be as slow. Call once a tick.
+     * The member to transfer leadership to now, 0 = none. A leader transfers when its store has blocked clients for a
+     * request timeout. The wait doubles each time, because all stores may be equally slow. Call once per tick.
      */
     long successor(Raft raft, long nowMillis) {
         long durable = machineState.durableIndex();
@@ -104,7 +104,7 @@ public final class LogPressure {
         return next;
     }
 
-    /** Nobody knows whose store works. By the order of ids, two that are stuck do not pass the lead back and forth. */
+    /** It is unknown whose store works. Going round in ID order keeps two stalled members from trading leadership. */
     private static long nextInRing(Raft raft) {
         List<Long> able = raft.membership().voters().stream()
                 .filter(id -> id != raft.id() && raft.recentlyActive(id) && raft.matchIndex(id) >= raft.committed())

@@ -5,8 +5,9 @@ import dev.akkad.member.Milestones;
 import dev.akkad.raft.Raft;
 
 /**
- * When the log is compacted, and how far: never past what the store on disk holds, so that journal and store together
- * are always whole, and not past what a follower needs that is being given a snapshot, unless memory runs short.
+ * Decides when and how far the log is compacted. Never past the store's durable index, so that journal and store
+ * together are always complete. And not past the entries that a follower needs after its snapshot, unless memory runs
+ * short.
  */
 final class LogTrimmer {
     private final MemberSettings.Limits limits;

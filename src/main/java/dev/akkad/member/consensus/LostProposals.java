@@ -12,14 +12,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Proposals that no log holds, and none ever will: they are proposed again instead of letting their clients wait for
- * their time-out. This happens whenever the leader changes: what was on its way to the old one, or in its log alone, is
- * gone.
+ * Finds proposals that were lost in a leader change and proposes them again, instead of letting their clients time out.
+ * A proposal is lost if it was in transit to the old leader, or only in that leader's log.
  *
- * <p>Nothing is ever proposed twice. A proposal becomes an entry of the term in which it was made or none, for a leader
- * ignores what comes from an older term. Once an entry of a later term is committed, all that can be committed of the
- * older terms stands before it. Whoever has that part of the log and does not find a proposal there knows that it is
- * lost.
+ * <p>No proposal is committed twice. It can only become an entry of the term in which it was made, because a leader
+ * ignores messages from older terms. Once an entry of a later term is committed, every entry of older terms that will
+ * ever commit precedes it. A proposal that is missing from that part of the log is therefore lost.
  */
 final class LostProposals {
     private final InFlight inFlight;
@@ -29,12 +27,16 @@ final class LostProposals {
         this.inFlight = inFlight;
     }
 
-    /** Raft did not take {@code payloads}: they wait for the next leader. */
+    /** Requeues {@code payloads}, which Raft dropped, for the next leader. */
     void putBack(List<Bytes> payloads) {
         payloads.forEach(payload -> putBack(EntryCodec.requestId(payload)));
     }
 
-    /** Call when Raft may have committed. @return whether proposals wait again */
+    /**
+     * Call whenever the commit index may have advanced.
+     *
+     * @return whether any proposal was requeued
+     */
     boolean putBackLost(Raft raft) {
         if (raft.term() == settledTerm || Defect.PROPOSALS_STAY_LOST.isOn()) {
             return false;
@@ -46,7 +48,7 @@ final class LostProposals {
         }
         settledTerm = term;
         SortedMap<Long, PendingRequests.Handed> missing = inFlight.pending.handedBefore(term);
-        // Where the log does not reach back far enough, a snapshot may hold what was proposed.
+        // If the log no longer reaches back far enough, a snapshot may contain the proposal, so it is left to time out.
         missing.values().removeIf(handed -> handed.after() + 1 < raft.firstIndex());
         if (missing.isEmpty()) {
             return false;

@@ -22,13 +22,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of the membership that the leader was asked for. It judges each once, when every change before it is applied:
- * so what is in the log is right, on every member, and Raft and the machine never disagree about who is a member.
+ * The leader's queue of requested membership changes. Each is validated once, after all earlier changes are applied. So
+ * the log holds only valid changes, and Raft and the state machine never disagree about the membership.
  */
 final class MemberChanges {
     private static final int WAITING_MAX = 64;
 
-    /** A learner must hold so much of the leader's log to become a voter, as in etcd. */
+    /** The share of the leader's log that a learner needs before it can be promoted, as in etcd. */
     private static final double READY_SHARE = 0.9;
 
     private record Waiting(long from, PeerMessage.ChangeAsked asked) {}
@@ -48,7 +48,7 @@ final class MemberChanges {
         this.guardian = guardian;
     }
 
-    /** Takes a request in, once; those that do not fit will be asked again. */
+    /** Queues a request unless it is a duplicate or the queue is full; the sender retries. */
     void ask(long from, PeerMessage.ChangeAsked asked) {
         boolean isKnown = asked.id() == underWay
                 || waiting.stream().anyMatch(other -> other.asked().id() == asked.id());
@@ -61,12 +61,12 @@ final class MemberChanges {
         return waiting.isEmpty();
     }
 
-    /** What Raft is to do about the next of them, null = nothing now. */
+    /** The Raft input for the next queued change, null = none now. */
     @Nullable
     Input next(Raft raft) {
         Machine machine = machineState.machine;
         if (raft.leader() != raft.id()) {
-            waiting.clear(); // they are asked again, of whoever leads then
+            waiting.clear(); // the senders retry with the next leader
             underWay = 0;
             return null;
         }
@@ -85,7 +85,7 @@ final class MemberChanges {
         return null;
     }
 
-    /** Whether the machine knows all members that the log knows. */
+    /** Whether the state machine has applied every membership change in the log. */
     private static boolean isUpToDate(Machine machine, Raft raft) {
         return machine.appliedIndex() >= Math.max(raft.lastConfigIndex(), raft.firstIndex() - 1)
                 || Defect.CHANGES_OVERLAP.isOn();
@@ -109,7 +109,10 @@ final class MemberChanges {
         return error == null && !isEnough ? EtcdError.NOT_ENOUGH_STARTED : error;
     }
 
-    /** Any other change is invalid the second time. An update stays valid, so the log must show that it is new. */
+    /**
+     * A retried add, remove or promote fails validation. A retried update stays valid and could undo a later one, so it
+     * is refused if the log since the client's request contains its ID, or no longer reaches back that far.
+     */
     private static boolean mayUndoLaterUpdate(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {
         boolean altersUrls = asked.kind() == MemberChange.Kind.UPDATE
                 && machine.members().stream()
@@ -137,7 +140,8 @@ final class MemberChanges {
     private Input input(Raft raft, PeerMessage.ChangeAsked asked) {
         boolean leaves = asked.kind() == MemberChange.Kind.REMOVE && asked.memberId() == raft.id();
         if (leaves) {
-            // Who goes away must not be the only one that knows so: another member leads first, and is asked again.
+            // The leader must not be the only member that knows of its own removal. It transfers leadership first, and
+            // the request is retried with its successor.
             return new Input.TransferLeadership(raft.heir());
         }
         underWay = asked.id();

@@ -28,14 +28,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Brings changes of the membership that clients ask this member for to whoever leads, again and again until they are
- * answered: by their own entry, when it is applied here, or by the leader's refusal.
+ * Forwards local clients' membership changes to the leader, and retries until the change is applied here or the leader
+ * refuses it.
  *
- * <p>A change that was asked for twice may be refused because the first took effect. So a refusal counts only when
- * everything is applied here that the leader had applied when it refused.
+ * <p>A retry may be refused only because the first attempt succeeded. So a refusal counts only once this member has
+ * applied everything that the leader had applied when it refused.
  */
 public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderCommand> {
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -72,7 +72,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
         this.inFlight = inFlight;
         this.peerState = peerState;
         this.raft = raft;
-        timers.startTimerWithFixedDelay(Look.NOW, LOOK);
+        timers.startTimerWithFixedDelay(Look.NOW, RETRY_INTERVAL);
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
     }
 
     private Behavior<ForwarderCommand> onLook() {
-        inFlight.changes.wanted().forEach(this::bring);
+        inFlight.changes.wanted().forEach(this::forward);
         refusals.keySet()
                 .retainAll(inFlight.changes.wanted().stream()
                         .map(ChangeRequests.Waiting::id)
@@ -97,7 +97,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
         return onLook();
     }
 
-    private void bring(ChangeRequests.Waiting waiting) {
+    private void forward(ChangeRequests.Waiting waiting) {
         PeerMessage.ChangeRefused refusal = refusals.get(waiting.id());
         if (refusal == null && isOverdue(waiting)) {
             inFlight.changes.complete(waiting.id(), new Outcome.Refused(EtcdError.NO_LEADER));
@@ -114,7 +114,11 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
         return waiting.change().kind() == MemberChange.Kind.PROMOTE
                 && raftState.view.leader() == 0
                 && waited
-                        >= env.settings().timing().requestTimeout().minus(LOOK).toMillis();
+                        >= env.settings()
+                                .timing()
+                                .requestTimeout()
+                                .minus(RETRY_INTERVAL)
+                                .toMillis();
     }
 
     private void ask(ChangeRequests.Waiting waiting) {

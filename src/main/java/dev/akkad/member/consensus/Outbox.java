@@ -16,20 +16,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raft messages of one turn, sent as one payload to each peer, so that a turn costs one hand-over a peer.
+ * Batches the Raft messages of one actor turn into one payload per peer.
  *
- * <p>An append without entries is news: it only tells what is committed. While entries follow each other closely, news
- * waits for the next of them, which says the same; a payload of its own would wake three threads of the follower. Told
- * at once is a peer whose own clients have asked for something lately, for they wait until it is applied there.
+ * <p>An append without entries is a commit notice: it only carries the commit index. While appends follow each other
+ * closely, the notice waits for the next one, which carries that index too; a separate payload would wake three threads
+ * on the follower. This delays only the follower's watchers and serializable reads. A peer that recently forwarded a
+ * proposal or a read gets the notice at once, because its clients are waiting for it.
  */
 final class Outbox {
-    /** How long news may wait, for its owner to call {@link #sendNews}; what entries usually take is far less. */
-    static final Duration NEWS_DELAY = Duration.ofMillis(5);
+    /** How long a commit notice may wait for {@link #sendCommitNotices}; the next append usually comes much sooner. */
+    static final Duration COMMIT_NOTICE_DELAY = Duration.ofMillis(5);
 
     /** Entries follow closely when the last two appends were no further apart than this. */
     private static final long CLOSE_NANOS = 3_000_000;
 
-    private static final long LATELY_NANOS = 1_000_000_000;
+    private static final long RECENT_NANOS = 1_000_000_000;
 
     private final PeerTransport transport;
     private final Function<PeerMessage, Bytes> codec;
@@ -38,18 +39,20 @@ final class Outbox {
 
     private static final class Peer {
         private List<Message> due = new ArrayList<>();
-        private @Nullable AppendRequest news;
+        private @Nullable AppendRequest commitNotice;
         private long appendedNanos;
         private boolean isClose;
         private long askedNanos;
         private boolean hasAsked;
 
         boolean mayWait(long nowNanos) {
-            boolean asksToo = hasAsked && nowNanos - askedNanos < LATELY_NANOS;
+            boolean asksToo = hasAsked && nowNanos - askedNanos < RECENT_NANOS;
             return isClose && !asksToo;
         }
 
-        /** Where news belongs: it builds on the appends that are due, so a follower would refuse it before them. */
+        /**
+         * The position for a commit notice: after the queued appends, because the follower would reject it before them.
+         */
         int afterAppends() {
             int at = due.size();
             while (at > 0 && !(due.get(at - 1) instanceof AppendRequest)) {
@@ -70,7 +73,7 @@ final class Outbox {
         this.clock = clock;
     }
 
-    /** What a peer said; some of it means that clients wait there. */
+    /** Notes a received message: forwarded proposals and reads show that the peer has waiting clients. */
     void heard(Message message) {
         Peer peer = peers.get(message.from());
         boolean asks = message instanceof Message.ForwardedProposal || message instanceof Message.ReadIndexRequest;
@@ -86,7 +89,7 @@ final class Outbox {
             if (!(message instanceof AppendRequest append)) {
                 peer.due.add(message);
             } else if (append.entries().isEmpty() && peer.mayWait(clock.monotonicNanos())) {
-                peer.news = append;
+                peer.commitNotice = append;
             } else {
                 add(peer, append);
             }
@@ -94,14 +97,14 @@ final class Outbox {
     }
 
     private void add(Peer peer, AppendRequest append) {
-        peer.news = null; // this one says the same, or more
+        peer.commitNotice = null; // this append carries the same or a later commit index
         peer.due.add(append);
         if (!append.entries().isEmpty()) {
             peer.appended(clock.monotonicNanos());
         }
     }
 
-    /** @return whether news still waits: {@link #sendNews} is due after {@link #NEWS_DELAY} */
+    /** @return whether a commit notice is held: call {@link #sendCommitNotices} after {@link #COMMIT_NOTICE_DELAY} */
     boolean flush() {
         boolean waits = false;
         for (Map.Entry<Long, Peer> entry : peers.entrySet()) {
@@ -109,25 +112,25 @@ final class Outbox {
             if (!peer.due.isEmpty()) {
                 send(entry.getKey(), peer);
             }
-            waits |= peer.news != null;
+            waits |= peer.commitNotice != null;
         }
         return waits;
     }
 
-    /** Time is up for news that waits. */
-    void sendNews() {
+    /** Sends the commit notices that are still held. */
+    void sendCommitNotices() {
         peers.forEach((id, peer) -> {
-            if (peer.news != null) {
+            if (peer.commitNotice != null) {
                 send(id, peer);
             }
         });
     }
 
     private void send(long to, Peer peer) {
-        AppendRequest news = peer.news;
-        if (news != null) {
-            peer.news = null;
-            peer.due.add(peer.afterAppends(), news);
+        AppendRequest commitNotice = peer.commitNotice;
+        if (commitNotice != null) {
+            peer.commitNotice = null;
+            peer.due.add(peer.afterAppends(), commitNotice);
         }
         List<Message> messages = peer.due;
         peer.due = new ArrayList<>();

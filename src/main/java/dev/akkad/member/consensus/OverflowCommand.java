@@ -9,10 +9,10 @@ sealed interface OverflowCommand {
     /** @param termBefore term of the entry before the first of {@code entries} */
     record Keep(long termBefore, List<Entry> entries) implements OverflowCommand {}
 
-    /** What follows {@code after} is to go to {@code to}. */
+    /** Reads the entries after index {@code after} for follower {@code to}. */
     record Read(long to, long after) implements OverflowCommand {}
 
-    /** Nobody needs it any more. */
+    /** The entries are no longer needed. */
     enum Stop implements OverflowCommand {
         INSTANCE
     }

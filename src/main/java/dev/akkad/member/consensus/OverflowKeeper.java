@@ -19,8 +19,8 @@ import dev.akkad.store.LogOverflow;
 import java.io.IOException;
 
 /**
- * Writes to disk what a leader must drop from its log while a follower that was given a snapshot still needs it, and
- * reads it for that follower. When the disk refuses it stops, and the follower is given another snapshot.
+ * Stores entries that the leader must drop from memory while a follower still needs them after its snapshot, and reads
+ * them back for that follower. On a disk error it stops, and the follower gets another snapshot.
  */
 final class OverflowKeeper extends AbstractBehavior<OverflowCommand> {
 
@@ -83,7 +83,7 @@ final class OverflowKeeper extends AbstractBehavior<OverflowCommand> {
 
     private static Behavior<OverflowCommand> lost(
             ActorContext<OverflowCommand> context, ActorRef<RaftCommand> owner, IOException failure) {
-        context.getLog().warn("cannot keep the log on disk for a member that is behind: {}", failure.getMessage());
+        context.getLog().warn("cannot store log entries on disk for a lagging follower: {}", failure.getMessage());
         owner.tell(new RaftMember.FromOverflow(Plain.LOST));
         return Behaviors.stopped();
     }

@@ -8,7 +8,7 @@ sealed interface OverflowReply {
     enum Plain implements OverflowReply {
         /** One {@link OverflowCommand.Keep} is on disk. */
         KEPT,
-        /** All is gone. */
+        /** The keeper has stopped and its entries are gone. */
         LOST
     }
 

@@ -68,11 +68,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shell around the Raft core: feeds it ticks, peer messages, proposals, reads and finished writes, and carries out
- * every {@link Step}. It decides nothing that Raft decides.
+ * The actor around the Raft core: feeds it ticks, peer messages, proposals, reads and finished writes, and carries out
+ * every {@link Step}. All consensus decisions are the core's.
  *
- * <p>It falls together with its {@link RaftJournal}: whichever dies, both are rebuilt from the journal. What clients
- * wait for survives in {@link InFlight}.
+ * <p>Restarts together with its {@link RaftJournal}: if either fails, both are rebuilt from the journal. Pending client
+ * requests survive in {@link InFlight}.
  */
 public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
@@ -80,12 +80,12 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         INSTANCE
     }
 
-    /** News of commits has waited long enough for company. */
-    private enum SendNews implements RaftCommand.Internal {
+    /** The delay for held commit notices is over. */
+    private enum SendCommitNotices implements RaftCommand.Internal {
         INSTANCE
     }
 
-    /** Time to ask the silent ones again. */
+    /** Timer of {@link FoundingCheck}: repeat the question to members that have not answered. */
     enum AskAgain implements RaftCommand.Internal {
         INSTANCE
     }
@@ -102,7 +102,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     .on(Step.SnapshotAccepted.class, run(RaftMember::onSnapshotAccepted))
                     .on(Step.ReadDropped.class, run(RaftMember::onReadDropped))
                     .on(Step.LeadershipYielded.class, run((raft, yielded) -> raft.leadership.yielded(yielded.to())))
-                    .on(Step.Diverged.class, run((raft, diverged) -> raft.promises.diverged(diverged)))
+                    .on(Step.Diverged.class, run((raft, diverged) -> raft.logLoss.diverged(diverged)))
                     .onEach(Step.ElectionNotice.class, run((raft, notice) -> raft.elections.log(notice)))
                     .build();
 
@@ -137,15 +137,15 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final Transfers transfers = new Transfers();
     private final LeaderProofs proofs = new LeaderProofs();
     private final LostProposals lost;
-    private final LogLossDetector promises;
+    private final LogLossDetector logLoss;
     private final SnapshotAdoption adoption;
 
     private boolean hasTicked;
-    private boolean isNewsTimed;
+    private boolean isNoticeTimerSet;
     private Optional<ActorRef<KeyspaceCommand>> keyspace = Optional.empty();
     private long received;
 
-    /** Rebuilds from the journal, then runs. Supervise with restart: children die with it. */
+    /** Rebuilds from the journal, then runs. Supervise with restart: its children stop with it. */
     public static Behavior<RaftCommand> create(
             Shared shared, ActorRef<GuardianCommand> guardian, Supervision supervision) {
         return Behaviors.setup(context -> {
@@ -212,7 +212,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.elections = new ElectionLog(env.clock());
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
         this.lost = new LostProposals(inFlight);
-        this.promises = new LogLossDetector(guardian);
+        this.logLoss = new LogLossDetector(guardian);
         this.adoption = new SnapshotAdoption(guardian);
         // Fixed delay: after a long pause a burst of ticks would look like a lost leader.
         timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.timing().tick());
@@ -243,7 +243,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(FromJournal.class, this::onFromJournal)
                 .onMessage(Applied.class, this::onApplied)
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
-                .onMessageEquals(SendNews.INSTANCE, this::onSendNews)
+                .onMessageEquals(SendCommitNotices.INSTANCE, this::onSendCommitNotices)
                 .onMessage(StoreDurable.class, this::onStoreDurable)
                 .onMessage(ApplyFrom.class, this::onApplyFrom)
                 .onMessage(ProposeInTerm.class, this::onProposeInTerm)
@@ -272,7 +272,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .build();
     }
 
-    /** The next life asks for them again. */
+    /** Requeues unconfirmed reads for the next incarnation. */
     private Behavior<RaftCommand> returnReads() {
         rounds.drain().forEach(inFlight.reads::putBack);
         return this;
@@ -281,20 +281,20 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> onFromPeer(FromPeer batch) {
         for (Message message : batch.messages()) {
             if (message instanceof Message.InstallSnapshot install && !isInstallable(install)) {
-                continue; // told to a former life: without an answer the leader sends the snapshot again
+                continue; // a previous incarnation received it; unanswered, the leader sends it again
             }
             outbox.heard(message);
-            if (!promises.isLost(message, raft) && !pressure.drops(message, raft)) {
+            if (!logLoss.isLost(message, raft) && !pressure.drops(message, raft)) {
                 perform(raft.step(new Input.Receive(message)));
             }
-            if (promises.isFound()) {
+            if (logLoss.isFound()) {
                 return Behaviors.empty(); // the guardian ends the member
             }
         }
         return settle();
     }
 
-    /** What the log does not cover is installed only if it lies here: the journal must not name what is not there. */
+    /** A snapshot beyond the commit index must be on the local disk: the journal must never name a missing one. */
     private boolean isInstallable(Message.InstallSnapshot install) {
         return install.index() == received || install.index() <= raft.committed();
     }
@@ -305,7 +305,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return this;
     }
 
-    /** Those that will not be adopted. One that the journal names is, as soon as the machine is ready for it. */
+    /** Deletes obsolete snapshots, but not while one that the journal names has yet to be adopted. */
     private void discardSnapshots() {
         if (!adoption.isUnderWay() && raft.firstIndex() - 1 <= machineState.durableIndex()) {
             guardian.tell(new GuardianCommand.DiscardSnapshots(received));
@@ -321,7 +321,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private void drain() {
         boolean isTaken = raft.leader() != 0 && raft.transferring() == 0;
         if (!isTaken || inFlight.proposals.isEmpty() || !pressure.admitsBatch(raft)) {
-            return; // they stay queued; a new leader or the next tick comes back here
+            return; // they stay queued; a new leader or the next tick retries
         }
         List<Proposal> taken = inFlight.proposals.take(
                 env.settings().limits().queues().batchBytes(),
@@ -344,7 +344,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private void drainReads() {
         if (raft.leader() == 0) {
-            return; // a new leader comes back here
+            return; // retried once a leader is known
         }
         long now = env.clock().monotonicMillis();
         List<PendingRead> reads =
@@ -363,7 +363,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    /** It has no leader to wait for: without this, each of its starts would cost an election time-out. */
+    /** A single voter campaigns at once; otherwise every start would cost an election timeout. */
     private boolean isLoneVoterAtStart() {
         return !hasTicked && raft.membership().voters().equals(Set.of(raft.id()));
     }
@@ -373,7 +373,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         leadership.ticked(raft, now);
         perform(raft.step(isLoneVoterAtStart() ? Input.Campaign.INSTANCE : Input.Tick.INSTANCE));
         hasTicked = true;
-        // Whoever woke a former life of this actor thinks that it has woken this one.
+        // A wake-up sent to a previous incarnation is lost, but the intake still counts it as sent.
         inFlight.proposals.rearm();
         if (!Defect.READS_WAKE_NOBODY.isOn()) {
             inFlight.reads.rearm();
@@ -404,18 +404,18 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         keyspace = Optional.of(from.keyspace());
         if (from.applied() + 1 < raft.firstIndex()) {
             feed.pause();
-            keyspace = Optional.empty(); // it goes away: reads wait for the next one
+            keyspace = Optional.empty(); // it is being replaced; reads wait for its successor
             adoption.begin(raft.firstIndex() - 1, raft);
         } else {
             feed.restart(from.applied());
             discardSnapshots();
-            from.keyspace().tell(KeyspaceCommand.ReadsConfirmed.INSTANCE); // while there was none, nobody was told
+            from.keyspace().tell(KeyspaceCommand.ReadsConfirmed.INSTANCE); // reads may have been confirmed meanwhile
         }
         return settle();
     }
 
     private Behavior<RaftCommand> onProposeInTerm(ProposeInTerm proposal) {
-        // While leadership moves the core drops what is proposed, and what is dropped goes to whoever leads next.
+        // During a transfer the core drops proposals, and dropped proposals are requeued for the next leader.
         boolean isTaken = raft.leader() == raft.id() && raft.transferring() == 0;
         if (isTaken && raft.term() == proposal.term()) {
             perform(raft.step(new Input.Propose(proposal.payloads())));
@@ -450,16 +450,16 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onSnapshotDelivered(SnapshotDelivered delivered) {
-        return bring(delivered.to(), senders.delivered(delivered, raft));
+        return sendCatchUp(delivered.to(), senders.delivered(delivered, raft));
     }
 
     private Behavior<RaftCommand> onFromOverflow(FromOverflow message) {
         Message.AppendRequest append = senders.heard(message.reply(), raft);
-        return append == null ? settle() : bring(append.to(), append);
+        return append == null ? settle() : sendCatchUp(append.to(), append);
     }
 
-    /** To a member behind the log, which is given some time to answer; null = there is nothing to go on with. */
-    private Behavior<RaftCommand> bring(long to, @Nullable Message message) {
+    /** Sends to a member that is behind the log and restarts its response timer; null = the transfer failed. */
+    private Behavior<RaftCommand> sendCatchUp(long to, @Nullable Message message) {
         if (message != null) {
             outbox.addAll(List.of(message));
         }
@@ -487,7 +487,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         }
     }
 
-    /** The end of every turn: what was decided leaves, in the order of the rules. */
+    /** Ends every turn: starts the journal write, feeds the state machine, sends messages and publishes state. */
     private Behavior<RaftCommand> settle() {
         changeMembership();
         compactLog();
@@ -498,7 +498,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
         }
         leadership.noteConfirmedChange(raft);
-        keyspace.ifPresent(this::feedMachine); // before the rest: a client may wait for this, no rule does
+        keyspace.ifPresent(this::feedMachine); // first, because a client may be waiting
         flush();
         boolean hasLost = lost.putBackLost(raft);
         if (leadership.observe(raft) || hasLost) {
@@ -513,15 +513,15 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private void flush() {
-        if (outbox.flush() && !isNewsTimed) {
-            isNewsTimed = true;
-            timers.startSingleTimer(SendNews.INSTANCE, Outbox.NEWS_DELAY);
+        if (outbox.flush() && !isNoticeTimerSet) {
+            isNoticeTimerSet = true;
+            timers.startSingleTimer(SendCommitNotices.INSTANCE, Outbox.COMMIT_NOTICE_DELAY);
         }
     }
 
-    private Behavior<RaftCommand> onSendNews() {
-        isNewsTimed = false;
-        outbox.sendNews();
+    private Behavior<RaftCommand> onSendCommitNotices() {
+        isNoticeTimerSet = false;
+        outbox.sendCommitNotices();
         return this;
     }
 
@@ -561,8 +561,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private void onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
         adoption.begin(snapshot.index(), raft);
-        feed.pause(); // the log begins behind what the machine needs next
-        keyspace = Optional.empty(); // it goes away: reads wait for the next one
+        feed.pause(); // the log now starts after the entry that the state machine needs next
+        keyspace = Optional.empty(); // it is being replaced; reads wait for its successor
     }
 
     private void onReadDropped(Step.ReadDropped dropped) {
@@ -574,8 +574,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     /**
-     * What is on disk is the only state that counts: start again from it. But a write that failed, or events that could
-     * not be read, are no bug to restart from: the disk cannot be trusted.
+     * The journal actor stopped: fail too, so that both restart from what is on disk. After a failed write the disk
+     * cannot be trusted, so the member ends instead.
      */
     static Behavior<RaftCommand> journalStopped(ActorRef<GuardianCommand> guardian, Terminated stopped) {
         if (stopped instanceof ChildFailed failed && RaftJournal.isWriteFailure(failed.getCause())) {

@@ -22,7 +22,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@link RaftMember} until the journal is read: peers repeat themselves and clients' requests stay queued. */
+/**
+ * The behavior of {@link RaftMember} during journal replay. Messages are dropped: peers retry, client requests stay
+ * queued.
+ */
 final class RaftRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(RaftRecovery.class);
 
@@ -30,7 +33,7 @@ final class RaftRecovery {
 
     /**
      * @param persist makes events durable
-     * @param becoming what to become with the log
+     * @param becoming creates the running behavior from the recovered log
      */
     static Behavior<RaftCommand> create(
             MemberEnvironment env,
@@ -41,7 +44,7 @@ final class RaftRecovery {
             Function<RaftLog, Behavior<RaftCommand>> becoming) {
         Function<RaftLog, Behavior<RaftCommand>> running = log -> {
             if (!Defect.FORCED_ALONE_AGAIN.isOn()) {
-                raftState.isForcedAlone = false; // whoever joins from now on stays, however often this actor dies
+                raftState.isForcedAlone = false; // once per process: a restart must not remove members added later
             }
             return becoming.apply(log);
         };
@@ -66,7 +69,7 @@ final class RaftRecovery {
                                 ExitReason.DISK, "journal damaged: " + damaged.reason(), null));
                         return Behaviors.empty(); // the guardian ends the member
                     }
-                    return Behaviors.same(); // meant for a former life: its sequences mean nothing here
+                    return Behaviors.same(); // a reply to a previous incarnation
                 })
                 .onMessage(RaftCommand.Crash.class, crash -> {
                     throw new IllegalStateException("crash injected: " + crash.reason());
@@ -81,11 +84,11 @@ final class RaftRecovery {
             return List.of();
         }
         List<RaftEvent> events = ForceNewCluster.events(log, env.settings().memberId());
-        LOG.warn("forcing a cluster of this member alone; others before: {}", log.membership());
+        LOG.warn("forcing a new one-member cluster; previous membership: {}", log.membership());
         return events;
     }
 
-    /** What makes the member alone must be on disk before anything is built on it. */
+    /** Waits until the force-new-cluster events are durable, because everything else builds on them. */
     private static Behavior<RaftCommand> persisting(
             ActorRef<GuardianCommand> guardian, Supplier<Behavior<RaftCommand>> next) {
         return Behaviors.receive(RaftCommand.class)

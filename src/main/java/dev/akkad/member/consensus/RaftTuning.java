@@ -3,7 +3,7 @@ package dev.akkad.member.consensus;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.raft.RaftSettings;
 
-/** Raft's settings from a member's, and choices that are not Raft's to make. */
+/** Derives the core's settings from the member's. */
 public final class RaftTuning {
     private static final int INFLIGHT_APPENDS_MAX = 256;
 

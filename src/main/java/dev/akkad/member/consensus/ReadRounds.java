@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Linearizable reads on their way through ReadIndex: all reads that wait together share one round.
+ * Batches linearizable reads: all reads that are waiting at the same time share one ReadIndex round.
  *
- * <p>The answer to a round also serves every round before it, whose reads came even earlier. So a round that is late is
- * not given up: another one follows it, and whichever answer comes first counts.
+ * <p>The answer to a round also serves all earlier rounds, whose reads arrived even sooner. So a late round is not
+ * abandoned: another one follows it, and the first answer to either counts.
  */
 final class ReadRounds {
     private static final Logger LOG = LoggerFactory.getLogger(ReadRounds.class);
@@ -39,15 +39,15 @@ final class ReadRounds {
     private long tickedAtMillis = Long.MIN_VALUE;
 
     /**
-     * @param numbers never one that a former life of this member may have used: an answer to that is still on its way,
-     *     perhaps, and tells an older index
+     * @param numbers round numbers that no previous incarnation has used, because a delayed response to such a round
+     *     would carry a stale index
      */
     ReadRounds(ReadMeters meters, LongSupplier numbers) {
         this.meters = meters;
         this.numbers = numbers;
     }
 
-    /** Starts a round, without reads if it only repeats the question, and gives the number to ask the core with. */
+    /** Starts a round, with no reads if it is only a retry, and returns its context for the core. */
     long begin(List<PendingRead> reads, long nowMillis) {
         if (!reads.isEmpty()) {
             meters.batchReads.add(reads.size());
@@ -86,7 +86,7 @@ final class ReadRounds {
         return !rounds.isEmpty() && nowMillis >= retryAtMillis;
     }
 
-    /** Tells of rounds that have become late, and closes the oldest as long as nobody waits for them. */
+    /** Logs rounds that have become late, and closes the oldest rounds while no client is waiting for them. */
     void tick(long nowMillis, LongPredicate isWaiting) {
         for (Round round : rounds.values()) {
             if (round.lateAtMillis() > tickedAtMillis && round.lateAtMillis() <= nowMillis) {
@@ -104,7 +104,7 @@ final class ReadRounds {
         }
     }
 
-    /** Takes back the reads of all rounds: nobody will hear their answers. */
+    /** Removes and returns the reads of all open rounds, whose answers will not reach this incarnation. */
     List<PendingRead> drain() {
         List<PendingRead> open = rounds.values().stream()
                 .flatMap(round -> round.reads().stream())

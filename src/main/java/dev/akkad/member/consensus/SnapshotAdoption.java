@@ -5,8 +5,8 @@ import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.raft.Raft;
 
 /**
- * Has the machine go on from a snapshot, once the journal names it: a store that is ahead of its log could not be
- * started again.
+ * Switches the state machine to a received snapshot, but only after the journal has recorded it: a member whose store
+ * is ahead of its log could not restart.
  */
 final class SnapshotAdoption {
     private final ActorRef<GuardianCommand> guardian;

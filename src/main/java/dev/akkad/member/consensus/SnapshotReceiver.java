@@ -33,14 +33,14 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a leader's snapshot into a directory of its own, piece by piece, one transfer at a time. A piece out of order
- * or damaged rejects the transfer; a newer transfer replaces an older one.
+ * Writes a leader's snapshot into its own directory, chunk by chunk, one transfer at a time. A chunk that is damaged or
+ * out of order is rejected; a newer transfer replaces an older one.
  *
- * <p>One for which the disk has no room is given up, so that what it took is free again, and rejected only after a
- * while that doubles each time: the leader sends the next one as soon as it hears of that.
+ * <p>If the disk is full, the transfer is abandoned to free its space. The rejection is delayed with exponential
+ * backoff, because the leader starts the next transfer as soon as it receives it.
  *
- * <p>RaftMember hears of a whole snapshot before the leader does: so Raft's word to install it finds it there. It also
- * says when those that nobody will install any more may go.
+ * <p>RaftMember is notified of a complete snapshot before the leader is, so it knows the snapshot when InstallSnapshot
+ * arrives. RaftMember also decides when obsolete snapshots are deleted.
  */
 public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCommand> {
     private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
@@ -66,11 +66,11 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
     private @Nullable Transfer transfer;
     private long nextOffset;
     /**
-     * Received in full, in order, from the last that RaftMember is known to have heard of. It may install one of the
-     * later ones while its {@link Discard} is on the way, so this outlives a restart.
+     * Indexes of the complete snapshots in arrival order, starting with the last one that RaftMember is known to have
+     * seen. RaftMember may install a later one while its {@link Discard} is in transit, so this list survives restarts.
      */
     private final List<Long> whole;
-    /** The newest piece of what there is no room for, while nobody has been told. */
+    /** The latest chunk of a transfer that ran out of space, while its rejection is delayed. */
     private @Nullable Chunk unanswered;
 
     private Duration spaceRetry = SPACE_RETRY;
@@ -169,7 +169,7 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         try {
             incoming.discard(wanted);
         } catch (IOException e) {
-            getContext().getLog().warn("cannot remove snapshots that nobody wants", e);
+            getContext().getLog().warn("cannot delete obsolete snapshots", e);
         }
         return this;
     }
@@ -205,7 +205,7 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         return true;
     }
 
-    /** @param receivedNanos when all was there but not synced */
+    /** @param receivedNanos when the last chunk was written, before the sync */
     private void measure(Transfer received, long receivedNanos) {
         long now = env.clock().monotonicNanos();
         meters().inFlight.of(received.peer()).decrement();

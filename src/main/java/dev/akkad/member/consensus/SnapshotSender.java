@@ -26,15 +26,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the machine's state to one follower that is behind the log, at most {@link #WINDOW} pieces ahead of what the
- * follower has written. Ends with {@link RaftCommand.SnapshotDelivered}; nothing is sent again, a lost piece ends the
- * transfer and Raft starts another.
+ * Streams a snapshot of the store to one follower that is behind the log, with at most {@link #WINDOW} unacknowledged
+ * chunks. Ends with {@link RaftCommand.SnapshotDelivered}. Chunks are never resent: a lost one fails the transfer, and
+ * Raft starts another.
  */
 final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private static final int PIECE_BYTES_MAX = 256 * 1024;
     private static final int WINDOW = 8;
 
-    /** Election time-outs without an answer after which the transfer is given up. */
+    /** Election timeouts without an answer after which the transfer is given up. */
     private static final int SILENCES_MAX = 10;
 
     sealed interface Command {}
@@ -131,7 +131,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
         owner.tell(new RaftCommand.SnapshotOpened(to, snapshot.index()));
         startedNanos = env.clock().monotonicNanos();
         meters.inFlight.of(peer()).increment();
-        // Not from here: an actor that ends while it is set up gets no PostStop, and would keep the store open.
+        // Deferred, because an actor that stops during setup gets no PostStop and would keep the store open.
         getContext().getSelf().tell(Begin.INSTANCE);
         return this;
     }
@@ -150,7 +150,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
         return send(ack.nextOffset());
     }
 
-    /** An unreadable store ends the transfer: whoever waits for it must hear so. */
+    /** A read error fails the transfer, and RaftMember is notified. */
     private Behavior<Command> send(long written) {
         try {
             sendPieces(written);
@@ -190,8 +190,8 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     }
 
     /**
-     * An empty piece asks whether the transfer still runs. A follower that has restarted or missed a piece rejects it
-     * at once; one that is only slow answers the pieces before it first.
+     * Probes the follower with an empty chunk. A follower that has restarted or missed a chunk rejects it at once; one
+     * that is merely slow acknowledges the earlier chunks first.
      */
     private Behavior<Command> onSilence() {
         if (++silences == SILENCES_MAX) {

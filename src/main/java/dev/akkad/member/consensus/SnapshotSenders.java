@@ -22,20 +22,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transfers of this leader, one a follower at most, and the part of the log that they need: a follower that was
- * given the state at an index must find the entries after it still there, or it would need the next snapshot at once,
- * and under load for ever. What memory cannot hold of them is on disk ({@link LogOverflows}).
+ * The leader's snapshot transfers, at most one per follower, and the log entries that they pin. A follower needs the
+ * entries after its snapshot; if they were compacted it would need another snapshot at once, and under load it would
+ * never catch up. Pinned entries that do not fit in memory go to disk ({@link LogOverflows}).
  */
 final class SnapshotSenders {
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
 
-    /** Before the snapshot is opened, and after a failure, nothing is held. */
+    /** Before the snapshot is opened, and after a failure, no entries are pinned. */
     private static final long NOTHING = Long.MAX_VALUE;
 
     /**
      * @param index of the snapshot
-     * @param membership in force there
-     * @param target once delivered, the follower has caught up when it is here; 0 = still being sent
+     * @param membership in force at that index
+     * @param target once delivered, the index at which the follower has caught up; 0 = still being sent
      */
     private record Transfer(ActorRef<SnapshotSender.Command> sender, long index, Membership membership, long target) {}
 
@@ -90,7 +90,7 @@ final class SnapshotSenders {
         byPeer.put(to, new Transfer(sender, NOTHING, Membership.NONE, 0));
     }
 
-    /** The sender has a picture of the store at {@code index}. */
+    /** The sender has opened a snapshot of the store at {@code index}. */
     void opened(long to, long index, Raft raft) {
         if (index >= raft.firstIndex() - 1) {
             Membership membership = raft.membershipAt(index);
@@ -107,15 +107,15 @@ final class SnapshotSenders {
     }
 
     /**
-     * The follower has it all; entries up to the end of the log will follow.
+     * Handles the end of a transfer.
      *
-     * @return what has it installed, null when it failed, or when entries that follow it are gone
+     * @return the message that installs the snapshot; null if the transfer failed or the entries after it are gone
      */
     Message.@Nullable InstallSnapshot delivered(RaftCommand.SnapshotDelivered delivered, Raft raft) {
         long to = delivered.to();
         long index = delivered.index();
         Transfer transfer = byPeer.get(to);
-        // Index 0 is a failure, or a store that has written nothing yet and would not name the founders.
+        // Index 0 is a failure, or a store that has written nothing yet and so lacks the founding members.
         boolean isOfUse = index > 0 && raft.leader() == raft.id() && overflows.isWholeAfter(index, raft);
         if (transfer == null || transfer.index() != index || !isOfUse) {
             byPeer.remove(to);
@@ -144,12 +144,16 @@ final class SnapshotSenders {
         return needed;
     }
 
-    /** The log is dropped up to {@code upTo}: what a follower lacks goes to disk. */
+    /** Call before compacting up to {@code upTo}: moves the entries that a follower still needs to disk. */
     void dropping(Raft raft, long upTo) {
         overflows.dropping(raft, Defect.OVERFLOW_DROPPED.isOn() ? NOTHING : neededAfter(raft), upTo);
     }
 
-    /** Reads from disk what followers need next. @return who is to be given more time to answer */
+    /**
+     * Requests from disk the entries that followers need next.
+     *
+     * @return the followers whose response timer restarts
+     */
     List<Long> advance(Raft raft) {
         if (byPeer.isEmpty()) {
             return List.of();
@@ -167,7 +171,7 @@ final class SnapshotSenders {
 
     private static boolean isOver(Transfer transfer, @Nullable PeerProgress peer, Raft raft) {
         if (transfer.target() == 0) {
-            return false; // its sender tells
+            return false; // still being sent; the sender reports the end
         }
         return peer == null
                 || !peer.recentlyActive()

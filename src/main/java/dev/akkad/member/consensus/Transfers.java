@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
-/** Who waits for leadership to be elsewhere. */
+/** Callers that are waiting for a leadership transfer to finish. */
 final class Transfers {
     /**
-     * @param isThere whether the leader with this id, 0 = none, is what is waited for
-     * @param isWanted whether anybody still waits
+     * @param isThere whether the transfer is done, given the current leader's ID (0 = none)
+     * @param isWanted whether the caller is still waiting
      */
     private record Waiting(LongPredicate isThere, BooleanSupplier isWanted, Runnable done) {}
 

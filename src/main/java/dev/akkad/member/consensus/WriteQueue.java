@@ -12,16 +12,17 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Group commit: while one write is on its way to disk the next one gathers, and messages wait for theirs.
+ * Group commit: while one journal write is in progress, events accumulate for the next, so throughput does not depend
+ * on the sync latency.
  *
- * <p>Invariant: a message leaves {@link #persisted} only when the events of its step and of every step before are on
- * disk. Throughput therefore does not depend on how long a sync takes.
+ * <p>Invariant: {@link #persisted} returns a message only when the events of its step and of all earlier steps are on
+ * disk.
  *
- * <p>A write is one record of the journal, which is held in memory several times while it is written and read back: so
- * what gathers while the disk is slow becomes several writes.
+ * <p>A write is one journal record, of which several copies are in memory while it is written or replayed. So a backlog
+ * from a slow disk is split into several writes.
  */
 final class WriteQueue {
-    /** Events that travel to disk together. */
+    /** Events that are written together. */
     record Write(long sequence, List<RaftEvent> events) {
         long entries() {
             long entries = 0;
@@ -57,12 +58,12 @@ final class WriteQueue {
     private boolean writing;
     private long persistedSequence;
 
-    /** @param writeBytesMax a write takes whole steps, so it may be longer by the last of them */
+    /** @param writeBytesMax a write takes whole steps, so it may exceed this by its last step */
     WriteQueue(long writeBytesMax) {
         this.writeBytesMax = Defect.JOURNAL_WRITE_UNBOUNDED.isOn() ? Long.MAX_VALUE : writeBytesMax;
     }
 
-    /** Takes a step's events and what must wait for them; returns messages that need not wait. */
+    /** Queues a step's events and the messages that depend on them; returns the messages that can be sent now. */
     List<Message> add(Step step) {
         if (!step.events().isEmpty()) {
             gathering.add(new Gathered(step.sequence(), step.events()));
@@ -74,7 +75,7 @@ final class WriteQueue {
             return step.messagesAfterWrite();
         }
         Withheld next = new Withheld(step.sequence(), step.messagesAfterWrite());
-        if (!next.equals(withheld.peekLast())) { // while the disk hangs, a leader asks the same with every heartbeat
+        if (!next.equals(withheld.peekLast())) { // a hung disk would otherwise queue one copy per heartbeat
             withheld.add(next);
         }
         return List.of();
@@ -85,7 +86,7 @@ final class WriteQueue {
         return !writing && !gathering.isEmpty();
     }
 
-    /** What was gathered first, as much as fits one write; the caller must make it durable. */
+    /** Starts a write with the oldest queued events; the caller must make it durable. */
     Write begin() {
         List<RaftEvent> events = new ArrayList<>();
         long sequence = 0;
@@ -100,7 +101,7 @@ final class WriteQueue {
         return new Write(sequence, events);
     }
 
-    /** The write that was begun is durable: what waited for it may leave, in order. */
+    /** Completes the current write and returns the messages that waited for it, in order. */
     List<Message> persisted(long sequence) {
         writing = false;
         persistedSequence = sequence;

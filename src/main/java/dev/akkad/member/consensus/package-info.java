@@ -1,4 +1,24 @@
-/** See docs/ARCHITECTURE.md. */
+/**
+ * Runs the pure Raft core as an actor: proposals, linearizable reads, log compaction, snapshot transfer and membership
+ * changes. Start with {@link dev.akkad.member.consensus.RaftMember}; most other classes are its helpers and run on its
+ * thread.
+ *
+ * <ul>
+ *   <li>A write: {@code RaftMember.drain} proposes the queued requests as one batch, {@code WriteQueue} groups the
+ *       events for the journal, {@code Outbox} sends the messages, and {@code ApplyFeed} passes entries that are
+ *       committed and durable to the state machine. {@code LostProposals} retries what a leader change lost.
+ *   <li>A read: {@code ReadRounds} shares one ReadIndex round among all waiting reads.
+ *   <li>The log is never compacted past the store's durable index ({@code LogTrimmer}), and its memory is bounded
+ *       ({@code LogPressure}).
+ *   <li>A follower behind the log, and every joining member, gets a snapshot. {@code SnapshotReceiver} syncs it to its
+ *       own directory; only then is InstallSnapshot sent; only after the journal has recorded that is the store
+ *       replaced ({@code SnapshotAdoption}). After a crash at any point, recovery finishes what the journal records and
+ *       discards the rest.
+ *   <li>A membership change goes from {@code MembershipChangeForwarder} to the leader, where {@code MemberChanges}
+ *       validates it once.
+ *   <li>A member that has lost acknowledged data exits ({@code FoundingCheck}, {@code LogLossDetector}).
+ * </ul>
+ */
 @NullMarked
 package dev.akkad.member.consensus;
 

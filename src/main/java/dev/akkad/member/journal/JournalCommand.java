@@ -7,9 +7,9 @@ import java.util.List;
 /** Messages to {@link RaftJournal}. */
 public sealed interface JournalCommand {
 
-    /** Makes {@code events} durable as one record; {@code sequence} comes back, it means nothing here. */
+    /** Makes {@code events} durable as one record; {@code sequence} is only echoed in the reply. */
     record Persist(long sequence, List<RaftEvent> events, ActorRef<JournalReply> replyTo) implements JournalCommand {}
 
-    /** Fault injection: dies as if a bug had struck. */
+    /** Fault injection: throws an exception. */
     record Crash(String reason) implements JournalCommand {}
 }

@@ -11,15 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * The journal logs of one ActorSystem by journal id: how the plugin, which Akka creates by its class name, finds the
- * log that the guardian has opened. Register before the first {@link RaftJournal} starts. Safe from any thread.
+ * The journal logs of one ActorSystem, by journal ID. Akka instantiates the plugin by class name, so this is how the
+ * plugin finds the log that the guardian opened. Register before the first {@link RaftJournal} starts. Thread-safe.
  */
 public final class JournalLogs implements Extension {
     private static final Id ID = new Id();
 
     private final Map<String, Registered> logs = new ConcurrentHashMap<>();
 
-    /** Told after each synced write, on the journal's thread: measure and return. */
+    /** Called after each synced write, on the journal's thread; must not block. */
     @FunctionalInterface
     public interface WriteListener {
         /**
@@ -28,7 +28,7 @@ public final class JournalLogs implements Extension {
          */
         void written(long payloadBytes, long nanos);
 
-        /** @param nanos how long it took, before that, to turn the events into these bytes */
+        /** @param nanos how long encoding the events took, before the write */
         default void encoded(long nanos) {}
     }
 
@@ -44,7 +44,7 @@ public final class JournalLogs implements Extension {
         return ID.get(system);
     }
 
-    /** Puts {@code log} behind {@code journalId}, in place of any earlier one. */
+    /** Registers {@code log} under {@code journalId}, replacing any earlier one. */
     public void register(String journalId, JournalLog log, LongSupplier nanoClock, WriteListener listener) {
         logs.put(journalId, new Registered(log, nanoClock, listener));
     }

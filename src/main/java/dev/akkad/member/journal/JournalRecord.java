@@ -3,9 +3,9 @@ package dev.akkad.member.journal;
 import dev.akkad.raft.RaftEvent;
 import java.util.List;
 
-/** What is persisted at once: the events of one or more steps of the core, in order. */
+/** The unit of persistence: the events of one or more steps of the core, in order. */
 public record JournalRecord(List<RaftEvent> events) {
-    /** Highest log index that this record says something about, 0 = about none. */
+    /** Highest log index that this record refers to, 0 = none. */
     long raftIndex() {
         long index = 0;
         for (RaftEvent event : events) {
@@ -20,7 +20,7 @@ public record JournalRecord(List<RaftEvent> events) {
         return index;
     }
 
-    /** Log index up to which this record carries the whole base, 0 = it carries none. */
+    /** Index of the log base that this record carries (from a compaction or snapshot), 0 = none. */
     long compactedTo() {
         long index = 0;
         for (RaftEvent event : events) {

@@ -7,14 +7,14 @@ import dev.akkad.member.codec.EventCodec;
 import java.io.IOException;
 import java.io.NotSerializableException;
 
-/** Akka's door to {@link EventCodec}: no journal, ours or a test's, ever falls back to Java serialization. */
+/** Adapts {@link EventCodec} to Akka serialization, so that no journal falls back to Java serialization. */
 public final class JournalRecordSerializer extends SerializerWithStringManifest {
-    /** Part of the stored form of journals that keep it; never reuse. */
+    /** Some journals store this identifier, so it must never be reused. */
     static final int IDENTIFIER = 77_101;
 
     static final String MANIFEST = "events";
 
-    @SuppressWarnings("unused") // the form in which Akka creates serializers by name
+    @SuppressWarnings("unused") // Akka instantiates serializers through this constructor
     public JournalRecordSerializer(ExtendedActorSystem system) {}
 
     @Override

@@ -26,16 +26,16 @@ import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Akka Persistence over a {@link JournalLog}. Blocks on purpose: it runs on the journal's own thread, and a synced
- * write that returns on the thread that asked for it is one hand-off less than a write that completes elsewhere.
+ * An Akka Persistence journal plugin on top of a {@link JournalLog}. It blocks deliberately: it has its own thread, and
+ * completing a synced write on that thread saves one thread hand-off.
  *
- * <p>Nothing is ever deleted through Akka: the log drops a prefix when a record carries the base that replaces it.
+ * <p>Nothing is deleted through Akka: the log drops a prefix when a record carries the base that replaces it.
  */
 public final class LevelJournalPlugin extends AsyncWriteJournal {
     private static final Logger LOG = LoggerFactory.getLogger(LevelJournalPlugin.class);
     private static final FiniteDuration SPACE_RETRY = FiniteDuration.apply(1, TimeUnit.SECONDS);
 
-    // Fields, for a retry must not ask the context: it runs between messages, on the same thread.
+    // Cached because a retry runs outside message processing (on the same thread) and must not use the context.
     private final ActorSystem system = context().system();
     private final ExecutionContext dispatcher = context().dispatcher();
 
@@ -43,7 +43,7 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
     private final JournalRecordSerializer serializer =
             new JournalRecordSerializer((ExtendedActorSystem) context().system());
     private final JournalLogs logs = JournalLogs.of(context().system());
-    private long lives;
+    private long incarnations;
 
     @Override
     public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
@@ -55,23 +55,24 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
                 }
             }
             return write(batch);
-        } catch (RuntimeException | Error e) { // some Errors would make Akka end the system, without a reason for us
+        } catch (RuntimeException | Error e) { // some Errors would make Akka exit before the reason is logged
             return Futures.failed(e);
         }
     }
 
     /**
-     * A disk without space refused the batch whole, so it waits here and is tried again: the member looks like one with
-     * a very slow disk, and goes on by itself when there is space. Unless the journal's actor has died meanwhile: the
-     * next one has read the journal without the batch, and numbers its own records from there.
+     * When the disk is full nothing of the batch is written, and it is retried until there is space; the member behaves
+     * as if its disk were very slow. The retry is abandoned if the journal actor has restarted meanwhile, because the
+     * new incarnation replayed the journal without this batch and reuses its sequence numbers.
      */
     private Future<Iterable<Optional<Exception>>> write(Batch batch) {
-        if (batch.life != lives) {
-            return Futures.failed(new IOException("given up: the journal was read anew before there was space"));
+        if (batch.incarnation != incarnations) {
+            return Futures.failed(
+                    new IOException("write abandoned: the journal restarted while waiting for disk space"));
         }
         try {
             batch.write();
-            // Nothing was rejected; an empty answer says so without allocation.
+            // An empty result means that nothing was rejected, and needs no allocation.
             return Futures.successful(List.of());
         } catch (NoSpaceException e) {
             LOG.warn("journal waits for space: {}", e.getMessage());
@@ -88,7 +89,7 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String journalId, long fromSequence) {
-        lives++;
+        incarnations++;
         try {
             return Futures.successful(logs.registered(journalId).log().lastSequence());
         } catch (RuntimeException e) {
@@ -123,9 +124,9 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
         return PersistentRepr.apply(payload, record.sequence(), journalId, "", false, null, "");
     }
 
-    /** All that one call writes: it reaches the disk whole, with one sync. */
+    /** The records of one call, written atomically with one sync. */
     private final class Batch {
-        private final long life = lives;
+        private final long incarnation = incarnations;
         private final List<JournalLog.Record> records = new ArrayList<>();
         private String journalId = "";
         private long compactedTo;
@@ -154,7 +155,7 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
             JournalLogs.Registered registered = logs.registered(journalId);
             long started = registered.nanoClock().getAsLong();
             if (encodingNanos == 0) {
-                encodingNanos = started - startedNanos; // not what a retry has waited for space
+                encodingNanos = started - startedNanos; // excludes the time that a retry waited for space
             }
             registered.log().append(records, compactedTo);
             registered.listener().encoded(encodingNanos);

@@ -27,17 +27,16 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable memory of one member: hands out the log once, after recovery, then makes events durable, one write at a
- * time. It keeps nothing in memory.
+ * The actor that persists a member's Raft events. After replay it hands the log to its owner and keeps no state.
  *
- * <p>The owner sends one {@link Persist} at a time and gathers meanwhile what the next one will carry: that is the
- * group commit. A write that fails stops this actor, for its outcome is unknown; the owner must fall with it and start
- * again from what is on disk. A journal that cannot be read is {@link Damaged}, and then it stops too.
+ * <p>The owner sends one {@link Persist} at a time and meanwhile collects the events for the next (group commit). A
+ * failed write stops this actor, because its outcome is unknown; the owner must not continue with its in-memory state.
+ * If the journal cannot be read, this actor replies {@link Damaged} and stops.
  */
 public final class RaftJournal extends EventSourcedBehavior<JournalCommand, JournalRecord, RaftJournal.Recovering> {
     static final String PLUGIN = "akkad.journal";
 
-    /** The fold while it is going on; empty afterwards, when the log belongs to the owner. */
+    /** Holds the log during replay; empty afterwards, when the owner has it. */
     static final class Recovering {
         private @Nullable RaftLog log = new RaftLog();
 
@@ -68,18 +67,18 @@ public final class RaftJournal extends EventSourcedBehavior<JournalCommand, Jour
 
     /**
      * @param journalId under which the log is registered with {@link JournalLogs}
-     * @param owner hears {@link Recovered} or {@link Damaged}; should also watch this actor
+     * @param owner receives {@link Recovered} or {@link Damaged}; should also watch this actor
      */
     public static Behavior<JournalCommand> create(String journalId, ActorRef<JournalReply> owner) {
         return new RaftJournal(journalId, owner);
     }
 
-    /** To spawn with: the journal's own thread, which may block. */
+    /** Runs the actor on the journal's own thread, which may block. */
     public static Props props() {
         return DispatcherSelector.fromConfig(PLUGIN + ".dispatcher");
     }
 
-    /** Unpublished: Akka would tell each event to the system's event stream too, on another thread, for nobody. */
+    /** Disables event publishing, which would pass each event to the event stream on another thread, unused. */
     @Override
     @SuppressWarnings("unchecked") // a Behavior by Scala's types, which Java does not see
     public Behavior<JournalCommand> apply(TypedActorContext<JournalCommand> context) {
@@ -119,7 +118,7 @@ public final class RaftJournal extends EventSourcedBehavior<JournalCommand, Jour
         throw new IllegalStateException("crash injected: " + crash.reason());
     }
 
-    /** Whether {@code cause} of this actor's end is a write whose outcome is unknown, not a fault of its own. */
+    /** Whether this actor stopped because a write failed with an unknown outcome, rather than because of a bug. */
     public static boolean isWriteFailure(Throwable cause) {
         return cause.getClass().getSimpleName().equals("JournalFailureException") && !Failures.isError(cause);
     }
@@ -143,7 +142,7 @@ public final class RaftJournal extends EventSourcedBehavior<JournalCommand, Jour
                 .build();
     }
 
-    // A log that is not whole throws here, and Akka makes that a failed recovery: one place tells the owner.
+    // An incomplete log throws here. Akka turns that into RecoveryFailed, so onFailed reports every failure.
     private void onRecovered(Recovering state) {
         owner.tell(new Recovered(state.handOver()));
     }
@@ -151,7 +150,7 @@ public final class RaftJournal extends EventSourcedBehavior<JournalCommand, Jour
     private void onFailed(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ExecutionException && cause.getCause() instanceof Error) {
-                return; // the plugin's own, boxed by its future: no sign of damage, and the owner sees this actor fail
+                return; // an Error in the plugin, wrapped by its future, does not mean a damaged journal
             }
         }
         String reason = failure.getMessage();

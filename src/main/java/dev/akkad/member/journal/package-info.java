@@ -8,9 +8,11 @@
  *                                                      so a write costs two hand-offs between threads and not six
  * </pre>
  *
- * <p>There is no snapshot store. {@code LogCompacted} and {@code SnapshotInstalled} carry the whole base, and the log
- * drops the records they cover within the same synced write; so disk and restart time stay bounded, and no two files
- * can contradict each other.
+ * <p>There is no Akka snapshot store. {@code LogCompacted} and {@code SnapshotInstalled} carry the whole log base
+ * (index, term, hard state, membership), and the records that they cover are dropped in the same synced write. So disk
+ * use and restart time stay bounded, and no two files can contradict each other.
+ *
+ * <p>A failed write ends the member, because its outcome is unknown. A write to a full disk waits and is retried.
  *
  * <p>Starting points: {@link dev.akkad.member.journal.RaftJournal} for the protocol, {@link
  * dev.akkad.member.journal.JournalLogs} for how a plugin that Akka creates by name finds its log.

@@ -8,10 +8,10 @@ import dev.akkad.member.codec.PeerMessage.HashQuestion;
 /** Messages to {@code CorruptionChecks}. */
 public sealed interface CheckCommand {
 
-    /** This machine may be served only if it does not differ; then KeyspaceActor is told. It asks until then. */
+    /** Compares this state machine with the peers' before it is served; KeyspaceActor repeats this until answered. */
     record CompareFirst(Machine machine, ActorRef<KeyspaceCommand> keyspace) implements CheckCommand {}
 
-    /** A peer wants to know. */
+    /** A peer requests this member's hash. */
     record Asked(long from, HashQuestion question) implements CheckCommand {}
 
     record Answered(long from, HashAnswer answer) implements CheckCommand {}

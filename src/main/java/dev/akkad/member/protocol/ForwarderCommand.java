@@ -10,6 +10,6 @@ public sealed interface ForwarderCommand {
         NOW
     }
 
-    /** The leader will not have it. */
+    /** The leader refused the change. */
     record Refused(PeerMessage.ChangeRefused refusal) implements ForwarderCommand {}
 }

@@ -23,26 +23,26 @@ public sealed interface GuardianCommand {
         INSTANCE
     }
 
-    /** The log begins after {@code index}: the machine must go on from the snapshot received there. */
+    /** The log begins after {@code index}: the state machine must switch to the snapshot received there. */
     record AdoptSnapshot(long index) implements GuardianCommand {}
 
-    /** No snapshot is to be adopted, and of those received only the one at {@code wanted} may still be, 0 = none. */
+    /** Deletes the received snapshots except the one at {@code wanted} (0 = none). No adoption is pending. */
     record DiscardSnapshots(long wanted) implements GuardianCommand {}
 
-    /** The member cannot go on. */
+    /** The member cannot continue. */
     record Fatal(ExitReason ending, String reason, @Nullable Throwable cause) implements GuardianCommand {}
 
     record FromPeer(long from, PeerMessage message) implements GuardianCommand {}
 
-    /** Another actor system is to take this one's place. */
+    /** This actor system is about to be replaced. */
     enum Retire implements GuardianCommand {
         INSTANCE
     }
 
-    /** A client wants the store rewritten. */
+    /** A client's Defragment request. */
     record Defragment(long id) implements GuardianCommand {}
 
-    /** A client wants a copy of the store. */
+    /** A client's Snapshot request. */
     record OpenSnapshotStream(SnapshotStreamHandle handle) implements GuardianCommand {}
 
     /** Fault injection. */

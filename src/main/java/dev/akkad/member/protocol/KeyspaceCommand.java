@@ -17,33 +17,33 @@ public sealed interface KeyspaceCommand {
         INSTANCE
     }
 
-    /** RaftMember started (again) and must know where to go on. */
+    /** RaftMember has started or restarted and needs the applied index. */
     record ReportTo(ActorRef<RaftCommand> raft) implements KeyspaceCommand {}
 
-    /** A watch session speaks to the hub. */
+    /** A message from a watch session to the hub. */
     record ToHub(HubCommand command) implements KeyspaceCommand {}
 
-    /** LeaseManager started again and must know all leases. */
+    /** LeaseManager has restarted and needs all leases. */
     enum ReportLeases implements KeyspaceCommand {
         INSTANCE
     }
 
     record StoreWritten(long durableIndex) implements KeyspaceCommand {}
 
-    /** The hash of a compaction of this machine is computed, or lost: what it made invisible may go. */
+    /** Hashing for a compaction has finished or failed, so the compacted revisions may be deleted. */
     record CompactionHashed(Machine machine) implements KeyspaceCommand {}
 
-    /** A client wants the store rewritten; answered through {@code PendingRequests} under {@code id}. */
+    /** A client's Defragment request; answered through {@code PendingRequests} under {@code id}. */
     record Defragment(long id) implements KeyspaceCommand {}
 
     enum Defragmented implements KeyspaceCommand {
         INSTANCE
     }
 
-    /** This machine does not differ from those of the others. */
+    /** The initial corruption check passed for this state machine. */
     record Compared(Machine machine) implements KeyspaceCommand {}
 
-    /** Fault injection: dies as if a bug had struck. */
+    /** Fault injection: throws an exception. */
     record Crash(String reason) implements KeyspaceCommand {}
 
     /** Timers and other messages that are private to the actor. */

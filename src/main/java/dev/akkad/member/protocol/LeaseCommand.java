@@ -8,10 +8,10 @@ import java.util.List;
 /** Messages to {@code LeaseManager}. */
 public sealed interface LeaseCommand {
 
-    /** All facts, after the machine was (re)opened. */
+    /** All leases, after the state machine was opened or reopened. */
     record Facts(List<Lease> leases) implements LeaseCommand {}
 
-    /** Facts that changed, in order. */
+    /** Changes to leases, in order. */
     record Changed(List<LeaseChange> changes) implements LeaseCommand {}
 
     /** @param established whether an entry of this term is applied here, if this member leads */
@@ -20,7 +20,7 @@ public sealed interface LeaseCommand {
     /**
      * A client's keep-alive; answered through {@code PendingRequests} under {@code id}.
      *
-     * @param revision of this member when it came: at a later one the lease may have ended
+     * @param revision this member's revision when the request arrived; at a later one the lease may be gone
      */
     record KeepAlive(long id, long leaseId, long revision) implements LeaseCommand {}
 
@@ -32,7 +32,7 @@ public sealed interface LeaseCommand {
     /** A lease message of a peer. */
     record FromPeer(long from, PeerMessage message) implements LeaseCommand {}
 
-    /** Fault injection: dies as if a bug had struck. */
+    /** Fault injection: throws an exception. */
     record Crash(String reason) implements LeaseCommand {}
 
     /** Timers and other messages that are private to the actor. */

@@ -25,25 +25,25 @@ public sealed interface RaftCommand {
     /** Messages of one peer, in order. */
     record FromPeer(List<Message> messages) implements RaftCommand {}
 
-    /** The machine says where it stands; feed it from there. */
+    /** The state machine reports its applied index; feeding resumes after it. */
     record ApplyFrom(long applied, ActorRef<KeyspaceCommand> keyspace) implements RaftCommand {}
 
-    /** A batch was applied up to {@code applied}; the store on disk stands at {@code durable}. */
+    /** A batch was applied up to {@code applied}; the store is durable up to {@code durable}. */
     record Applied(long applied, long durable) implements RaftCommand {}
 
-    /** The store on disk stands at {@code durable} now. */
+    /** The store is now durable up to {@code durable}. */
     record StoreDurable(long durable) implements RaftCommand {}
 
     /** A command that only the leader of {@code term} may propose; dropped in any other case. */
     record ProposeInTerm(long term, List<Bytes> payloads) implements RaftCommand {}
 
-    /** A member, this one or another, wants the membership changed. */
+    /** A membership change requested through member {@code from}, which may be this one. */
     record AskChange(long from, PeerMessage.ChangeAsked asked) implements RaftCommand {}
 
     /** A client wants {@code to} to lead; answered through {@code PendingRequests} under {@code id}. */
     record MoveLeader(long to, long id) implements RaftCommand {}
 
-    /** Hand leadership over to the member that is most up to date; answers when there is nothing (more) to do. */
+    /** Transfers leadership to the best successor, if there is one, then runs {@code done}. */
     record HandOver(Runnable done) implements RaftCommand {}
 
     /** A snapshot transfer begins. */
@@ -52,12 +52,12 @@ public sealed interface RaftCommand {
     /** A snapshot transfer ended. {@code index} 0 = it failed. */
     record SnapshotDelivered(long to, long index, long term) implements RaftCommand {}
 
-    /** The snapshot at {@code index} lies here, whole and synced. */
+    /** The snapshot at {@code index} is complete and synced on the local disk. */
     record SnapshotReceived(long index) implements RaftCommand {}
 
     record SnapshotAcked(long from, PeerMessage.SnapshotAck ack) implements RaftCommand {}
 
-    /** Fault injection: dies as if a bug had struck. */
+    /** Fault injection: throws an exception. */
     record Crash(String reason) implements RaftCommand {}
 
     /** Fault injection: the journal dies. */

@@ -22,13 +22,13 @@ public sealed interface ReadWork {
             implements ReadWork {}
 
     /**
-     * {@code Response.HashKv} to compare members by, or why not; STOPPED when the store cannot be read now.
+     * {@code Response.HashKv} for the corruption check, or an error; STOPPED when the store cannot be read now.
      *
      * @param revision 0 = current
-     * @param compactRevision with which it should be computed, where there is a choice
+     * @param compactRevision the preferred compaction revision, if hashes for several exist
      */
     record HashToCompare(long revision, long compactRevision, Reply<Outcome> reply) implements ReadWork {}
 
-    /** Work for a watch session that catches up; it hands its result over itself. */
+    /** A history read for a watch session that is catching up; the task delivers its own result. */
     record History(Runnable read) implements ReadWork {}
 }

@@ -7,8 +7,8 @@ import java.util.List;
 public sealed interface ReclaimCommand {
 
     /**
-     * Rewrites the store without what was removed; those who {@code asked} are answered, and then the sender. Stands in
-     * {@code MaintenanceQueues.rewritings} too.
+     * Defragments the store, answers the requests in {@code asked}, then notifies {@code replyTo}. Also kept in the
+     * {@code MaintenanceQueues}.
      */
     record Defragment(List<Long> asked, ActorRef<KeyspaceCommand> replyTo) implements ReclaimCommand {}
 

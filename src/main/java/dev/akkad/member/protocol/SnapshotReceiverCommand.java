@@ -7,7 +7,7 @@ public sealed interface SnapshotReceiverCommand {
 
     record Chunk(long from, PeerMessage.SnapshotChunk chunk) implements SnapshotReceiverCommand {}
 
-    /** Whole snapshots other than the one at {@code wanted}, 0 = none, are of no use to RaftMember. */
+    /** RaftMember needs no complete snapshot except the one at {@code wanted}, 0 = none. */
     record Discard(long wanted) implements SnapshotReceiverCommand {}
 
     /** Timers and other messages that are private to the actor. */

@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a client holds of its copy, before the actor that reads is there and after it is gone. */
+/** A client's handle on a snapshot stream. It is valid before the session actor starts and after it stops. */
 public final class SnapshotStreamHandle implements SnapshotStream {
     private final SnapshotStreamListener listener;
     private final Consumer<SnapshotStreamHandle> whenClosed;
     private final AtomicReference<@Nullable ActorRef<SnapshotStreamCommand>> session = new AtomicReference<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** @param whenClosed told once, when nobody waits for the copy any more */
+    /** @param whenClosed called once, when the stream is closed or fails */
     public SnapshotStreamHandle(SnapshotStreamListener listener, Consumer<SnapshotStreamHandle> whenClosed) {
         this.listener = listener;
         this.whenClosed = whenClosed;
@@ -30,7 +30,7 @@ public final class SnapshotStreamHandle implements SnapshotStream {
         return closed.get();
     }
 
-    /** From the session itself, before it does anything: who asks for a piece of a copy that is open is heard. */
+    /** The session calls this first, so that no request for a piece of an opened stream is lost. */
     public void connect(ActorRef<SnapshotStreamCommand> started) {
         session.set(started);
         if (closed.get()) {

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/**
- * Changes of the membership that this member's clients wait for, by request id. It outlives every actor; an answer is
- * given once.
- */
+/** Pending membership changes of this member's clients, by request ID. Outlives every actor; each is answered once. */
 public final class ChangeRequests {
     static final int REQUESTS_MAX = 64;
 
@@ -24,7 +21,7 @@ public final class ChangeRequests {
 
     private final Map<Long, Waiting> byId = new ConcurrentSkipListMap<>();
 
-    /** Takes a request in, or answers it at once when there are too many. */
+    /** Registers a request, or refuses it at once if there are too many. */
     public void register(Waiting waiting) {
         if (wanted().size() >= REQUESTS_MAX) {
             waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
@@ -33,13 +30,13 @@ public final class ChangeRequests {
         }
     }
 
-    /** Those that somebody still waits for, by id. */
+    /** The requests whose clients are still waiting, in ID order. */
     public List<Waiting> wanted() {
         byId.values().removeIf(waiting -> !waiting.reply().isWanted());
         return List.copyOf(byId.values());
     }
 
-    /** Answers a request; one that is unknown here (another member's, or given up) is ignored. */
+    /** Answers a request; one that is unknown here (another member's, or cancelled) is ignored. */
     public void complete(long id, Outcome outcome) {
         Waiting waiting = byId.remove(id);
         if (waiting != null) {

@@ -18,7 +18,7 @@ public final class ConfirmedReads {
         rounds.add(round);
     }
 
-    /** Hands out the reads whose index is applied, in the order in which they were confirmed. */
+    /** Releases the reads whose index is applied, in the order in which they were confirmed. */
     public void release(long appliedIndex, Consumer<List<PendingRead>> read) {
         for (Iterator<ConfirmedRound> waiting = rounds.iterator(); waiting.hasNext(); ) {
             ConfirmedRound round = waiting.next();
@@ -30,7 +30,7 @@ public final class ConfirmedReads {
         }
     }
 
-    /** Drops the rounds for which nobody waits any more. On any thread. */
+    /** Drops the rounds that no client is waiting for. Thread-safe. */
     public void keepOnly(LongPredicate isWaiting) {
         rounds.removeIf(round -> round.reads().stream().noneMatch(read -> isWaiting.test(read.id())));
     }

@@ -6,9 +6,14 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Since when each other member answers without a gap, as {@code PeerProbe} sees it: for etcd's strict check. */
+/**
+ * How long each peer has been continuously connected, according to {@code PeerProbe}; for the strict reconfiguration
+ * check.
+ */
 public final class Connections {
-    /** An answer a second is asked for; so much silence is a lost connection, less may be a pause of ours. */
+    /**
+     * Peers are probed every second. A longer gap than this is a lost connection; a shorter one may be a local pause.
+     */
     public static final long GAP_MILLIS_MAX = 3_000;
 
     private record Heard(long sinceMillis, long lastMillis) {}
@@ -22,14 +27,14 @@ public final class Connections {
         });
     }
 
-    /** Anything came from a member that has never answered: it counts from now, not from the next probe. */
+    /** Counts a peer as connected from its first message, without waiting for the next probe. */
     public void met(long peer, Clock clock) {
         if (!heard.containsKey(peer)) {
             heard(peer, clock.monotonicMillis());
         }
     }
 
-    /** Forgets who is no member any more. */
+    /** Forgets removed members. */
     public void keepOnly(Collection<Long> peers) {
         heard.keySet().retainAll(peers);
     }
@@ -38,7 +43,7 @@ public final class Connections {
         return isConnectedFor(peer, Duration.ZERO, nowMillis);
     }
 
-    /** Whether {@code peer} has answered for at least so long, and still does. */
+    /** Whether {@code peer} is connected and has been for {@code atLeast}. */
     public boolean isConnectedFor(long peer, Duration atLeast, long nowMillis) {
         Heard last = heard.get(peer);
         return last != null

@@ -9,17 +9,17 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * A queue from many edge threads to one actor that costs one wake-up for many items.
+ * A queue from many client threads to one actor, which is woken once for many items.
  *
- * <p>What is offered survives the actor: its next incarnation finds it here. The number of items is bounded by {@link
- * PendingRequests}, which every item is registered with first.
+ * <p>Items survive a restart of the actor. Their number is bounded by {@link PendingRequests}, where each is registered
+ * first.
  */
 public final class Intake<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean signalled = new AtomicBoolean();
     private volatile boolean isPaused;
 
-    /** @param wake tells the actor; called only when it was not told already */
+    /** @param wake notifies the actor; called only if no wake-up is outstanding */
     public void offer(T item, Runnable wake) {
         items.add(item);
         if (signalled.compareAndSet(false, true)) {
@@ -27,32 +27,32 @@ public final class Intake<T> {
         }
     }
 
-    /** Takes an item back without waking anyone: the actor's next tick finds it. */
+    /** Requeues an item without waking the actor; its next tick finds it. */
     public void putBack(T item) {
         items.add(item);
     }
 
-    /** The actor woke up: from now on the next offer wakes it again. Call before {@link #take}. */
+    /** Makes the next offer wake the actor again. Call before {@link #take}. */
     public void rearm() {
         signalled.set(false);
     }
 
-    /** From its return until {@link #resume} the actor finds nothing here; what is offered waits. */
+    /** Until {@link #resume}, the queue appears empty to the actor; offered items are kept. */
     public synchronized void pause() {
         isPaused = true;
     }
 
-    /** Wakes nobody: the actor's next tick finds what has waited. */
+    /** Does not wake the actor; its next tick finds the queued items. */
     public void resume() {
         isPaused = false;
     }
 
-    /** Drops the items that are no longer wanted. On any thread. */
+    /** Drops the items that are no longer wanted. Thread-safe. */
     public void keepOnly(Predicate<T> wanted) {
         items.removeIf(wanted.negate());
     }
 
-    /** Counts the items, one by one. */
+    /** Takes linear time. */
     public int size() {
         return items.size();
     }

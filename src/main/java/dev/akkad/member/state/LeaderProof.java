@@ -1,8 +1,9 @@
 package dev.akkad.member.state;
 
 /**
- * Who asks about a lease must know that this member leads, and what was committed before about the lease.
+ * Marks a read made for a lease request: it must confirm that this member is the leader, and see every committed entry
+ * about the lease.
  *
- * @param isLeaseKnown whether the machine has it here: then only its end matters, and nothing else need be applied
+ * @param isLeaseKnown whether the lease is already applied here; if so, only a pending revocation must be waited for
  */
 public record LeaderProof(long leaseId, boolean isLeaseKnown) {}

@@ -13,15 +13,15 @@ public final class MachineState {
 
     public volatile @Nullable Machine machine;
 
-    /** The machine of KeyspaceActor's present life: members are compared by it even before clients are shown it. */
+    /** The state machine of the current KeyspaceActor incarnation; the corruption check uses it before clients do. */
     public volatile @Nullable Machine opened;
 
     public volatile long appliedIndex;
 
-    /** Whether this process has been found not to differ from the others, or was not to be compared. */
+    /** Whether the initial corruption check has passed in this process, or is not required. */
     public volatile boolean comparedFirst;
 
-    /** Whoever opens the next one closes it. */
+    /** Closed when the next store is opened. */
     private volatile @Nullable CheckpointStore store;
 
     private volatile boolean storeReplaced;
@@ -40,7 +40,7 @@ public final class MachineState {
         storeReplaced = false;
     }
 
-    /** Another one has its place on disk, and is not open yet: what it holds says nothing any more. */
+    /** Marks the store as stale: a snapshot has replaced it on disk and is not open yet. */
     public void storeReplaced() {
         storeReplaced = true;
     }
@@ -75,7 +75,7 @@ public final class MachineState {
         return current == null ? -1 : current.compactRevision();
     }
 
-    /** The protocol that the log says all members speak. */
+    /** The protocol that all members support, according to the log. */
     public Protocol protocol() {
         Machine current = machine;
         return current == null ? Protocol.FIRST : current.protocol();

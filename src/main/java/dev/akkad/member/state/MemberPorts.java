@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * What a member needs from the world besides its transport: real in production, simulated in simulation.
+ * A member's external dependencies besides its transport; the simulation replaces them.
  *
  * @param incoming where snapshots are received
- * @param stores opens the machine's store
- * @param reclaim gives disk space back, slowly, on a thread that nobody waits for
- * @param cluster the Akka Cluster around Raft's members
- * @param fatal the member cannot go on: end it, with this reason
- * @param behaviorDecorator what stands between actors and their messages
+ * @param stores opens the state machine's store
+ * @param reclaim frees disk space, on a background thread
+ * @param cluster the Akka Cluster of the Raft members
+ * @param fatal ends the member with the given reason
+ * @param behaviorDecorator wraps actors, for fault injection
  */
 public record MemberPorts(
         Incoming incoming,
@@ -27,7 +27,7 @@ public record MemberPorts(
         BiConsumer<ExitReason, String> fatal,
         BehaviorDecorator behaviorDecorator) {
 
-    /** With nothing between actors and their messages. */
+    /** Without a behavior decorator. */
     public MemberPorts(
             Incoming incoming,
             StoreSource stores,
@@ -42,34 +42,34 @@ public record MemberPorts(
         /** Opens one for a snapshot at {@code index}. */
         CheckpointStore.Incoming open(long index) throws IOException;
 
-        /** Removes all that are whole but not adopted, except the wanted. */
+        /** Deletes all complete, unadopted snapshots except those in {@code wanted}. */
         void discard(Set<Long> wanted) throws IOException;
     }
 
     /** The machine's store on disk. */
     public interface StoreSource {
-        /** Opens the store at its durable state; a former one's writes are refused from then on, its reads go on. */
+        /** Opens the store at its durable state; a previously opened instance becomes read-only. */
         CheckpointStore open() throws IOException;
 
-        /** Puts the complete snapshot at {@code index} in the store's place; {@link #open} gives the new one. */
+        /** Replaces the store with the complete snapshot at {@code index}; {@link #open} then returns the new one. */
         void adopt(long index) throws IOException;
     }
 
-    /** Gives back what compactions freed. */
+    /** Returns disk space that compactions freed. */
     @FunctionalInterface
     public interface Reclaim {
         void run() throws IOException;
 
-        /** Looks how much space is left, also while nothing is written. */
+        /** Measures the free disk space; also called while nothing is written. */
         default void measure() throws IOException {}
 
-        /** All that can be given back, now. */
+        /** Reclaims all freed space now. */
         default void defragment() throws IOException {
             run();
         }
     }
 
-    /** Who the Akka Cluster should consist of. Nothing in Raft waits for it. */
+    /** Keeps the Akka Cluster in step with Raft's membership. Raft never waits for it. */
     public interface ClusterView {
         void leaderChanged(long leader, boolean selfLeads);
 

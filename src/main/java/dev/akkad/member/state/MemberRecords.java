@@ -4,7 +4,7 @@ import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.MemberInfo;
 import java.util.List;
 
-/** Members as the machine keeps them and as the client port shows them. */
+/** Converts between the state machine's member records and the client port's view of them. */
 public final class MemberRecords {
     private MemberRecords() {}
 

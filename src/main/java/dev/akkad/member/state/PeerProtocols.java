@@ -7,27 +7,29 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which {@link Protocol} each other member speaks, as it says with every message of {@code PeerProbe}. Safe from any
- * thread.
+ * The {@link Protocol} that each peer announces in its {@code PeerProbe} messages. Thread-safe.
  *
- * <p>What may be written follows from two sources. The log says what all members have spoken once ({@code agreed}):
- * that outlives restarts, and holds while a member is away. What was heard since can only forbid: a member that came
- * back with an older release must not get what it cannot read.
+ * <p>Two sources decide what may be proposed. The log records the protocol that all members have supported
+ * ({@code agreed}), which survives restarts and holds while a member is down. Later announcements can only restrict
+ * that: a member that returns with an older release must not be sent what it cannot read.
  */
 public final class PeerProtocols {
     private final Map<Long, Protocol> told = new ConcurrentHashMap<>();
 
-    /** @param number as sent; a newer program speaks ours as well */
+    /** @param number as announced; a newer release also supports our protocol */
     public void told(long member, int number) {
         told.put(member, Protocol.of(number).orElse(Protocol.CURRENT));
     }
 
-    /** Forgets who is no member any more. */
+    /** Forgets removed members. */
     public void keepOnly(Collection<Long> others) {
         told.keySet().retainAll(others);
     }
 
-    /** Whether a message that belongs to {@code protocol} may be sent to {@code member}; not before it has told. */
+    /**
+     * Whether a message that belongs to {@code protocol} may be sent to {@code member}; a peer that has announced
+     * nothing counts as {@link Protocol#FIRST}.
+     */
     public boolean speaks(long member, Protocol protocol) {
         return told.getOrDefault(member, Protocol.FIRST).includes(protocol);
     }
@@ -37,7 +39,7 @@ public final class PeerProtocols {
         return agreed.includes(protocol) && told.values().stream().allMatch(each -> each.includes(protocol));
     }
 
-    /** What this member and all {@code others} speak; empty until each of them has told. */
+    /** The highest protocol that this member and all {@code others} support; empty until each has announced one. */
     public Optional<Protocol> lowest(Collection<Long> others) {
         Protocol lowest = Protocol.CURRENT;
         for (long other : others) {

@@ -14,7 +14,7 @@ public final class PeerState {
 
     private volatile @Nullable PeerTransport transport;
 
-    /** There before the first actor starts; a rebuilt actor system brings its own. */
+    /** Set before the first actor starts, and replaced when the actor system is rebuilt. */
     public PeerTransport transport() {
         PeerTransport current = transport;
         if (current == null) {

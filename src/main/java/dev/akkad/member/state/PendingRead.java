@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A linearizable read.
  *
  * @param request null: only the barrier is wanted
- * @param proof null: it does not matter who leads
+ * @param proof null: this member need not be the leader
  */
 public record PendingRead(
         long id,
@@ -19,7 +19,7 @@ public record PendingRead(
         this(id, request, caller, null);
     }
 
-    /** For nobody in particular. */
+    /** Without credentials. */
     public PendingRead(long id, @Nullable Request request) {
         this(id, request, Credentials.NOBODY);
     }

@@ -17,23 +17,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests of this member's clients that are not answered yet, by request id.
+ * Unanswered requests of this member's clients, by request ID.
  *
- * <p>It outlives every actor: a request whose entry was committed is answered by whichever incarnation of KeyspaceActor
- * applies it. An answer is given once, by whoever removes the request first: the apply, a read, or the time-out.
+ * <p>Outlives every actor: a committed request is answered by whichever incarnation of KeyspaceActor applies it. Each
+ * request is answered once, by the first to remove it: the apply, a read, or the timeout.
  *
- * <p>A read that has begun, or that waits only for long lists before it, does not expire: as in etcd, the time-out
- * covers what comes before the reading, not the reading itself, which takes as long as the answer is large.
+ * <p>A read that has started, or is queued only behind long range reads, does not expire. As in etcd, the timeout
+ * covers the wait before the read, not the read itself, whose duration depends on the size of the response.
  */
 public final class PendingRequests {
-    /** Requests about leases are counted apart, so that a flood of others ends no lease that is kept alive. */
+    /** Lease requests have their own limit, so that a flood of other requests cannot starve keep-alives. */
     static final int LEASE_REQUESTS_MAX = 50_000;
 
     private static final Reply<Outcome> ANSWERED = outcome -> {};
 
     /**
-     * Which way a request goes: through the log, to the local machine, to the leader's leases, or it moves the leader.
-     * Or none yet, for the machine is still being opened.
+     * The route of a request: waiting for the state machine to open, through the log, a local read, to the leader's
+     * leases, or a leadership transfer.
      */
     public enum Kind {
         OPENING,
@@ -43,7 +43,7 @@ public final class PendingRequests {
         TRANSFER
     }
 
-    /** A request that waits; what happened to it decides the text of its time-out. */
+    /** A pending request; its progress decides which timeout error it gets. */
     public static final class Waiting {
         private final long id;
         private final Kind kind;
@@ -52,13 +52,13 @@ public final class PendingRequests {
         private volatile Reply<Outcome> reply;
         private volatile @Nullable Handed handed;
         private volatile boolean running;
-        private boolean aside; // taken from the queue of ages while it ran; guarded by this
+        private boolean aside; // removed from byAge while it was running; guarded by this
 
         public Waiting(long id, Kind kind, long startedMillis, Reply<Outcome> reply) {
             this(id, kind, startedMillis, 0, reply);
         }
 
-        /** @param bytes of its log entry */
+        /** @param bytes size of its log entry */
         public Waiting(long id, Kind kind, long startedMillis, int bytes, Reply<Outcome> reply) {
             this.bytes = bytes;
             this.id = id;
@@ -83,7 +83,7 @@ public final class PendingRequests {
             return reply;
         }
 
-        /** Whether Raft was given it: from then on its outcome is unknown until it is answered. */
+        /** Whether it was passed to Raft; from then on its outcome is unknown until it is answered. */
         public boolean handedOver() {
             return handed != null;
         }
@@ -95,10 +95,10 @@ public final class PendingRequests {
     }
 
     /**
-     * What Raft was given.
+     * A proposal that was passed to Raft.
      *
-     * @param term in which it was proposed: an entry can have no other
-     * @param after index that was known to be committed then: an entry can only stand after it
+     * @param term the term in which it was proposed, the only one that its entry can have
+     * @param after the commit index at that time; its entry can only come later
      */
     public record Handed(Proposal proposal, long term, long after) {}
 
@@ -113,7 +113,7 @@ public final class PendingRequests {
         this.limits = limits;
     }
 
-    /** Takes a request in, or answers it at once when there are too many. */
+    /** Registers a request, or refuses it at once if there are too many. */
     public boolean register(Waiting waiting) {
         if (!hasRoomFor(waiting)) {
             waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
@@ -140,7 +140,7 @@ public final class PendingRequests {
         }
     }
 
-    /** @return where its answer goes; null when somebody else has removed it first */
+    /** @return the request's reply handle; null if it was already removed */
     private @Nullable Reply<Outcome> remove(long id) {
         Waiting waiting = byId.remove(id);
         if (waiting == null) {
@@ -151,7 +151,7 @@ public final class PendingRequests {
         if (waiting.kind() == Kind.PROPOSAL && !reply.isWanted()) {
             givenUp.incrementAndGet();
         }
-        // It stays in the queue of ages while an older request waits, and must hold neither its call nor its entry.
+        // It stays in byAge while an older request is pending, and must not retain its call or its entry.
         waiting.reply = ANSWERED;
         waiting.handed = null;
         return reply;
@@ -161,17 +161,17 @@ public final class PendingRequests {
         return byId.containsKey(id);
     }
 
-    /** Whether there is still somebody to read an answer for. */
+    /** Whether a client is still waiting for the response. */
     public boolean isWanted(long id) {
         Waiting waiting = id == 0 ? null : byId.get(id);
         return waiting != null && waiting.reply().isWanted();
     }
 
     /**
-     * Marks a request as given to Raft. Whoever has given up while there was no leader may have asked another member
-     * since: as in etcd, what it asked first does not come after that.
+     * Marks a request as passed to Raft. A client that gave up while there was no leader may have written through
+     * another member since; as in etcd, its earlier request must not take effect after that.
      *
-     * @return false when nobody waits for it any more: leave it out
+     * @return false if the client is no longer waiting: skip the request
      */
     public boolean handOver(Handed handed) {
         Waiting waiting = byId.get(handed.proposal().id());
@@ -186,7 +186,11 @@ public final class PendingRequests {
         return true;
     }
 
-    /** Raft has not taken it, or has lost it. @return the proposal, null when nobody waits for it any more */
+    /**
+     * Reverts {@link #handOver} after Raft dropped or lost it.
+     *
+     * @return null if the request is no longer pending
+     */
     public @Nullable Proposal takeBack(long id) {
         Waiting waiting = byId.get(id);
         Handed handed = waiting == null ? null : waiting.handed;
@@ -197,7 +201,7 @@ public final class PendingRequests {
         return handed.proposal();
     }
 
-    /** What Raft was given before {@code term} and nobody has answered, by id, oldest first. */
+    /** The unanswered proposals made before {@code term}, by ID, oldest first. */
     public SortedMap<Long, Handed> handedBefore(long term) {
         SortedMap<Long, Handed> found = new TreeMap<>();
         for (Waiting waiting : byId.values()) {
@@ -209,7 +213,11 @@ public final class PendingRequests {
         return found;
     }
 
-    /** Marks a read as begun. @return false when nobody waits for it any more: leave it out */
+    /**
+     * Marks a read as started.
+     *
+     * @return false if the client is no longer waiting: skip the read
+     */
     public boolean begin(long id) {
         Waiting waiting = byId.get(id);
         if (waiting == null) {
@@ -223,7 +231,7 @@ public final class PendingRequests {
         return true;
     }
 
-    /** Takes back a read that ended without an answer: from now on it can expire, at the latest when its juniors do. */
+    /** Lets a read that ended without a response expire again, at the latest together with newer requests. */
     public void putBack(long id) {
         Waiting waiting = byId.get(id);
         if (waiting == null) {
@@ -238,7 +246,7 @@ public final class PendingRequests {
         }
     }
 
-    /** No reader runs: reads that were handed to one can expire again. */
+    /** Call when no reader is running: lets all started reads expire again. */
     public void putBackAll() {
         byId.keySet().forEach(this::putBack);
     }
@@ -260,7 +268,8 @@ public final class PendingRequests {
     }
 
     /**
-     * Refuses what has waited since {@code startedBefore}. All requests wait equally long, so the oldest stand first.
+     * Fails the requests that started at or before {@code startedBefore}. All have the same timeout, so the oldest
+     * expire first.
      *
      * @return the kind of each request that was refused while its client waited
      */
@@ -280,26 +289,26 @@ public final class PendingRequests {
         return failed;
     }
 
-    /** Answers everything: the member stops. */
+    /** Fails every request, because the member is stopping. */
     public void failAll(EtcdError error) {
         for (Waiting waiting; (waiting = byAge.poll()) != null; ) {
             complete(waiting.id(), new Outcome.Refused(error));
         }
-        byId.keySet().forEach(id -> complete(id, new Outcome.Refused(error))); // reads that run
+        byId.keySet().forEach(id -> complete(id, new Outcome.Refused(error))); // running reads
     }
 
     public int size() {
         return byId.size();
     }
 
-    /** Writes that wait; looks at every request. */
+    /** The number of pending writes; takes linear time. */
     public long proposals() {
         return byId.values().stream()
                 .filter(waiting -> waiting.kind() == Kind.PROPOSAL)
                 .count();
     }
 
-    /** Writes that have ended since the last call, after their clients had gone. */
+    /** The number of writes that finished after their clients had gone, since the last call. */
     public int takeGivenUp() {
         return givenUp.getAndSet(0);
     }
@@ -308,7 +317,7 @@ public final class PendingRequests {
         return leaseRequests.get();
     }
 
-    /** Size of the entries of all writes that wait. */
+    /** Size of the entries of all pending writes. */
     public long bytes() {
         return bytes.get();
     }

@@ -11,13 +11,13 @@ public final class RaftState {
     /** Size of the log in memory. */
     public volatile long logBytes;
 
-    /** {@link dev.akkad.raft.Raft#isChangeConfirmed}, of the last change that the machine can have applied. */
+    /** {@link dev.akkad.raft.Raft#isChangeConfirmed}, for the latest change that may have been applied. */
     public volatile boolean changeConfirmed;
 
-    /** Whether it has heard that it was removed from the cluster. */
+    /** Whether this member has learned that it was removed from the cluster. */
     public volatile boolean isRemoved;
 
-    /** Whether the member is to make itself a cluster of one: until it has, once for each process. */
+    /** Whether {@code --force-new-cluster} is still to be carried out; that happens once per process. */
     public volatile boolean isForcedAlone;
 
     public RaftState(MemberSettings settings) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds what clients ask for until the machine is there. The client port opens seconds before a large store does, and
- * until then nobody knows whether authentication is on, or who is a member.
+ * Holds client requests until the state machine is open. The client port opens seconds before a large store does, and
+ * until then the membership, and whether authentication is enabled, are unknown.
  */
 public final class StartupGate {
     private static final Outcome OPEN = new Outcome.Done(new Response.Done(0));
@@ -25,7 +25,7 @@ public final class StartupGate {
         this.inFlight = inFlight;
     }
 
-    /** Goes on with a call once the machine is there; a call that waits too long is refused. */
+    /** Runs {@code then} once the state machine is open; a call that waits too long is refused. */
     public void hold(Reply<Outcome> reply, Runnable then) {
         if (inFlight.stopping) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
@@ -37,7 +37,7 @@ public final class StartupGate {
             public void complete(Outcome outcome) {
                 if (outcome != OPEN) {
                     reply.complete(outcome);
-                } else if (reply.isWanted()) { // who has given up may have asked another member since
+                } else if (reply.isWanted()) { // a client that gave up may have retried elsewhere
                     then.run();
                 }
             }
@@ -50,15 +50,17 @@ public final class StartupGate {
         PendingRequests.Waiting waiting = new PendingRequests.Waiting(
                 id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), held);
         if (inFlight.pending.register(waiting) && machineState.machine != null) {
-            inFlight.pending.complete(id, OPEN); // it came in between
+            inFlight.pending.complete(id, OPEN); // it opened in the meantime
         }
     }
 
-    /** Calls {@code onOpen} once the machine is there, however long that takes, unless it is let go before. */
+    /**
+     * Calls {@code onOpen} once the state machine is open, without a timeout, unless {@link #letGo} is called first.
+     */
     public void hold(Runnable onOpen) {
         streams.add(onOpen);
         if (machineState.machine != null) {
-            goOn(onOpen);
+            release(onOpen);
         }
     }
 
@@ -66,13 +68,13 @@ public final class StartupGate {
         streams.remove(onOpen);
     }
 
-    /** Called when the machine was put in its place. */
+    /** Called when the state machine has been published. */
     public void opened() {
         inFlight.pending.completeAll(PendingRequests.Kind.OPENING, OPEN);
-        streams.forEach(this::goOn);
+        streams.forEach(this::release);
     }
 
-    private void goOn(Runnable onOpen) {
+    private void release(Runnable onOpen) {
         if (streams.remove(onOpen)) {
             onOpen.run();
         }

@@ -2,7 +2,7 @@ package dev.akkad.member.supervision;
 
 import akka.actor.typed.Behavior;
 
-/** What stands between an actor and its messages: by default nothing. */
+/** Wraps actor behaviors, for fault injection and simulation. The default adds nothing. */
 public interface BehaviorDecorator {
     BehaviorDecorator NONE = new BehaviorDecorator() {
         @Override
@@ -11,19 +11,19 @@ public interface BehaviorDecorator {
         }
     };
 
-    /** @param behavior with its supervision: what comes back is outside of that, and outlives restarts */
+    /** @param behavior already supervised, so the wrapper survives restarts */
     <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior);
 
     /**
-     * For every actor that is restarted when it fails.
+     * Wraps every actor that is restarted when it fails.
      *
-     * @param behavior without its supervision: what fails in what comes back is a failure of the actor
+     * @param behavior not yet supervised, so a failure in the wrapper counts as a failure of the actor
      */
     default <T> Behavior<T> within(String name, Behavior<T> behavior) {
         return behavior;
     }
 
-    /** The same for the guardian and the journal, which take the member or their parent with them when they fail. */
+    /** Like {@link #within}, for the guardian and the journal, whose failures escalate to the member or the parent. */
     default <T> Behavior<T> withinEscalating(String name, Behavior<T> behavior) {
         return behavior;
     }

@@ -8,7 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Reports what an actor throws, and lets it pass: for actors that no {@link Supervisor} can restart. */
+/** Reports an actor's failure and rethrows it; for actors that no {@link Supervisor} restarts. */
 public final class Failures<T> extends BehaviorInterceptor<Object, T> {
     private final Consumer<Throwable> listener;
 
@@ -23,7 +23,7 @@ public final class Failures<T> extends BehaviorInterceptor<Object, T> {
         return reporting.narrow();
     }
 
-    /** Whether it is an {@link Error}, or an exception that was put around one. */
+    /** Whether it is an {@link Error}, or an exception caused by one. */
     public static boolean isError(Throwable failure) {
         Throwable cause = failure;
         while (cause != null && !(cause instanceof Error)) {
@@ -53,7 +53,7 @@ public final class Failures<T> extends BehaviorInterceptor<Object, T> {
             return step.get();
         } catch (Error error) {
             listener.accept(error);
-            // Akka lets some Errors end the thread, and leaves the actor running.
+            // Wrapped, because on some Errors Akka ends the thread and leaves the actor running.
             throw new IllegalStateException(error);
         } catch (Throwable failure) {
             listener.accept(failure);

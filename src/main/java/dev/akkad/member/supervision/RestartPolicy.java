@@ -6,15 +6,15 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * What follows a failure of one actor, by its kind, by how many there were, and by when.
+ * Decides what follows an actor's failure.
  *
  * <ul>
- *   <li>An {@link Error} says that state may be wrong: the actor is broken.
- *   <li>After an exception it starts again: at once, but after a pause that grows while it does not last a second.
- *   <li>One that has failed {@value #FAILURES_MAX} times within {@value #WINDOW_MINUTES} minutes is given up.
+ *   <li>An {@link Error} means that state may be wrong: the actor is not restarted.
+ *   <li>After an exception it restarts at once, or with a growing pause if it keeps failing within a second.
+ *   <li>After {@value #FAILURES_MAX} failures within {@value #WINDOW_MINUTES} minutes it is given up.
  * </ul>
  *
- * <p>Some twenty seconds pass until an actor is given up that fails at each message, or cannot even start.
+ * <p>An actor that fails on every message, or during startup, is given up after about twenty seconds.
  */
 final class RestartPolicy {
     static final int FAILURES_MAX = 100;
@@ -22,31 +22,29 @@ final class RestartPolicy {
 
     private static final long WINDOW_MILLIS = Duration.ofMinutes(WINDOW_MINUTES).toMillis();
     private static final long CALM_MILLIS = 1_000;
-    /** Failures in a row without a pause: most have a cause that is gone with the message that struck. */
+    /** Consecutive failures that restart without a pause: most are caused by a single message. */
     private static final int WITHOUT_PAUSE = 2;
 
     private static final long PAUSE_MILLIS_MIN = 5;
     private static final long PAUSE_MILLIS_MAX = 200;
 
-    /** What is to be done. */
     sealed interface Verdict {}
 
-    /** Start it again. */
     record Restart(Duration pause) implements Verdict {}
 
-    /** It failed too often. */
+    /** The actor failed too often. */
     record GiveUp(int failures) implements Verdict {}
 
-    /** Nothing may be served any more. */
+    /** The actor threw an {@link Error}; the member must stop serving. */
     record Broken() implements Verdict {}
 
     private final int failuresMax;
     private final Queue<Long> failedAtMillis = new ArrayDeque<>();
     private long startedAtMillis;
-    /** Failures in a row, none of which came after a second without one. */
+    /** Consecutive failures, each less than a second after the preceding start. */
     private int inARow;
 
-    /** @param failuresMax with the last of these the actor is given up */
+    /** @param failuresMax the number of failures within the window at which the actor is given up */
     RestartPolicy(int failuresMax) {
         this.failuresMax = failuresMax;
     }
@@ -55,12 +53,12 @@ final class RestartPolicy {
         return failuresMax > 1;
     }
 
-    /** The actor is there, or there again. */
+    /** The actor has started or restarted. */
     void started(long nowMillis) {
         startedAtMillis = nowMillis;
     }
 
-    /** @param hasStarted false when it failed while it started */
+    /** @param hasStarted false if it failed during startup */
     Verdict failed(Throwable failure, boolean hasStarted, long nowMillis) {
         if (Failures.isError(failure) && !Defect.ERROR_UNNOTICED.isOn()) {
             return new Broken();

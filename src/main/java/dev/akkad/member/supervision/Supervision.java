@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a member's actors are guarded. One that fails starts again, from what is kept outside of it; the member ends when
- * one fails again and again, and at once when one meets an {@link Error}: state that may be wrong is never served.
+ * Spawns and supervises a member's actors. A failed actor restarts from state kept outside it. The member ends if an
+ * actor keeps failing, and at once if one throws an {@link Error}: state that may be wrong is never served.
  */
 public final class Supervision {
     private static final Logger LOG = LoggerFactory.getLogger(Supervision.class);
@@ -26,7 +26,7 @@ public final class Supervision {
     private final BiConsumer<ExitReason, String> fatal;
     private final AtomicBoolean isEnding = new AtomicBoolean();
 
-    /** @param fatal told once, on any thread, that the member cannot go on */
+    /** @param fatal called once, on any thread, when the member cannot continue */
     public Supervision(
             BehaviorDecorator behaviorDecorator, LongSupplier clockMillis, BiConsumer<ExitReason, String> fatal) {
         this.behaviorDecorator = behaviorDecorator;
@@ -38,12 +38,12 @@ public final class Supervision {
         return behaviorDecorator;
     }
 
-    /** Starts an actor that is there as long as its parent, which hears when it stops. */
+    /** Spawns a permanent actor, watched by its parent. */
     public <T> ActorRef<T> spawn(ActorContext<?> context, String name, Behavior<T> behavior, Props props) {
         return spawnWatched(context, name, permanent(name, behavior, Children.STOP), props);
     }
 
-    /** The same for one that may be put behind something. */
+    /** Spawns a permanent actor that {@link BehaviorDecorator#around} may wrap. */
     public <T> ActorRef<T> spawn(
             ActorContext<?> context, ActorKind kind, String name, Behavior<T> behavior, Props props) {
         return spawnWatched(
@@ -58,9 +58,9 @@ public final class Supervision {
     }
 
     /**
-     * Starts an actor for one piece of work, which is not begun again.
+     * Spawns an actor for a single task; it is not restarted.
      *
-     * @param failed the actor failed, and stops: whoever waits for it must hear so
+     * @param failed called if the actor fails, to notify anything that is waiting for it
      */
     public <T> ActorRef<T> spawnOnce(
             ActorContext<?> context, String name, Behavior<T> behavior, Props props, Runnable failed) {
@@ -68,13 +68,13 @@ public final class Supervision {
                 Supervisor.once(name, behaviorDecorator.within(name, behavior), new Owner(name, failed)), props);
     }
 
-    /** Guards an actor that the member cannot do without. */
+    /** Supervises an actor that the member cannot run without. */
     public <T> Behavior<T> permanent(String name, Behavior<T> behavior, Children children) {
         return Supervisor.restarting(
                 name, behaviorDecorator.within(name, behavior), children, clockMillis, new Owner(name, null));
     }
 
-    /** @param lost gets the message at which the actor failed, on the actor's thread and before it starts again */
+    /** @param lost receives the message that caused a failure, on the actor's thread and before the restart */
     public <T> Behavior<T> permanent(String name, Behavior<T> behavior, Consumer<Object> lost) {
         return Supervisor.restarting(
                 name,
@@ -84,7 +84,7 @@ public final class Supervision {
                 new Owner(name, null, lost));
     }
 
-    /** Guards an actor that restarts with its parent. An Error is not left to the parent, which may be restarting. */
+    /** For an actor that restarts with its parent. An Error ends the member directly: the parent may be restarting. */
     public <T> Behavior<T> escalating(String name, Behavior<T> behavior) {
         return Failures.reported(behaviorDecorator.withinEscalating(name, behavior), failure -> {
             if (Failures.isError(failure)) {
@@ -93,23 +93,23 @@ public final class Supervision {
         });
     }
 
-    /** Guards the guardian, which nobody restarts: any failure of it ends the member. */
+    /** For the guardian, which is never restarted: any failure ends the member. */
     public <T> Behavior<T> root(Behavior<T> guardian) {
         String name = "guardian";
         return Failures.reported(behaviorDecorator.withinEscalating(name, guardian), new Owner(name, null)::broken);
     }
 
     /**
-     * Guards an actor that serves one client, and that the member can do without.
+     * Supervises an actor that serves one client; giving it up does not end the member.
      *
-     * @param givenUp it failed again and again, and stops
+     * @param givenUp called when the actor has failed too often and stops
      */
     public <T> Behavior<T> session(String name, Behavior<T> behavior, Runnable givenUp) {
         return Supervisor.restarting(
                 name, behaviorDecorator.within(name, behavior), Children.STOP, clockMillis, new Owner(name, givenUp));
     }
 
-    /** The member cannot go on; only the first reason counts. */
+    /** Ends the member; only the first reason is reported. */
     public void end(ExitReason ending, String reason, @Nullable Throwable cause) {
         if (isEnding.compareAndSet(false, true)) {
             if (ending != ExitReason.REMOVED) {
@@ -147,7 +147,10 @@ public final class Supervision {
         @Override
         public void givenUp(int failures, Throwable last) {
             if (givenUp == null) {
-                end(ExitReason.FAILING, "actor %s failed %d times, now of %s".formatted(actor, failures, last), last);
+                end(
+                        ExitReason.FAILING,
+                        "actor %s failed %d times, most recently with %s".formatted(actor, failures, last),
+                        last);
             } else {
                 LOG.error("actor {} failed", actor, last);
                 givenUp.run();

@@ -21,31 +21,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an actor again when it fails, as its {@link RestartPolicy} says. What comes for it meanwhile is kept, and
- * given to it in its order: somebody may wait for any message, so there is no limit, as there is none to a mailbox.
+ * Restarts a failed actor according to its {@link RestartPolicy}. Messages that arrive meanwhile are buffered and
+ * delivered in order. Like a mailbox the buffer is unbounded, because a client may be waiting for any of them.
  *
- * <p>Akka's own supervisors drop messages beyond a limit, forget those that were kept when the new incarnation fails at
- * one of them, give up an actor that cannot start, and let an {@link Error} pass.
+ * <p>Akka's own supervisors do not fit: they drop messages beyond a limit, lose the buffer if the new incarnation fails
+ * on a buffered message, stop an actor that fails during startup, and do not handle {@link Error}.
  */
 public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-    /** Hears of an actor that is not started again. */
+    /** Is notified of failures that a restart does not resolve. */
     public interface Owner {
-        /** It met an {@link Error}: nothing may be served any more. It keeps silent from now on. */
+        /** The actor threw an {@link Error} and ignores all further messages; the member must stop serving. */
         void broken(Throwable failure);
 
-        /** It stops. @param failures how often it failed */
+        /** The actor is stopped after {@code failures} failures. */
         void givenUp(int failures, Throwable last);
 
         /**
-         * It failed at this message, and starts again without it, for it may be what is wrong. But somebody may wait
-         * for what is in it.
+         * The actor failed on this message and restarts without it, because the message may be the cause. A client may
+         * still be waiting for its contents.
          */
         default void lost(Object message) {}
     }
 
-    /** What becomes of an actor's children when it fails. */
+    /** What happens to an actor's children when it fails. */
     public enum Children {
         STOP,
         KEEP
@@ -55,12 +55,12 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
         INSTANCE
     }
 
-    /** The first of the messages that were kept is due. */
+    /** Delivers the first buffered message. */
     private enum NextMessage {
         INSTANCE
     }
 
-    /** The same for a signal, which only a signal can hand on. */
+    /** Delivers a buffered signal; an interceptor can forward a signal only while it handles one. */
     private enum NextSignal implements Signal {
         INSTANCE
     }
@@ -69,7 +69,7 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
         RUNNING,
         /** Between two incarnations. */
         PAUSING,
-        /** Not to be started again. */
+        /** Will not be restarted. */
         ENDED
     }
 
@@ -79,12 +79,12 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
     private final RestartPolicy policy;
     private final LongSupplier clockMillis;
     private final Owner owner;
-    private final Queue<Object> kept = new ArrayDeque<>();
+    private final Queue<Object> buffered = new ArrayDeque<>();
     private final Set<ActorRef<Void>> stopping = new HashSet<>();
     private State state = State.RUNNING;
     private boolean isPauseOver;
-    /** Whether the actor has told itself that the first of those kept is due. */
-    private boolean isHandedOn;
+    /** Whether a {@link NextMessage} or {@link NextSignal} is already in the mailbox. */
+    private boolean isNextScheduled;
 
     private Supervisor(
             String name,
@@ -102,7 +102,11 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
         this.owner = owner;
     }
 
-    /** Starts {@code behavior} again when it fails. @param name for the log */
+    /**
+     * Restarts {@code behavior} when it fails.
+     *
+     * @param name for the log
+     */
     public static <T> Behavior<T> restarting(
             String name, Behavior<T> behavior, Children children, LongSupplier clockMillis, Owner owner) {
         return restarting(name, behavior, children, RestartPolicy.FAILURES_MAX, clockMillis, owner);
@@ -120,7 +124,7 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
                 behavior);
     }
 
-    /** Gives {@code behavior} up when it fails. */
+    /** Stops {@code behavior} when it fails. */
     public static <T> Behavior<T> once(String name, Behavior<T> behavior, Owner owner) {
         return restarting(name, behavior, Children.STOP, 1, () -> 0, owner);
     }
@@ -148,10 +152,10 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
             return startAgainIfDue(typed.asJava());
         }
         if (message == NextMessage.INSTANCE) {
-            isHandedOn = false;
-            return state == State.RUNNING ? handle(typed, nextKept(typed), target) : Behaviors.same();
+            isNextScheduled = false;
+            return state == State.RUNNING ? handle(typed, nextBuffered(typed), target) : Behaviors.same();
         }
-        return isKept(message) ? Behaviors.same() : handle(typed, message, target);
+        return holdBack(message) ? Behaviors.same() : handle(typed, message, target);
     }
 
     private Behavior<T> handle(TypedActorContext<Object> typed, Object message, ReceiveTarget<T> target) {
@@ -175,10 +179,10 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
             return startAgainIfDue(typed.asJava());
         }
         if (signal == NextSignal.INSTANCE) {
-            isHandedOn = false;
-            return state == State.RUNNING ? handle(typed, (Signal) nextKept(typed), target) : Behaviors.same();
+            isNextScheduled = false;
+            return state == State.RUNNING ? handle(typed, (Signal) nextBuffered(typed), target) : Behaviors.same();
         }
-        return isKept(signal) ? Behaviors.same() : handle(typed, signal, target);
+        return holdBack(signal) ? Behaviors.same() : handle(typed, signal, target);
     }
 
     private Behavior<T> handle(TypedActorContext<Object> typed, Signal signal, SignalTarget<T> target) {
@@ -211,17 +215,17 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
     private Behavior<T> failed(ActorContext<Object> context, Throwable failure, boolean hasStarted) {
         RestartPolicy.Verdict verdict = policy.failed(failure, hasStarted, clockMillis.getAsLong());
         if (verdict instanceof RestartPolicy.Restart restart) {
-            LOG.error("actor {} failed and starts again", name, failure);
+            LOG.error("actor {} failed; restarting it", name, failure);
             return pause(context, restart.pause());
         }
         state = State.ENDED;
-        kept.clear();
+        buffered.clear();
         if (verdict instanceof RestartPolicy.GiveUp giveUp) {
             owner.givenUp(giveUp.failures(), failure);
             return Behaviors.stopped();
         }
         owner.broken(failure);
-        // One that never restarts releases what it holds on PostStop, which would not reach it once it is silenced.
+        // A single-task actor releases its resources on PostStop, which an empty behavior would not receive.
         return policy.everRestarts() ? silence() : Behaviors.stopped();
     }
 
@@ -248,14 +252,14 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
 
     private Behavior<T> startAgain(ActorContext<Object> context) {
         state = State.RUNNING;
-        handOnKept(context);
+        scheduleNextBuffered(context);
         return Behaviors.withTimers(timers -> {
             timers.cancelAll();
             return around(() -> this, initial);
         });
     }
 
-    /** An actor without a behavior, whose timers are gone. */
+    /** An empty behavior with all timers cancelled. */
     private static <T> Behavior<T> silence() {
         return Behaviors.withTimers(timers -> {
             timers.cancelAll();
@@ -263,26 +267,26 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
         });
     }
 
-    /** Whether it waits, behind what has been kept before it, or is of no use any more. */
-    private boolean isKept(Object messageOrSignal) {
-        boolean isToWait = state == State.PAUSING || !kept.isEmpty();
+    /** Buffers it during a pause or behind earlier buffered ones. Returns whether it must not be delivered now. */
+    private boolean holdBack(Object messageOrSignal) {
+        boolean isToWait = state == State.PAUSING || !buffered.isEmpty();
         if (isToWait) {
-            kept.add(messageOrSignal);
+            buffered.add(messageOrSignal);
         }
         return isToWait || state == State.ENDED;
     }
 
-    /** One at a time: each sees what the one before has made of the actor. */
-    private Object nextKept(TypedActorContext<Object> typed) {
-        Object next = kept.remove();
-        handOnKept(typed.asJava());
+    /** One at a time, so that each is handled by the behavior that the previous one returned. */
+    private Object nextBuffered(TypedActorContext<Object> typed) {
+        Object next = buffered.remove();
+        scheduleNextBuffered(typed.asJava());
         return next;
     }
 
-    private void handOnKept(ActorContext<Object> context) {
-        if (!kept.isEmpty() && !isHandedOn) {
-            isHandedOn = true;
-            context.getSelf().tell(kept.element() instanceof Signal ? NextSignal.INSTANCE : NextMessage.INSTANCE);
+    private void scheduleNextBuffered(ActorContext<Object> context) {
+        if (!buffered.isEmpty() && !isNextScheduled) {
+            isNextScheduled = true;
+            context.getSelf().tell(buffered.element() instanceof Signal ? NextSignal.INSTANCE : NextMessage.INSTANCE);
         }
     }
 }

@@ -1,6 +1,14 @@
 /**
- * What follows when an actor fails: {@link dev.akkad.member.supervision.RestartPolicy} decides, {@link
- * dev.akkad.member.supervision.Supervisor} carries it out.
+ * Handles actor failures. Start with {@link dev.akkad.member.supervision.Supervision}, through which actors are
+ * spawned; {@code RestartPolicy} decides what follows a failure, and {@link dev.akkad.member.supervision.Supervisor}
+ * carries it out.
+ *
+ * <ul>
+ *   <li>An exception restarts the actor, with growing pauses. Messages that arrive meanwhile are kept.
+ *   <li>A permanent actor that fails too often ends the member. One that serves a single client or task only stops.
+ *   <li>An {@link java.lang.Error} in any actor ends the member at once: state that may be wrong is never served.
+ *   <li>The guardian is never restarted; any failure of it ends the member.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.member.supervision;

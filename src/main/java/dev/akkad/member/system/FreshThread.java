@@ -2,7 +2,7 @@ package dev.akkad.member.system;
 
 import java.util.concurrent.Executor;
 
-/** Runs rare work on a thread of its own: what must outlive every actor system of the member. */
+/** Runs each task on a new thread; for rare work that must outlive the member's actor systems. */
 public final class FreshThread implements Executor {
     private final String name;
 

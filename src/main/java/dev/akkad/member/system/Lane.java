@@ -1,12 +1,12 @@
 package dev.akkad.member.system;
 
-/** One dispatcher's work: one piece at a time, in order. Of two that wait, the first here is gone on with. */
+/** A dispatcher's task queue, run one task at a time in order. Earlier constants have priority. */
 enum Lane {
-    /** RaftMember, its peers, Artery and the sockets. What runs here is short. */
+    /** RaftMember, its peers, Artery and the sockets. Its tasks are short. */
     RAFT(false, 50),
-    /** What applies. Opening a store takes seconds. */
+    /** The state machine. Opening a store takes seconds. */
     KEYSPACE(true, 50),
-    /** Waits for the sockets, for as long as nothing comes: what has come goes through first. */
+    /** Artery's socket selector, which blocks while idle. It comes last, so that received data is processed first. */
     SELECTOR(true, 200);
 
     private final boolean mayTakeLong;
@@ -17,12 +17,12 @@ enum Lane {
         this.patienceMicros = patienceMicros;
     }
 
-    /** Whether nothing may be left for whoever runs it to go on with. */
+    /** Whether a thread must wake another for the other waiting lanes before it runs a task of this one. */
     boolean mayTakeLong() {
         return mayTakeLong;
     }
 
-    /** How long it waits for a thread that is busy with others; waking another takes about fifty microseconds. */
+    /** How long this lane waits for a busy thread; waking another takes about 50 microseconds. */
     long patienceNanos() {
         return 1_000 * patienceMicros;
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** One lane as Akka's dispatchers know it. What has been taken is done, whatever is shut down. */
+/** A {@link Lane} as an executor for an Akka dispatcher. Accepted tasks still run after a shutdown. */
 final class LaneExecutor extends AbstractExecutorService {
     private static final long LOOK_AGAIN_NANOS = 1_000_000;
 

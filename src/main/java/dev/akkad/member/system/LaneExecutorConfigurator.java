@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 
-/** Makes a dispatcher the lane that its key {@code lane} names. Called by Akka, by its name. */
+/** Runs a dispatcher on the {@link Lane} named by its {@code lane} setting. Akka instantiates it by class name. */
 public final class LaneExecutorConfigurator extends ExecutorServiceConfigurator {
-    /** By what an actor system has one of. Guarded by itself; an entry is there while an executor is open. */
+    /**
+     * Keyed by event stream, which identifies an actor system. Guarded by itself; an entry exists while it has an open
+     * executor.
+     */
     private static final Map<EventStream, Shared> SYSTEMS = new HashMap<>();
 
     private static final class Shared {

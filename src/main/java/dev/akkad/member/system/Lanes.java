@@ -14,28 +14,30 @@ import scala.concurrent.BlockContext;
 import scala.concurrent.CanAwait;
 
 /**
- * The lanes of one actor system and their threads.
+ * The lanes of one actor system and the threads that they share, one per lane. This replaces Akka's pools on the hot
+ * path, because those wake a thread forevery hop between dispatchers.
  *
- * <p>Work from outside wakes a thread. Work from one of the threads here does not: it goes on with it when its piece is
- * done. It wakes another only before a piece that may take long, or for a lane that has waited too long already; and so
- * does any work that comes from outside, such as Raft's ticks.
+ * <p>A task submitted from outside wakes a thread. A task submitted by one of these threads does not: that thread runs
+ * it after its current task. It wakes another thread only before a task that may take long, or if a lane has already
+ * waited too long.
  *
- * <p>A piece that says that it blocks ({@code scala.concurrent.blocking}, as Akka does while it waits for an extension
- * that somebody else makes) leaves its lane: what it waits for may need the very lane. Another thread goes on there.
+ * <p>So an actor on a lane must never block waiting for another actor: the task that it waits for may be queued for its
+ * own thread. The exception is a task that declares its blocking ({@code scala.concurrent.blocking}, as Akka does while
+ * another thread creates an extension). It gives up its lane, and a new thread takes over.
  */
 final class Lanes {
     private static final ThreadLocal<@Nullable Lanes> OF_THIS_THREAD = new ThreadLocal<>();
 
-    /** Pieces that may be beside their lanes at a time; more of them hold their lanes up. */
+    /** The number of blocking tasks that may have given up their lanes; further ones block their lanes. */
     static final int ASIDE_MAX = 32;
 
-    /** This and {@link #idle} are guarded by {@code this}, for some instructions at a time. */
+    /** This and {@link #idle} are guarded by {@code this}, which is held only briefly. */
     private final Map<Lane, Line> lines = new EnumMap<>(Lane.class);
 
     private final Deque<Worker> idle = new ArrayDeque<>();
     private final ThreadFactory threads;
     private int aside;
-    /** Threads beyond one for each lane: those that took the place of what has blocked and is done. */
+    /** Replacement threads that are no longer needed, because the blocking task has finished. */
     private int surplus;
 
     private boolean isClosed;
@@ -44,7 +46,7 @@ final class Lanes {
         private final Lane lane;
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private boolean isTaken;
-        /** Pieces that have left to block and are not done. */
+        /** Unfinished blocking tasks that gave up this lane. */
         private int aside;
 
         private long sinceNanos;
@@ -113,13 +115,13 @@ final class Lanes {
         return Objects.requireNonNull(lines.get(lane));
     }
 
-    /** Whether nothing of a lane waits or runs. */
+    /** Whether the lane has no queued or running task. */
     synchronized boolean isQuiet(Lane lane) {
         Line line = line(lane);
         return !line.isTaken && line.aside == 0 && line.tasks.isEmpty();
     }
 
-    /** The threads end when nothing is left. */
+    /** The threads exit once all queued tasks have run. */
     void close() {
         List<Worker> woken;
         synchronized (this) {
@@ -139,7 +141,7 @@ final class Lanes {
         return null;
     }
 
-    /** Who sees to the other lanes that wait, if somebody must. */
+    /** An idle worker to wake, if another lane cannot wait for the current thread. */
     private @Nullable Worker helperWhile(Lane running) {
         for (Line line : lines.values()) {
             if (line.waits() && (running.mayTakeLong() || line.waitsTooLong())) {
@@ -154,9 +156,9 @@ final class Lanes {
         private @Nullable Worker helper;
         private volatile boolean isParked;
         private boolean isEnded;
-        /** Whose piece this does. */
+        /** The queue that the current task came from. */
         private @Nullable Line line;
-        /** Whether the piece blocks, or has blocked, and others go on with its line. */
+        /** Whether the current task has given up its lane in order to block. */
         private boolean hasLeft;
 
         void wake() {
@@ -188,7 +190,7 @@ final class Lanes {
             }
         }
 
-        /** Leaves the line of the last piece; null when there is nothing to do but to park, or to end. */
+        /** Releases the previous task's lane and takes the next task; null means park or exit. */
         private @Nullable Runnable next() {
             synchronized (Lanes.this) {
                 leave();
@@ -227,7 +229,7 @@ final class Lanes {
         private void perform(Runnable task) {
             try {
                 task.run();
-            } catch (Throwable fatal) { // Akka lets nothing else through
+            } catch (Throwable fatal) { // Akka catches everything that is not fatal
                 Thread self = Thread.currentThread();
                 self.getUncaughtExceptionHandler().uncaughtException(self, fatal);
             } finally {
@@ -240,7 +242,7 @@ final class Lanes {
             if (!hasLeft) {
                 stepAside();
             }
-            OF_THIS_THREAD.remove(); // nobody here goes on with what it gives meanwhile
+            OF_THIS_THREAD.remove(); // tasks submitted while blocking must wake another thread
             try {
                 return wait.apply();
             } finally {
@@ -248,7 +250,7 @@ final class Lanes {
             }
         }
 
-        /** Another thread takes this one's place, until the piece is done. */
+        /** Gives up the lane and starts a replacement thread. */
         private void stepAside() {
             synchronized (Lanes.this) {
                 if (line == null || aside == ASIDE_MAX) {

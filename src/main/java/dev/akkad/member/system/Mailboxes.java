@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** The mailboxes of one ActorSystem's own actors, to see who falls behind. Safe from any thread. */
+/** The mailboxes of one ActorSystem's own actors, for the mailbox-length metric. Thread-safe. */
 public final class Mailboxes implements Extension {
     private static final Id ID = new Id();
     private static final String OURS = "user";
@@ -29,7 +29,7 @@ public final class Mailboxes implements Extension {
         return ID.get(system);
     }
 
-    /** Messages that wait, by actor; those of anonymous children together, as {@code parent/*}. */
+    /** Queued messages by actor; anonymous children are summed as {@code parent/*}. */
     public SortedMap<String, Long> waiting() {
         SortedMap<String, Long> waiting = new TreeMap<>();
         actorByQueue.forEach((queue, actor) -> waiting.merge(actor, (long) queue.numberOfMessages(), Long::sum));

@@ -12,7 +12,7 @@ import com.typesafe.config.Config;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
-/** Akka's own mailbox of typed actors, known to {@link Mailboxes} as long as its actor lives. Made by its name. */
+/** Akka's default typed mailbox, registered with {@link Mailboxes} while its actor lives. Instantiated by name. */
 public final class MeteredMailbox implements MailboxType, ProducesMessageQueue<MeteredMailbox.Queue> {
     public MeteredMailbox(ActorSystem.Settings settings, Config config) {}
 
@@ -27,7 +27,7 @@ public final class MeteredMailbox implements MailboxType, ProducesMessageQueue<M
         return queue;
     }
 
-    /** Hands everything on; what it adds is the news that the actor is gone. */
+    /** Delegates everything, and unregisters the queue when the actor stops. */
     static final class Queue implements MessageQueue, UnboundedMessageQueueSemantics {
         private final NodeMessageQueue messages = new NodeMessageQueue();
         private final Mailboxes mailboxes;

@@ -4,10 +4,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Request ids that no member and no earlier life of this one has used: two bytes of the member's id, five bytes of
- * start
- * time in milliseconds, and a count below. A member would have to serve more than 256 requests in each millisecond of
- * its whole life to run into the ids of its next life.
+ * Request IDs that are unique across members and restarts: two bytes of the member ID, five bytes of the start time in
+ * milliseconds, and a counter in the low byte that carries into the time. To collide with its next process, a member
+ * would have to average more than 256 requests per millisecond over its whole uptime.
  */
 public final class RequestIds implements LongSupplier {
     private final AtomicLong next;

@@ -3,7 +3,7 @@ package dev.akkad.member.system;
 import dev.akkad.member.Clock;
 import java.util.concurrent.TimeUnit;
 
-/** This machine's clock. */
+/** The operating system's clock. */
 public final class SystemClock implements Clock {
     @Override
     public long monotonicMillis() {

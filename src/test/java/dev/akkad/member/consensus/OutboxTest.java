@@ -85,8 +85,8 @@ final class OutboxTest {
         outbox.addAll(List.of(news(2)));
         outbox.flush();
 
-        outbox.sendNews();
-        outbox.sendNews();
+        outbox.sendCommitNotices();
+        outbox.sendCommitNotices();
 
         assertThat(sent).containsExactly(List.of(news(2)));
         assertThat(outbox.flush()).isFalse();
