@@ -173,7 +173,7 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
     @Override
     public Behavior<T> aroundSignal(TypedActorContext<Object> typed, Signal signal, SignalTarget<T> target) {
         if (signal instanceof PostStop) {
-            return target.apply(typed, signal);
+            return postStop(typed, signal, target);
         }
         if (signal instanceof Terminated terminated && stopping.remove(terminated.getRef())) {
             return startAgainIfDue(typed.asJava());
@@ -191,6 +191,18 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
         } catch (Throwable failure) {
             Throwable worst = preRestart(failure, () -> target.apply(typed, PreRestart.instance()));
             return failed(typed.asJava(), worst, true);
+        }
+    }
+
+    /** There is nothing left to restart, but an {@link Error} still ends the member. Akka logs the rest. */
+    private Behavior<T> postStop(TypedActorContext<Object> typed, Signal signal, SignalTarget<T> target) {
+        try {
+            return target.apply(typed, signal);
+        } catch (Throwable failure) {
+            if (Failures.isError(failure)) {
+                owner.broken(failure);
+            }
+            throw failure;
         }
     }
 

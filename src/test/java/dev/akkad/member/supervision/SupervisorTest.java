@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -185,6 +186,21 @@ final class SupervisorTest {
                 .build();
 
         tell(kit.spawn(Supervisor.restarting("mortal", failingTwice, Children.STOP, () -> 0, owner)), FAIL);
+
+        expect("broken: in cleanup");
+    }
+
+    @Test
+    void anErrorDuringPostStopIsReportedToo() {
+        Behavior<String> failingLast = Behaviors.receive(String.class)
+                .onAnyMessage(message -> Behaviors.stopped())
+                .onSignal(PostStop.class, signal -> {
+                    throw new AssertionError("in cleanup");
+                })
+                .build();
+
+        kit.spawn(Supervisor.restarting("mortal", failingLast, Children.STOP, () -> 0, owner))
+                .tell("stop");
 
         expect("broken: in cleanup");
     }
