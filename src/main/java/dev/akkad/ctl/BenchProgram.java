@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 
 /** {@code akkad bench}: loads for etcd's API, and a comparison of akkad with etcd. */
 public final class BenchProgram {
-    /** The run could not be made, or nothing succeeded. */
+    /** The run failed, or no request succeeded. */
     public static final int FAILED = 1;
-    /** The command line makes no sense. */
+    /** The exit code for an invalid command line. */
     public static final int USAGE = 2;
 
     static final Command<Invocation> COMMAND = Command.group(

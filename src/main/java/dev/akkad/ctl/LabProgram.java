@@ -8,9 +8,9 @@ import java.util.List;
 
 /** {@code akkad lab}: faults on real members, which were started with {@code --lab}. */
 public final class LabProgram {
-    /** The member refuses, or nobody answers. */
+    /** The member rejected the request or did not answer. */
     public static final int FAILED = 1;
-    /** The command line makes no sense. */
+    /** The exit code for an invalid command line. */
     public static final int USAGE = 2;
 
     static final Command<Invocation> COMMAND = Command.group(
@@ -22,8 +22,8 @@ public final class LabProgram {
     public static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         return new Subprogram(COMMAND, USAGE, FAILED, """
             0   done
-            1   refused, or nobody answers
-            2   the command line makes no sense
+            1   the member rejected the request or did not answer
+            2   invalid command line
             """).run(arguments, out, err);
     }
 }

@@ -37,18 +37,18 @@ import org.slf4j.LoggerFactory;
 
 /** {@code akkad sim}: a cluster on one thread, with virtual time and faults, replayed from a seed. */
 public final class SimProgram {
-    /** The command line makes no sense. */
+    /** The exit code for an invalid command line. */
     public static final int USAGE = 64;
 
     private static final int FINDINGS_SHOWN = 5;
     private static final int SHRINK_MAX = 3;
     private static final String EXIT_CODES = """
             0   nothing is wrong
-            1   safety: a promise was broken
-            2   liveness: no progress after everything was healed
+            1   safety: a guarantee was violated
+            2   liveness: a request went unanswered, or the cluster did not recover
             3   not covered: too little happened
             4   internal: the simulation itself is broken
-            64  the command line makes no sense
+            64  invalid command line
             """;
 
     static final Command<Invocation> COMMAND = Command.<Invocation>of(
@@ -56,21 +56,18 @@ public final class SimProgram {
                     "",
                     "Runs the members' own actors in a simulated world; see docs/SIMULATION.md",
                     call -> call.end(new SimProgram(call).simulate()),
-                    Flag.integer("seed", 0, "one run"),
-                    Flag.text("seeds", "", "a run for each of these seeds"),
-                    Flag.integer("threads", 1, "runs at a time"),
-                    Flag.list("only", "", "these faults and no others"),
-                    Flag.list("without", "", "without these faults"),
-                    Flag.list(
-                            "set",
-                            "",
-                            "a setting, or how often a minute a fault comes, instead of what the seed draws"),
-                    Flag.text("trace", "", "what happens, as lines of JSON; for one run"),
-                    Flag.text("scenario", "", "a climate in which one kind of bug shows"),
-                    Flag.text("mutant", "", "members have this bug"),
-                    Flag.bool("mutants", "tries every mutant in its scenario; each must be found"),
+                    Flag.integer("seed", 0, "run this seed"),
+                    Flag.text("seeds", "", "run each seed of a range, such as 1..500"),
+                    Flag.integer("threads", 1, "parallel runs"),
+                    Flag.list("only", "", "inject only these faults"),
+                    Flag.list("without", "", "do not inject these faults"),
+                    Flag.list("set", "", "NAME=VALUE: override a setting, or a fault's rate per minute"),
+                    Flag.text("trace", "", "write the events of a single run to this file as JSON lines"),
+                    Flag.text("scenario", "", "use settings and faults that provoke one kind of bug"),
+                    Flag.text("mutant", "", "switch this deliberate bug on in all members"),
+                    Flag.bool("mutants", "run every mutant in its scenario; each must be detected"),
                     Flag.bool("no-shrink", "do not look for the smallest options that fail"),
-                    Flag.bool("list", "shows the names of all settings and faults"))
+                    Flag.bool("list", "list all settings, faults, scenarios and mutants"))
             .examples(
                     "sim --seed 7",
                     "one run, the same each time",
@@ -98,7 +95,7 @@ public final class SimProgram {
     private final @Nullable String scenario;
     private final @Nullable String mutant;
     private final boolean mutants;
-    private final boolean asIs;
+    private final boolean noShrink;
     private final boolean list;
 
     private SimProgram(Invocation call) {
@@ -115,7 +112,7 @@ public final class SimProgram {
         this.scenario = flags.isGiven("scenario") ? flags.text("scenario") : null;
         this.mutant = flags.isGiven("mutant") ? flags.text("mutant") : null;
         this.mutants = flags.isSet("mutants");
-        this.asIs = flags.isSet("no-shrink");
+        this.noShrink = flags.isSet("no-shrink");
         this.list = flags.isSet("list");
     }
 
@@ -124,11 +121,11 @@ public final class SimProgram {
         return new Subprogram(COMMAND, USAGE, Findings.Kind.INTERNAL.exitCode(), EXIT_CODES).run(arguments, out, err);
     }
 
-    /** What members log is of no interest: what happens is in the trace. */
+    /** Turns logging off: the trace shows what happens. */
     private static void quiet() {
         ILoggerFactory loggers = LoggerFactory.getILoggerFactory();
         if (loggers instanceof LoggerContext context) {
-            // Some have a level of their own.
+            // Some loggers have their own level.
             context.getLoggerList().forEach(logger -> logger.setLevel(Level.OFF));
         }
     }
@@ -228,10 +225,10 @@ public final class SimProgram {
                 report.steps(),
                 report.virtualNanos() / 1e9,
                 report.findings().isEmpty() ? "sound" : report.findings().get(0).kind());
-        complain(report);
+        printFindings(report);
     }
 
-    private void complain(Report report) {
+    private void printFindings(Report report) {
         report.findings().stream().limit(FINDINGS_SHOWN).forEach(finding -> out.println("  " + finding));
         if (!report.findings().isEmpty()) {
             out.println("  again: akkad sim " + commandLine(report.options()));
@@ -240,7 +237,7 @@ public final class SimProgram {
     }
 
     private void shrink(Report report) {
-        if (report.findings().isEmpty() || asIs) {
+        if (report.findings().isEmpty() || noShrink) {
             return;
         }
         Ticker.start("shrinking");
@@ -255,9 +252,9 @@ public final class SimProgram {
         return options.commandLine() + (mutant == null ? "" : " --mutant " + mutant);
     }
 
-    // Many.
+    // Sweeps.
 
-    /** A judge that acquits who is guilty for certain is broken, and so is everything that it said before. */
+    /** A self-test: if the checks miss a known defect, a clean sweep means nothing. */
     private boolean isCanaryFound() {
         return Scenario.against(Defect.READ_LOCAL).convict(Defect.READ_LOCAL).isUnsafe();
     }
@@ -288,9 +285,9 @@ public final class SimProgram {
             throw new IllegalArgumentException("--seeds " + range + " (expected: A..B)");
         }
         Checks.require(threads > 0, "--threads %d (expected: at least 1)", threads);
-        Options unused = options(0); // what is wrong with them is said once, and before any run
+        Options unused = options(0); // reports invalid options once, before any run
         if (!isCanaryFound()) {
-            out.println("the judge is broken: it finds nothing wrong with " + Defect.READ_LOCAL.key());
+            out.println("self-test failed: the checks do not detect the mutant " + Defect.READ_LOCAL.key());
             return Findings.Kind.INTERNAL.exitCode();
         }
         long started = System.nanoTime();
@@ -319,7 +316,7 @@ public final class SimProgram {
         return missing.isEmpty() ? 0 : Findings.Kind.NOT_COVERED.exitCode();
     }
 
-    /** How far a sweep is. */
+    /** Reports a sweep's progress. */
     private final class Progress {
         private final long started;
         private final List<Report> failed = new ArrayList<>();
@@ -336,7 +333,7 @@ public final class SimProgram {
             if (!report.findings().isEmpty()) {
                 failed.add(report);
                 out.println("seed " + report.options().seed() + " fails");
-                complain(report);
+                printFindings(report);
             }
             long now = System.nanoTime();
             if (now - shownAt > TimeUnit.SECONDS.toNanos(10)) {

@@ -2,7 +2,7 @@ package dev.akkad.lab;
 
 import java.time.Duration;
 
-/** What a named point does to whoever comes by. */
+/** What happens to a thread that reaches a named point. */
 sealed interface Action {
     /** Nothing. */
     record Off() implements Action {}
@@ -12,7 +12,7 @@ sealed interface Action {
 
     record Sleep(Duration time) implements Action {}
 
-    /** The process ends on the spot. */
+    /** The process halts at once. */
     record Panic(String text) implements Action {}
 
     /** A line in the log. */

@@ -2,7 +2,12 @@ package dev.akkad.lab;
 
 import java.io.IOException;
 
-/** What is wrong with the writes of one of the two databases. Safe from any thread. */
+/**
+ * The faults set on the writes of the journal or the store. Thread-safe.
+ *
+ * <p>Separate from {@link Points}: a point applies only one term per hit, whereas a write can be slow and fail and
+ * still hit the point that the user has set there.
+ */
 final class DiskFault {
     private int failing;
     private long slowNanos;
@@ -14,12 +19,12 @@ final class DiskFault {
         failing = writes;
     }
 
-    /** Every write takes so much longer; 0 = no more. */
+    /** Adds this delay to every write; 0 = none. */
     synchronized void slow(long nanos) {
         slowNanos = nanos;
     }
 
-    /** The next write waits until so long from now. */
+    /** Blocks writes until this long from now. */
     synchronized void hold(long nanos) {
         heldUntil = System.nanoTime() + nanos;
     }
@@ -39,7 +44,7 @@ final class DiskFault {
         return slowNanos;
     }
 
-    /** @throws IOException when the write is to fail; nothing was written then */
+    /** @throws IOException if the write is to fail; nothing has been written */
     void beforeWrite(Points points) throws IOException {
         int healedBefore = healings();
         Waits.hold(waitNanos(), () -> healings() == healedBefore);

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The fields of a request, each read with its bounds; what nobody has asked for is refused by {@link #end}. */
+/** The JSON fields of a request, each read with its bounds. {@link #end} rejects fields that were not read. */
 final class Fields {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -20,20 +20,20 @@ final class Fields {
         this.object = object;
     }
 
-    /** @param text an object of JSON; nothing at all is an empty one */
+    /** @param text a JSON object; blank counts as an empty one */
     static Fields parse(String text) {
         try {
             JsonNode node = text.isBlank() ? JSON.createObjectNode() : JSON.readTree(text);
             if (!node.isObject()) {
-                throw new IllegalArgumentException("not an object of JSON");
+                throw new IllegalArgumentException("not a JSON object");
             }
             return new Fields(node);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not an object of JSON: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("not a JSON object: " + e.getOriginalMessage(), e);
         }
     }
 
-    /** One of some words. */
+    /** A string that must be one of {@code expected}. */
     String word(String name, List<String> expected) {
         String value = text(name);
         if (!expected.contains(value)) {
@@ -74,7 +74,7 @@ final class Fields {
         return value.isMissingNode() ? "none" : value.toString();
     }
 
-    /** To be called before anything is done. */
+    /** Rejects unknown fields. Call it before acting on the request. */
     void end() {
         List<String> others = new ArrayList<>();
         object.fieldNames().forEachRemaining(others::add);

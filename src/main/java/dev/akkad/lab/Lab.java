@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Everything that can be done to one member, and what is put around it so that it can. */
+/** The faults of one member, and the port decorators that inject them. */
 public final class Lab implements PortDecorator, Closeable {
-    /** As a Go program that panics, which is what gofail makes of etcd. */
+    /** The exit code of a Go panic, which is how gofail crashes etcd. */
     static final int CRASHED = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(Lab.class);
@@ -45,10 +45,10 @@ public final class Lab implements PortDecorator, Closeable {
     private volatile @Nullable MemberNode node;
 
     /**
-     * @param name of the member
-     * @param listen where the fault API listens; port 0 = any that is free
-     * @param gofail where gofail's protocol alone is spoken too, null = nowhere
-     * @param failpoints what is set from the beginning, {@code name=terms;name=terms}
+     * @param name the member's name
+     * @param listen the address of the fault API; port 0 = any free port
+     * @param gofail a second address that serves only gofail's protocol; null = none
+     * @param failpoints the points set from the start, as {@code name=terms;name=terms}
      */
     public record Settings(
             String name, InetSocketAddress listen, @Nullable InetSocketAddress gofail, String failpoints) {}
@@ -61,10 +61,10 @@ public final class Lab implements PortDecorator, Closeable {
     }
 
     /**
-     * Listens at once; the member comes later ({@link #attach}).
+     * Starts listening. The member is attached later ({@link #attach}).
      *
-     * @throws IOException when it cannot listen
-     * @throws IllegalArgumentException when the failpoints cannot be set
+     * @throws IOException if it cannot listen
+     * @throws IllegalArgumentException if the failpoints are invalid
      */
     public static Lab open(Settings settings) throws IOException {
         Lab lab = new Lab(settings.name());
@@ -86,12 +86,12 @@ public final class Lab implements PortDecorator, Closeable {
         return servers.get(0).url();
     }
 
-    /** Where gofail's protocol alone is spoken, for tests. */
+    /** The URL of the gofail-only listener, for tests. */
     String gofailUrl() {
         return servers.get(1).url();
     }
 
-    /** The member is there now: its actors can be killed, its peers are known by name. */
+    /** Attaches the started member, which is needed to kill actors and to resolve peers by name. */
     public void attach(MemberNode started) {
         node = started;
     }
@@ -108,7 +108,7 @@ public final class Lab implements PortDecorator, Closeable {
 
     @Override
     public PeerTransport transport(PeerTransport real) {
-        return new LabTransport(real, links, points, () -> leads, new OnThread(), random);
+        return new LabTransport(real, links, points, () -> leads, new OnLabThread(), random);
     }
 
     @Override
@@ -144,19 +144,19 @@ public final class Lab implements PortDecorator, Closeable {
         aheadMillis.addAndGet(millis);
     }
 
-    /** Everybody as the log knows them; empty while the member does not run yet. */
+    /** The cluster's members; empty before {@link #attach}. */
     List<MemberInfo> members() {
         MemberNode member = node;
         return member == null ? List.of() : member.members();
     }
 
-    /** 0 = the member does not run yet. */
+    /** 0 before {@link #attach}. */
     long memberId() {
         MemberNode member = node;
         return member == null ? 0 : member.status().memberId();
     }
 
-    /** @return whether there is a member */
+    /** @return false before {@link #attach} */
     boolean kill(ActorKind victim) {
         MemberNode member = node;
         if (member != null) {
@@ -165,7 +165,7 @@ public final class Lab implements PortDecorator, Closeable {
         return member != null;
     }
 
-    /** The journal's actor stands still by its next write, for it does nothing else. */
+    /** The journal's actor does nothing but write, so it is paused by blocking its next write. */
     void pause(ActorKind kind, long nanos) {
         if (kind == ActorKind.RAFT_JOURNAL) {
             disk(DiskFile.JOURNAL).hold(nanos);
@@ -178,7 +178,7 @@ public final class Lab implements PortDecorator, Closeable {
         return pauses.leftNanos(kind);
     }
 
-    /** All is as it would be without a lab, but for what is lost already. */
+    /** Clears all faults. Messages that were dropped stay lost. */
     void heal() {
         points.disableAll();
         links.heal();
@@ -188,7 +188,7 @@ public final class Lab implements PortDecorator, Closeable {
     }
 
     private static void end(String reason) {
-        LOG.error("{}: the process ends here, as lab or gofail was asked to make it", reason);
+        LOG.error("{}: the process ends here, as requested through the lab or gofail", reason);
         Runtime.getRuntime().halt(CRASHED);
     }
 
@@ -204,7 +204,7 @@ public final class Lab implements PortDecorator, Closeable {
         thread.shutdownNow();
     }
 
-    private final class OnThread implements Later {
+    private final class OnLabThread implements Later {
         @Override
         public long nanoTime() {
             return System.nanoTime();
@@ -215,7 +215,7 @@ public final class Lab implements PortDecorator, Closeable {
             var unused = thread.schedule(() -> guarded(work), nanos, TimeUnit.NANOSECONDS);
         }
 
-        /** What one delivery throws must not be lost, or nobody would know why the rest is. */
+        /** Logs a failure, which the executor would swallow. */
         private void guarded(Runnable work) {
             try {
                 work.run();

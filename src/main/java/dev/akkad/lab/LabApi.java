@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The fault API: {@code GET /lab} tells what is wrong at the moment, {@code POST /lab/…} makes it so.
+ * The fault API: {@code GET /lab} returns the active faults, {@code POST /lab/…} injects one.
  *
  * <pre>
  *   kill  {"actor":"keyspace"}                            pause {"actor":"keyspace","millis":500}
@@ -33,7 +33,7 @@ final class LabApi {
     static final long JUMP_MILLIS_MAX = TimeUnit.DAYS.toMillis(3650);
 
     private static final Logger LOG = LoggerFactory.getLogger(LabApi.class);
-    private static final String EVERYBODY = "all";
+    private static final String ALL_PEERS = "all";
     private static final List<String> ACTORS =
             Arrays.stream(ActorKind.values()).map(LabApi::text).toList();
     private static final List<String> FILES =
@@ -82,7 +82,7 @@ final class LabApi {
         ActorKind victim = actor(fields);
         fields.end();
         if (!lab.kill(victim)) {
-            throw new IllegalArgumentException("the member does not run yet");
+            throw new IllegalArgumentException("the member has not started yet");
         }
         return done(text(victim) + " is killed");
     }
@@ -92,7 +92,7 @@ final class LabApi {
         long millis = fields.required("millis", 1, PAUSE_MILLIS_MAX);
         fields.end();
         lab.pause(victim, TimeUnit.MILLISECONDS.toNanos(millis));
-        return done(text(victim) + " stands still for " + millis + " ms");
+        return done(text(victim) + " is paused for " + millis + " ms");
     }
 
     private static ActorKind actor(Fields fields) {
@@ -104,19 +104,19 @@ final class LabApi {
         OptionalLong failures = fields.number("failNext", 0, FAILURES_MAX);
         OptionalLong slow = fields.number("slowMillis", 0, SLOW_MILLIS_MAX);
         fields.end();
-        List<String> said = new ArrayList<>();
+        List<String> effects = new ArrayList<>();
         failures.ifPresent(writes -> {
             lab.disk(file).fail((int) writes);
-            said.add("the next " + writes + " writes of the " + file.text() + " fail");
+            effects.add("the next " + writes + " writes of the " + file.text() + " fail");
         });
         slow.ifPresent(millis -> {
             lab.disk(file).slow(TimeUnit.MILLISECONDS.toNanos(millis));
-            said.add("each write of the " + file.text() + " takes " + millis + " ms more");
+            effects.add("each write of the " + file.text() + " takes " + millis + " ms more");
         });
-        if (said.isEmpty()) {
+        if (effects.isEmpty()) {
             throw new IllegalArgumentException("nothing to do (expected: failNext or slowMillis)");
         }
-        return done(String.join("; ", said));
+        return done(String.join("; ", effects));
     }
 
     private LabServer.Answer link(Fields fields) {
@@ -148,21 +148,21 @@ final class LabApi {
                 + (delay.isPresent() ? ": " + delay.getAsLong() + " ms late" : ""));
     }
 
-    /** A name, an id as etcdctl shows it, or everybody but this member. */
+    /** Resolves a name, a hexadecimal id, or {@code all} (every other member). */
     private List<Long> peers(String name) {
         List<MemberInfo> others = lab.members().stream()
                 .filter(member -> member.id() != lab.memberId())
                 .sorted(Comparator.comparing(MemberInfo::name))
                 .toList();
         List<Long> found = others.stream()
-                .filter(member -> name.equals(EVERYBODY)
+                .filter(member -> name.equals(ALL_PEERS)
                         || name.equals(member.name())
                         || name.equals(Long.toHexString(member.id())))
                 .map(MemberInfo::id)
                 .toList();
         if (found.isEmpty()) {
             String known = others.stream().map(member -> member.name() + ", ").collect(Collectors.joining());
-            throw new IllegalArgumentException("peer: \"" + name + "\" (expected: " + known + EVERYBODY + ")");
+            throw new IllegalArgumentException("peer: \"" + name + "\" (expected: " + known + ALL_PEERS + ")");
         }
         return found;
     }

@@ -4,14 +4,14 @@ import dev.akkad.member.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A clock that somebody may set, forwards and back. What measures durations goes on undisturbed, as on any machine: no
- * lease and no time-out may depend on the time of day.
+ * A clock whose wall time can jump either way. Monotonic time is untouched, as on a real machine, so no lease or
+ * time-out may be affected.
  */
 final class LabClock implements Clock {
     private final Clock real;
     private final AtomicLong aheadMillis;
 
-    /** @param aheadMillis of the real time of day */
+    /** @param aheadMillis the offset from the real wall time */
     LabClock(Clock real, AtomicLong aheadMillis) {
         this.real = real;
         this.aheadMillis = aheadMillis;

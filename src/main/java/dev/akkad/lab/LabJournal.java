@@ -4,7 +4,7 @@ import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
 import java.util.List;
 
-/** A journal whose writes may be held, slowed, failed, or be the last thing that happens. */
+/** A journal whose writes can block, be slow, fail, or crash the process. */
 final class LabJournal implements JournalLog {
     private final JournalLog real;
     private final DiskFault fault;

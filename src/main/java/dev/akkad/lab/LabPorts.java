@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** A member's ports with named points, a store that may fail, and actors that may be held. */
+/** Decorates a member's ports with named points, store faults and actor pauses. */
 final class LabPorts {
     private final MemberPorts real;
     private final Points points;
@@ -19,7 +19,7 @@ final class LabPorts {
     private final Pauses pauses;
     private final LeadershipListener leadership;
 
-    /** Hears whether this member leads. */
+    /** Notified when this member gains or loses leadership. */
     @FunctionalInterface
     interface LeadershipListener {
         void leads(boolean leads);

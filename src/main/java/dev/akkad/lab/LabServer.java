@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The lab's own listener: plain HTTP, a few threads, short requests. The client port knows nothing of it. */
+/** The lab's plain HTTP listener, separate from the client port. */
 final class LabServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LabServer.class);
     private static final int THREADS = 4;
@@ -26,7 +26,10 @@ final class LabServer implements AutoCloseable {
     private final GofailPages gofail;
     private final @Nullable LabApi api;
 
-    /** @param body empty = none, @param afterwards what is done once it is sent, null = nothing */
+    /**
+     * @param body empty = none
+     * @param afterwards runs once the answer is sent; null = nothing
+     */
     record Answer(int status, String body, @Nullable Runnable afterwards) {
         static Answer of(int status, String body) {
             return new Answer(status, body, null);
@@ -41,7 +44,7 @@ final class LabServer implements AutoCloseable {
         this.api = api;
     }
 
-    /** @param api null = gofail's protocol alone */
+    /** @param api null = serve only gofail's protocol */
     static LabServer start(InetSocketAddress address, Points points, @Nullable LabApi api) throws IOException {
         HttpServer server = HttpServer.create(address, 0);
         ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
@@ -66,7 +69,7 @@ final class LabServer implements AutoCloseable {
     private void handle(HttpExchange exchange) {
         try {
             byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
-            points.undisturbed(() -> {
+            points.withoutCrash(() -> {
                 Answer answer = answer(exchange, body);
                 send(exchange, answer);
                 exchange.close();
@@ -82,9 +85,9 @@ final class LabServer implements AutoCloseable {
     }
 
     private Answer answer(HttpExchange exchange, byte[] body) {
-        // A page in somebody's browser may send requests to this machine, but never without saying whose it is.
+        // A web page can make a browser post to loopback, but the browser then sends an Origin header.
         if (exchange.getRequestHeaders().containsKey("Origin")) {
-            return Answer.of(403, "not from a browser\n");
+            return Answer.of(403, "requests from browsers are refused\n");
         }
         if (body.length > BODY_BYTES_MAX) {
             return Answer.of(413, "at most " + BODY_BYTES_MAX + " bytes\n");

@@ -8,7 +8,7 @@ import dev.akkad.member.supervision.ActorKind;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** What is wrong with a member, as JSON: only what is wrong is there. */
+/** A member's active faults as JSON. */
 final class LabState {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

@@ -7,7 +7,7 @@ import dev.akkad.store.LogOverflow;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A store whose writes may be held, slowed, failed, or be the last thing that happens; all else is the real one's. */
+/** A store whose writes can block, be slow, fail, or crash the process. Everything else is delegated. */
 final class LabStore implements CheckpointStore {
     private final CheckpointStore real;
     private final DiskFault fault;

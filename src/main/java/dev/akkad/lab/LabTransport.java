@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A transport whose links may lose and delay, in either direction and on both lanes. */
+/** A transport that can drop and delay messages, in either direction and on both lanes. */
 final class LabTransport implements PeerTransport {
     private static final Logger LOG = LoggerFactory.getLogger(LabTransport.class);
 

@@ -1,6 +1,6 @@
 package dev.akkad.lab;
 
-/** Time, and work that is done when it has come. */
+/** A clock and a timer, replaceable in tests. */
 interface Later {
     /** Monotonic. */
     long nanoTime();

@@ -5,11 +5,11 @@ import java.util.Deque;
 import java.util.random.RandomGenerator;
 
 /**
- * One direction of one lane to one member: loses and delays, but never overtakes, for a transport keeps order. What is
- * on its way when it is healed arrives as late as it was to.
+ * One direction of one lane to one peer. It drops and delays messages but never reorders them, because the real
+ * transport does not. Messages that are already delayed keep their delay after healing.
  */
 final class Line {
-    /** Messages on their way at most; a link that is slower than what is sent loses the rest. */
+    /** The most delayed messages held; further ones are dropped. */
     static final int LATE_MAX = 10_000;
 
     private record Late(long dueNanos, Runnable delivery) {}

@@ -1,10 +1,10 @@
 package dev.akkad.lab;
 
 /**
- * What is wrong with one direction of one link.
+ * The fault on one direction of one link.
  *
- * @param lossPercent share of the messages that are lost, 100 = it is cut
- * @param delayNanos how much later the others arrive
+ * @param lossPercent the share of messages that are dropped; 100 = the link is cut
+ * @param delayNanos the delay of the other messages
  */
 record LinkFault(int lossPercent, long delayNanos) {
     static final LinkFault NONE = new LinkFault(0, 0);

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** What is wrong with the links of a member, by the other member's id. Safe from any thread. */
+/** The faults on a member's links, by peer id. Thread-safe. */
 final class Links {
-    /** As seen from here. */
+    /** Relative to this member. */
     enum Direction {
         OUT,
         IN
@@ -33,7 +33,7 @@ final class Links {
         faults.clear();
     }
 
-    /** What is wrong in one direction, by the other member's id. */
+    /** The faults in one direction, by peer id. */
     SortedMap<Long, LinkFault> all(Direction direction) {
         SortedMap<Long, LinkFault> all = new TreeMap<>();
         faults.forEach((end, fault) -> {

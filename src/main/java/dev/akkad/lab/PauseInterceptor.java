@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Holds an actor's messages while its kind is paused, and gives them to it in their order afterwards. Its thread goes
- * on with other actors: what stands still is this one alone.
+ * Buffers an actor's messages while its kind is paused, and delivers them in order afterwards. Only this actor stops:
+ * its thread keeps running others.
  *
- * <p>One for each actor: it keeps what waits.
+ * <p>Stateful, so each actor needs its own instance.
  */
 final class PauseInterceptor<T> extends BehaviorInterceptor<Object, T> {
-    /** Looks so often whether the pause was ended early. */
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** How often it checks whether the pause was ended early. */
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** The next of those that wait may go on. */
+    /** Delivers the next buffered message. */
     private enum Resume {
         INSTANCE
     }
@@ -34,7 +34,7 @@ final class PauseInterceptor<T> extends BehaviorInterceptor<Object, T> {
         this.leftNanos = leftNanos;
     }
 
-    /** @param leftNanos how long its kind is still held, 0 = not at all */
+    /** @param leftNanos the remaining pause of this kind of actor; 0 = not paused */
     static <T> Behavior<T> around(Behavior<T> behavior, LongSupplier leftNanos) {
         Behavior<Object> held = Behaviors.intercept(() -> new PauseInterceptor<T>(leftNanos), behavior);
         return held.narrow();
@@ -48,18 +48,18 @@ final class PauseInterceptor<T> extends BehaviorInterceptor<Object, T> {
             return resume(context, left, typed, target);
         }
         @SuppressWarnings("unchecked") // besides our own, only the actor's messages come in
-        T its = (T) message;
+        T buffered = (T) message;
         if (left == 0 && waiting.isEmpty()) {
-            return target.apply(typed, its);
+            return target.apply(typed, buffered);
         }
-        waiting.add(its);
+        waiting.add(buffered);
         if (waiting.size() == 1) {
             resumeAfter(context, left);
         }
         return Behaviors.same();
     }
 
-    /** One at a time: what comes in meanwhile waits behind, and each sees what the one before has made of the actor. */
+    /** Delivers one message per turn, so that each meets the behavior that the previous one returned. */
     private Behavior<T> resume(
             ActorContext<Object> context, long left, TypedActorContext<Object> typed, ReceiveTarget<T> target) {
         if (left > 0) {
@@ -77,7 +77,7 @@ final class PauseInterceptor<T> extends BehaviorInterceptor<Object, T> {
         if (left == 0) {
             context.getSelf().tell(Resume.INSTANCE);
         } else {
-            context.scheduleOnce(Duration.ofNanos(Math.min(left, LOOK_NANOS)), context.getSelf(), Resume.INSTANCE);
+            context.scheduleOnce(Duration.ofNanos(Math.min(left, POLL_NANOS)), context.getSelf(), Resume.INSTANCE);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** Which kinds of actor are held, and until when. Safe from any thread. */
+/** Which kinds of actor are paused, and until when. Thread-safe. */
 final class Pauses {
     private final Map<ActorKind, Long> until = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
@@ -22,7 +22,7 @@ final class Pauses {
         until.clear();
     }
 
-    /** 0 = it is not held. */
+    /** 0 = not paused. */
     long leftNanos(ActorKind kind) {
         Long end = until.get(kind);
         return end == null ? 0 : Math.max(0, end - nanoTime.getAsLong());

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What happens at each named point. Safe from any thread; a point that nothing is set for costs one look. */
+/** The terms set on each named point. Thread-safe; a point without terms costs one map lookup. */
 final class Points {
-    /** gofail's words. */
+    /** gofail's error texts. */
     static final String UNKNOWN = "failpoint: failpoint does not exist";
 
     static final String DISABLED = "failpoint: failpoint is disabled";
@@ -24,19 +24,23 @@ final class Points {
     private final Consumer<String> crash;
     private final Object answering = new Object();
 
-    /** Sets points, and says so. */
+    /** Handles a request and sends its response. */
     @FunctionalInterface
     interface Answering {
         void run() throws IOException;
     }
 
-    /** @param crash ends the process; told why */
+    /** @param crash halts the process; receives the reason */
     Points(RandomGenerator random, Consumer<String> crash) {
         this.random = random;
         this.crash = crash;
     }
 
-    /** Somebody comes by. @throws IOException when the operation is to fail */
+    /**
+     * Called when execution reaches a point.
+     *
+     * @throws IOException if the operation is to fail
+     */
     void hit(Point point) throws IOException {
         Terms here = terms.get(point);
         if (here == null) {
@@ -54,27 +58,27 @@ final class Points {
         }
     }
 
-    /** A failure may end the process too: nobody gets it before whoever asked for it was told so. */
+    /** An injected failure can end the process, so it waits until the request that set it is answered. */
     IOException failure(String text) throws IOException {
-        undisturbed(() -> LOG.info("lab: {}", text));
+        withoutCrash(() -> LOG.info("lab: {}", text));
         return new IOException(text);
     }
 
-    /** The process ends, but not while somebody still waits to hear that it will ({@link #undisturbed}). */
+    /** Halts the process, but only after a request in progress is answered ({@link #withoutCrash}). */
     void crash(String reason) {
         synchronized (answering) {
             crash.accept(reason);
         }
     }
 
-    /** Nothing crashes meanwhile: whoever sets a point is answered before it strikes. */
-    void undisturbed(Answering work) throws IOException {
+    /** Defers crashes while {@code work} runs, so the client that sets a point always gets its response. */
+    void withoutCrash(Answering work) throws IOException {
         synchronized (answering) {
             work.run();
         }
     }
 
-    /** @throws IllegalArgumentException saying what cannot be set */
+    /** @throws IllegalArgumentException if the point is unknown or the terms are invalid */
     void enable(String name, String text) {
         terms.put(named(name), Terms.parse(name, text, random));
         LOG.warn("lab: {}={}", name, text);
@@ -92,7 +96,11 @@ final class Points {
         terms.clear();
     }
 
-    /** What is set for a point, null = nothing. @throws IllegalArgumentException when there is no such point */
+    /**
+     * The terms of a point; null = none.
+     *
+     * @throws IllegalArgumentException if there is no such point
+     */
     @Nullable
     Terms get(String name) {
         return terms.get(named(name));

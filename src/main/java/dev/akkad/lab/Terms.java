@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 /**
  * A chain of gofail's terms: {@code panic}, {@code 5.0%sleep(100)}, {@code 2*off->1*panic}.
  *
- * <p>Whoever comes by gets the first term whose conditions hold: {@code N*}, the next N times; {@code P%}, by chance.
- * Each {@code N*} that is looked at is used up by that. Safe from any thread.
+ * <p>Each hit takes the first term whose conditions hold: {@code N*} for the next N evaluations, {@code P%} with that
+ * probability. Thread-safe.
  */
 final class Terms {
-    /** Longest sleep: everything that is done to a member ends by itself. */
+    /** The longest sleep, so that a forgotten one ends by itself. */
     static final Duration SLEEP_MAX = Duration.ofMinutes(10);
 
     private static final int TEXT_CHARS_MAX = 1000;
@@ -38,7 +38,7 @@ final class Terms {
             this.action = action;
         }
 
-        /** In order, and none after the first that does not hold: as gofail counts. */
+        /** Stops at the first condition that fails, so counts are used up as in gofail. */
         private boolean holds(RandomGenerator random) {
             for (Condition condition : conditions) {
                 if (!condition.holds(random)) {
@@ -77,8 +77,8 @@ final class Terms {
     }
 
     /**
-     * @param point whose terms they are, for texts
-     * @throws IllegalArgumentException saying what cannot be read
+     * @param point the point's name, for messages
+     * @throws IllegalArgumentException if the terms are invalid
      */
     static Terms parse(String point, String text, RandomGenerator random) {
         if (text.length() > TEXT_CHARS_MAX) {
@@ -135,7 +135,7 @@ final class Terms {
         return time;
     }
 
-    /** Negative when it is none. */
+    /** Negative if the text is not a duration. */
     private static Duration duration(String text) {
         try {
             return GoDuration.parse(text);
@@ -144,7 +144,7 @@ final class Terms {
         }
     }
 
-    /** What is done to who comes by now. */
+    /** The action for the next hit. */
     synchronized Action next() {
         for (Term term : chain) {
             if (term.holds(random)) {
@@ -160,7 +160,7 @@ final class Terms {
         return count;
     }
 
-    /** As they were given. */
+    /** The terms as they were written. */
     String text() {
         return text;
     }

@@ -4,17 +4,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Holds the thread that calls, for a bounded time. */
+/** Blocks the calling thread for a bounded time. */
 final class Waits {
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private Waits() {}
 
-    /** Returns after {@code nanos}, or soon after {@code goesOn} has become false: whoever heals waits for nobody. */
+    /** Returns after {@code nanos}, or soon after {@code goesOn} turns false, so that healing acts at once. */
     static void hold(long nanos, BooleanSupplier goesOn) {
         long end = System.nanoTime() + nanos;
         for (long left = nanos; left > 0 && goesOn.getAsBoolean(); left = end - System.nanoTime()) {
-            LockSupport.parkNanos(Math.min(left, LOOK_NANOS));
+            LockSupport.parkNanos(Math.min(left, POLL_NANOS));
         }
     }
 }

@@ -1,17 +1,19 @@
 /**
- * Faults on a real member, for one that was started with {@code --lab}; no other loads anything from here.
+ * Fault injection into a real member that was started with {@code --lab}. Start with {@link dev.akkad.lab.Lab};
+ * docs/SIMULATION.md is the manual.
  *
  * <pre>
  *   LabServer ─┬─ LabApi        kill, pause, disk, link, clock, crash, heal: JSON over HTTP
- *              └─ GofailPages   named points, as gofail has them
+ *              └─ GofailPages   named points, in gofail's protocol
  *                     │
- *   Lab ──────────────┴─ Points, Links, DiskFaults, LabClock, Pauses    what is wrong at the moment
+ *   Lab ──────────────┴─ Points, Links, DiskFault, LabClock, Pauses     the active faults
  *    │
- *    └─ LabTransport, LabJournal, LabStore, LabPorts, PauseInterceptor   around the member's ports, asking them
+ *    └─ LabTransport, LabJournal, LabStore, LabPorts, PauseInterceptor   decorators that apply them
  * </pre>
  *
- * <p>All of it is put around a member from outside ({@link dev.akkad.member.node.PortDecorator}); no member asks whether a
- * lab is there. See docs/SIMULATION.md.
+ * <p>The lab only decorates a member's ports ({@link dev.akkad.member.node.PortDecorator}); the member's code never
+ * checks for it. Only {@code LabHook} in {@code server} refers to this package, and a member without the flag loads
+ * none of its classes ({@code LabIT} checks that).
  */
 @NullMarked
 package dev.akkad.lab;

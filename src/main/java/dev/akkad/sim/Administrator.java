@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Switches authentication on, adds and deletes users, and checks that neither those nor strangers are served. */
+/** Enables authentication, adds and deletes users, and checks that deleted and anonymous users are refused. */
 final class Administrator {
     private static final String ROOT = "root";
 
-    /** As whom all clients call in a run with users: the name in a certificate. */
+    /** The identity of all clients in a run with users: a certificate's common name. */
     static final Credentials CALLER = Credentials.of(null, ROOT);
 
     private static final long PAUSE_MILLIS = 300;
     private static final long ROUND_MILLIS = 3000;
-    private static final Set<Outcome> THERE_ALREADY =
+    private static final Set<Outcome> ALREADY_EXISTS =
             Set.of(new Outcome.Refused(EtcdError.USER_EXISTS), new Outcome.Refused(EtcdError.ROLE_EXISTS));
     private static final List<Request> SET_UP = List.of(
             new AuthRequest.UserAdd(ROOT, Bytes.EMPTY, true),
@@ -43,7 +43,7 @@ final class Administrator {
     void start() {
         if (world.options().of(Setting.USERS) != 0) {
             changeUsers();
-            intrude();
+            callAnonymously();
         }
     }
 
@@ -60,31 +60,31 @@ final class Administrator {
     }
 
     private void addAndDelete(String guest) {
-        List<Request> life = List.of(
+        List<Request> lifecycle = List.of(
                 new AuthRequest.UserAdd(guest, Bytes.EMPTY, true),
                 new AuthRequest.UserGrantRole(guest, ROOT),
                 new AuthRequest.UserDelete(guest));
         Request read = Requests.of(Action.Read.of("k0"));
-        inOrder(life, () -> {
+        inOrder(lifecycle, () -> {
             world.tally().count("users deleted");
             expectRefusal(
-                    anyone(),
+                    randomMember(),
                     "a deleted user",
                     (node, reply) -> node.as(Credentials.of(null, guest)).submit(read, reply));
         });
     }
 
-    /** Asks each once, and gives up at the first that is not answered: it may still be carried out later. */
+    /** Sends each request once, and stops at the first unanswered one because it may still be applied later. */
     private void inOrder(List<Request> requests, Runnable then) {
         if (requests.isEmpty()) {
             then.run();
         } else if (world.isWorking()) {
-            world.door()
+            world.clientNetwork()
                     .ask(
-                            anyone(),
+                            randomMember(),
                             new Question.Submit(requests.get(0)),
                             outcome -> {
-                                if (outcome instanceof Outcome.Done || THERE_ALREADY.contains(outcome)) {
+                                if (outcome instanceof Outcome.Done || ALREADY_EXISTS.contains(outcome)) {
                                     inOrder(requests.subList(1, requests.size()), then);
                                 }
                             },
@@ -92,23 +92,23 @@ final class Administrator {
         }
     }
 
-    /** A member lists leases without asking the others, so only its own store tells it that nobody may. */
-    private void intrude() {
+    /** LeaseLeases is served locally, so only the member's own store can tell it that authentication is on. */
+    private void callAnonymously() {
         if (!world.isWorking()) {
             return;
         }
-        SimMember member = anyone();
+        SimMember member = randomMember();
         if (enabledAt > 0 && member.storedIndex() >= enabledAt) {
             expectRefusal(
                     member,
-                    "a stranger",
+                    "an unauthenticated client",
                     (node, reply) -> node.as(Credentials.NOBODY).leases(reply));
         }
-        world.laterMillis(PAUSE_MILLIS, this::intrude);
+        world.laterMillis(PAUSE_MILLIS, this::callAnonymously);
     }
 
     private void expectRefusal(SimMember member, String who, Question question) {
-        world.door()
+        world.clientNetwork()
                 .ask(
                         member,
                         question,
@@ -126,7 +126,7 @@ final class Administrator {
                         () -> {});
     }
 
-    private SimMember anyone() {
+    private SimMember randomMember() {
         return world.members().get(random.nextInt(world.members().size()));
     }
 }

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a process which stays up answers every request in time, and by a time-out only for a reason. */
+/** Checks that a live process answers every request in time, and that a fault explains each time-out. */
 final class Answers {
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
     private static final Duration SLACK = Duration.ofSeconds(1);
 
-    /** After which there is a leader again, as a rule. */
+    /** Election time-outs after which there is normally a leader again. */
     private static final int ELECTIONS = 2;
 
-    /** A read that is not answered so long after a later one was forgotten. */
+    /** A read that is still unanswered this long after a later read was answered counts as lost. */
     private static final long OVERTAKEN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final Set<EtcdError> TIME_OUTS = Set.of(
@@ -33,26 +33,26 @@ final class Answers {
             EtcdError.NO_LEADER);
 
     /** A request that reached a process. */
-    private static final class Taken {
+    private static final class Received {
         private final SimMember member;
         private final Host host;
         private final @Nullable Request request;
         private final long atNanos;
-        private final long patienceNanos;
+        private final long timeoutNanos;
 
-        /** Since when its process has run without a pause. */
+        /** When its process was last paused or slow. */
         private long runsSinceNanos;
 
-        /** When a read that came after this one was first answered, 0 = none was. */
+        /** When a later read was first answered; 0 if none was. */
         private long overtakenNanos;
 
-        private Taken(SimMember member, @Nullable Request request, long atNanos) {
+        private Received(SimMember member, @Nullable Request request, long atNanos) {
             this.member = member;
             this.host = member.host();
             this.request = request;
             this.atNanos = atNanos;
             // A request may wait one time-out for the store to open; its own begins then.
-            this.patienceNanos =
+            this.timeoutNanos =
                     member.answersWithin(SLACK) * (member.node().members().isEmpty() ? 2 : 1);
             this.runsSinceNanos = atNanos;
         }
@@ -68,7 +68,7 @@ final class Answers {
 
     private final World world;
     private final long strictness;
-    private final List<Taken> waiting = new ArrayList<>();
+    private final List<Received> waiting = new ArrayList<>();
 
     Answers(World world) {
         this.world = world;
@@ -76,43 +76,44 @@ final class Answers {
     }
 
     /**
-     * A request reaches a member that is up.
+     * Records that a request reached a running member.
      *
-     * @return to be told the member's answer
+     * @return the callback that checks the member's answer
      */
-    Consumer<Outcome> taken(SimMember member, Question question) {
-        Taken taken = new Taken(member, question instanceof Question.Submit submit ? submit.request() : null, now());
-        waiting.add(taken);
-        return outcome -> answered(taken, outcome);
+    Consumer<Outcome> received(SimMember member, Question question) {
+        Received received =
+                new Received(member, question instanceof Question.Submit submit ? submit.request() : null, now());
+        waiting.add(received);
+        return outcome -> answered(received, outcome);
     }
 
     void start() {
-        waiting.removeIf(taken -> !taken.host.isAlive());
-        for (Taken taken : waiting) {
-            if (taken.host.isPaused() || taken.host.costNanos() > 0 || taken.host.isBusyAt(now())) {
-                taken.runsSinceNanos = now();
-            } else if (now() - taken.runsSinceNanos > taken.patienceNanos) {
-                complain(taken, "is not answered");
+        waiting.removeIf(received -> !received.host.isAlive());
+        for (Received received : waiting) {
+            if (received.host.isPaused() || received.host.costNanos() > 0 || received.host.isBusyAt(now())) {
+                received.runsSinceNanos = now();
+            } else if (now() - received.runsSinceNanos > received.timeoutNanos) {
+                report(received, "is not answered");
             }
         }
-        world.laterMillis(LOOK_MILLIS, this::start);
+        world.laterMillis(POLL_MILLIS, this::start);
     }
 
-    private void answered(Taken taken, Outcome outcome) {
-        waiting.remove(taken);
+    private void answered(Received received, Outcome outcome) {
+        waiting.remove(received);
         if (outcome instanceof Outcome.Refused refusal) {
-            if (TIME_OUTS.contains(refusal.error()) && !mayTimeOut(taken)) {
-                complain(taken, "ends with " + refusal.error() + " for no reason");
+            if (TIME_OUTS.contains(refusal.error()) && !mayTimeOut(received)) {
+                report(received, "ends with " + refusal.error() + ", which no fault explains");
             }
-        } else if (taken.isLinearizableRead()) {
-            overtakeOlder(taken);
-        } else if (taken.isWrite()) {
-            world.bounds().checkAnswer(taken.member.name(), AnswerMemory.bytes(outcome));
+        } else if (received.isLinearizableRead()) {
+            overtakeOlder(received);
+        } else if (received.isWrite()) {
+            world.bounds().checkAnswer(received.member.name(), AnswerMemory.bytes(outcome));
         }
     }
 
-    private void overtakeOlder(Taken read) {
-        for (Taken other : waiting) {
+    private void overtakeOlder(Received read) {
+        for (Received other : waiting) {
             if (other.host == read.host
                     && other.isLinearizableRead()
                     && other.atNanos < read.atNanos
@@ -122,42 +123,43 @@ final class Answers {
         }
     }
 
-    private boolean mayTimeOut(Taken taken) {
+    private boolean mayTimeOut(Received received) {
         if (strictness > 1) {
             return false;
         }
-        if (world.options().of(Setting.LOSS_PERMILLE) > 0 && taken.atNanos <= world.calmSinceNanos()) {
+        if (world.options().of(Setting.LOSS_PERMILLE) > 0 && received.atNanos <= world.calmSinceNanos()) {
             return true;
         }
-        long id = taken.member.id();
+        long id = received.member.id();
         long quietSince = Math.max(
                 world.disturbances().majoritySinceNanos(id),
                 world.disturbances().cutFromLeaderNanos(id));
-        if (taken.overtakenNanos > 0 && now() - Math.max(taken.overtakenNanos, quietSince) > OVERTAKEN_NANOS) {
+        if (received.overtakenNanos > 0 && now() - Math.max(received.overtakenNanos, quietSince) > OVERTAKEN_NANOS) {
             return false;
         }
-        if (!(taken.request instanceof Request.Range)) {
-            // These depend on one member, the leader: a write that may have reached it is not sent again, and only its
+        if (!(received.request instanceof Request.Range)) {
+            // These depend on the leader alone: a write that may have reached it is not retried, and only its state
             // machine can tell that a lease is unknown.
             quietSince = Math.max(quietSince, world.disturbances().lastNanos());
         }
-        return taken.atNanos - quietSince <= world.electionTimeout().toNanos() * ELECTIONS
-                // A snapshot does not tell what became of the writes in it.
-                || taken.isWrite() && taken.member.hasAdoptedSince(taken.atNanos);
+        return received.atNanos - quietSince <= world.electionTimeout().toNanos() * ELECTIONS
+                // A snapshot does not carry the results of the writes that it covers.
+                || received.isWrite() && received.member.hasAdoptedSince(received.atNanos);
     }
 
-    private void complain(Taken taken, String what) {
+    private void report(Received received, String what) {
         if (strictness > 0) {
-            String kind =
-                    taken.request == null ? "other" : taken.request.getClass().getSimpleName();
+            String kind = received.request == null
+                    ? "other"
+                    : received.request.getClass().getSimpleName();
             world.findings()
                     .add(
                             Findings.Kind.LIVENESS,
                             "a request (%s) that reached %s at %d ms %s: %s"
                                     .formatted(
                                             kind,
-                                            taken.member.name(),
-                                            TimeUnit.NANOSECONDS.toMillis(taken.atNanos),
+                                            received.member.name(),
+                                            TimeUnit.NANOSECONDS.toMillis(received.atNanos),
                                             what,
                                             world.states()));
         }

@@ -7,13 +7,13 @@ import dev.akkad.member.SnapshotStreamListener;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A client that takes a copy of a store, slowly. It must get all of it, or be told that it will not. */
+/** A client that slowly streams a snapshot. It must receive either all of it or an error. */
 final class Backup implements SnapshotStreamListener {
     private static final long PAUSE_MILLIS = 200;
 
     private final World world;
     private final SimMember.Process process;
-    private @Nullable SnapshotStream export;
+    private @Nullable SnapshotStream stream;
     private long bytesLeft;
     private boolean isOver;
 
@@ -23,7 +23,7 @@ final class Backup implements SnapshotStreamListener {
         world.loop()
                 .submit(
                         process.host(),
-                        () -> export = world.door().enter(process).openSnapshotStream(this));
+                        () -> stream = world.clientNetwork().asClient(process).openSnapshotStream(this));
     }
 
     boolean isWaiting() {
@@ -53,8 +53,8 @@ final class Backup implements SnapshotStreamListener {
         world.laterMillis(
                 PAUSE_MILLIS,
                 () -> world.loop().submit(process.host(), () -> {
-                    if (export != null) {
-                        step.accept(export);
+                    if (stream != null) {
+                        step.accept(stream);
                     }
                 }));
     }

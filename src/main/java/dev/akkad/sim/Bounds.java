@@ -6,9 +6,9 @@ import dev.akkad.member.node.HostedMember;
 import dev.akkad.raft.RaftEvent;
 import java.util.List;
 
-/** The limits of a run's members, and the check that nothing in a member outgrows them. */
+/** The limits that a run gives its members, and the checks that no queue or buffer exceeds them. */
 final class Bounds {
-    /** Memory for answers: any list fits, a transaction that reads all keys a hundred times does not. */
+    /** The memory budget for responses: any list fits, a transaction that reads all keys 100 times does not. */
     static final long ANSWER_BYTES_MAX = 64 << 10;
 
     static final int TXN_OPS_MAX = 128;
@@ -16,10 +16,10 @@ final class Bounds {
     private static final int REQUEST_BYTES_MAX = 1 << 20;
     private static final long LOG_BYTES_MAX = 16L << 20;
 
-    /** No simulated client writes more at once. Each limit may be passed by the entry that reaches it. */
+    /** The largest entry that a simulated client writes. The entry that reaches a limit may overshoot it. */
     private static final long ENTRY_BYTES_MAX = 2500;
 
-    /** A log is full at eight times the size at which it is compacted; a follower's may take a leader's on top. */
+    /** A log is full at eight times its compaction threshold; a follower may hold a leader's full log on top. */
     private static final int LOG_MULTIPLE = 16;
 
     private final Findings findings;
@@ -45,7 +45,7 @@ final class Bounds {
         return limits;
     }
 
-    /** After each step of a member. */
+    /** Called after each step of a member. */
     void check(String member, HostedMember.Backlog backlog) {
         QueueLimits queues = limits.queues();
         long logBytesMax = LOG_MULTIPLE * limits.logBytesMax();

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The way of clients to members and back. Requests and answers can be lost on it, each for itself.
+ * The network between clients and members. Requests and responses are lost independently.
  *
- * <p>Whoever asks hears at most one of two things: {@code answered}, or {@code refused} when nobody listened there, so
- * that for certain nothing was done.
+ * <p>At most one of two callbacks runs: {@code answered}, or {@code refused} if the connection was refused, in which
+ * case the request certainly had no effect.
  */
 final class ClientNetwork {
     private static final long LEAST_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -40,28 +40,28 @@ final class ClientNetwork {
     }
 
     private boolean isLost() {
-        return world.isStormy()
+        return world.isInFaultPhase()
                 && random.nextInt(2 * PERMILLE) < world.options().of(Setting.CLIENT_LOSS_PERMILLE);
     }
 
-    /** A process as the clients of this run may use it. */
-    Member enter(SimMember.Process process) {
+    /** The process's client interface, authenticated if the run has users. */
+    Member asClient(SimMember.Process process) {
         return world.options().of(Setting.USERS) == 0
                 ? process.node()
                 : process.node().as(Administrator.CALLER);
     }
 
     void ask(SimMember member, Question question, Consumer<Outcome> answered, Runnable refused) {
-        send(member, question, answered, refused, () -> true, () -> answers.taken(member, question));
+        send(member, question, answered, refused, () -> true, () -> answers.received(member, question));
     }
 
-    /** @param wanted whether the client still waits, for what a member tries again as long as somebody does */
+    /** @param wanted whether the client still waits; a member retries some requests for as long as it does */
     void ask(
             SimMember member, Question question, Consumer<Outcome> answered, Runnable refused, BooleanSupplier wanted) {
         send(member, question, answered, refused, wanted, () -> outcome -> {});
     }
 
-    /** @param arrived called when the request reaches a process; gives who checks its answer */
+    /** @param arrived called when the request reaches a process; returns the check for its answer */
     private void send(
             SimMember member,
             Question question,
@@ -73,10 +73,10 @@ final class ClientNetwork {
             world.tally().count("requests lost");
             return;
         }
-        String meant = member.answering();
+        String intended = member.answering();
         world.later(delayNanos(), () -> {
             SimMember.Process process = member.process();
-            if (process == null || !member.incarnation().equals(meant)) { // no connection outlives its process
+            if (process == null || !member.incarnation().equals(intended)) { // no connection outlives its process
 
                 world.later(delayNanos(), refused);
                 return;
@@ -94,7 +94,7 @@ final class ClientNetwork {
                     return wanted.getAsBoolean();
                 }
             };
-            world.loop().submit(process.host(), () -> question.ask(enter(process), reply));
+            world.loop().submit(process.host(), () -> question.ask(asClient(process), reply));
         });
     }
 

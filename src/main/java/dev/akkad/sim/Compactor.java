@@ -23,7 +23,7 @@ final class Compactor {
         }
     }
 
-    /** The highest revision that it asked to compact to. */
+    /** The highest revision that it has requested a compaction for. */
     long asked() {
         return asked;
     }
@@ -37,7 +37,7 @@ final class Compactor {
         if (!world.isWorking()) {
             return;
         }
-        long last = world.chronicle().last();
+        long last = world.revisions().last();
         compactTo(random.nextInt(3) == 0 ? last : last - random.nextInt(KEPT_MAX));
         pause();
     }
@@ -47,11 +47,11 @@ final class Compactor {
             asked = Math.max(asked, revision);
             SimMember member =
                     world.members().get(random.nextInt(world.members().size()));
-            // In tiny batches the removal may rightly take longer than a client waits.
+            // With tiny batches a physical compaction may legitimately outlast the request's time-out.
             boolean isPhysical =
                     random.nextBoolean() && world.options().of(Setting.COMPACTION_BATCH) >= PHYSICAL_BATCH_MIN;
             Request request = new Request.Compact(revision, isPhysical);
-            world.door()
+            world.clientNetwork()
                     .ask(
                             member,
                             new Question.Submit(request),

@@ -22,8 +22,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches over consensus by what members have made durable, counted without them: one leader for each term, elected by
- * durable votes of a majority; what is applied anywhere is durable on a majority, the same everywhere, and stays.
+ * Checks Raft's safety properties from the members' journals, without trusting the members' own bookkeeping: each term
+ * has one leader, elected by durable votes of a majority; an entry that any member applies is durable on a majority,
+ * identical everywhere, and never replaced.
  */
 final class ConsensusWatch {
     /** What was committed at an index: known as soon as one member has applied it. */
@@ -31,22 +32,22 @@ final class ConsensusWatch {
 
     private record Ballot(long term, long candidate) {}
 
-    /** A member's journal, folded as it is written. */
-    private static final class Memory {
+    /** A member's log, rebuilt from its journal writes. */
+    private static final class JournalState {
         private final String name;
         private RaftLog log = new RaftLog();
-        /** Of the entries in its log that change the membership. */
+        /** Indexes of the membership changes in its log. */
         private final TreeSet<Long> changes = new TreeSet<>();
 
-        private boolean whole = true;
+        private boolean readable = true;
         private boolean wiped;
         private long applied;
 
-        private Memory(String name) {
+        private JournalState(String name) {
             this.name = name;
         }
 
-        /** Whether the entry is durable there, in the log or in what replaced it. */
+        /** Whether the entry is durable on this member, in its log or in a snapshot. */
         private boolean holds(long index, long term) {
             return index <= log.baseIndex() || index <= log.lastIndex() && log.term(index) == term;
         }
@@ -55,14 +56,14 @@ final class ConsensusWatch {
     private final Findings findings;
     private final Tally tally;
     private final Bounds bounds;
-    private final SortedMap<Long, Memory> members = new TreeMap<>();
+    private final SortedMap<Long, JournalState> members = new TreeMap<>();
     private final Map<Long, Long> leaderOfTerm = new HashMap<>();
     private final Map<Ballot, Set<Long>> votes = new HashMap<>();
     private final List<Committed> committed = new ArrayList<>();
-    /** For each of them the newest term that had a leader by then. */
+    /** For each committed entry, the newest term that had a leader when it was first applied. */
     private final List<Long> committedBy = new ArrayList<>();
 
-    /** By the index from which on each counts. */
+    /** Keyed by the index at which each takes effect. */
     private final TreeMap<Long, Membership> memberships = new TreeMap<>();
 
     private Consumer<ConfigChange> whenChanged = change -> {};
@@ -74,71 +75,71 @@ final class ConsensusWatch {
         this.tally = tally;
     }
 
-    /** Who the members are in the beginning. */
+    /** Sets the initial membership. */
     void found(List<Long> founders) {
         memberships.put(0L, Membership.ofVoters(founders));
     }
 
-    /** @param hear is told of each change once it is committed */
-    void whenChanged(Consumer<ConfigChange> hear) {
-        whenChanged = hear;
+    /** @param listener called once for each change, when it is committed */
+    void whenChanged(Consumer<ConfigChange> listener) {
+        whenChanged = listener;
     }
 
-    /** By everything that is committed. */
+    /** The membership after all committed changes. */
     Membership membership() {
         return Objects.requireNonNull(memberships.lastEntry()).getValue();
     }
 
-    /** Whether its log tells a member of somebody who is one still. */
+    /** Whether the member's log names another member that still belongs to the cluster. */
     boolean knowsMembers(long id) {
-        return memory(id).log.membership().all().stream()
+        return journal(id).log.membership().all().stream()
                 .anyMatch(other -> other != id && membership().contains(other));
     }
 
     void join(long id, String name) {
-        members.put(id, new Memory(name));
+        members.put(id, new JournalState(name));
     }
 
-    private Memory memory(long id) {
-        Memory memory = members.get(id);
-        if (memory == null) {
-            throw new IllegalStateException("member " + id + " was never told of");
+    private JournalState journal(long id) {
+        JournalState journal = members.get(id);
+        if (journal == null) {
+            throw new IllegalStateException("member " + id + " is not registered");
         }
-        return memory;
+        return journal;
     }
 
     private void violation(String text) {
         findings.add(Findings.Kind.SAFETY, text);
     }
 
-    /** Up to which index anybody has applied. */
+    /** The highest index that any member has applied. */
     long committed() {
         return committed.size();
     }
 
-    /** A member has lost all that was durable there. What it had acknowledged still counts: nobody knew better. */
+    /** The member has lost its disk. Its earlier acknowledgements still count: the leader could not know better. */
     void wiped(long id) {
-        memory(id).wiped = true;
+        journal(id).wiped = true;
     }
 
     /** These records are durable on a member. */
     void journaled(long id, List<JournalLog.Record> records) {
-        Memory memory = memory(id);
+        JournalState journal = journal(id);
         for (JournalLog.Record record : records) {
             try {
                 List<RaftEvent> events = EventCodec.decode(record.payload());
-                bounds.checkJournalWrite(memory.name, events);
-                events.forEach(event -> fold(id, memory, event));
+                bounds.checkJournalWrite(journal.name, events);
+                events.forEach(event -> fold(id, journal, event));
             } catch (CodecException | RuntimeException | AssertionError e) {
-                memory.whole = false;
-                violation("%s wrote a journal that nobody can read: %s".formatted(memory.name, e));
+                journal.readable = false;
+                violation("%s wrote an unreadable journal record: %s".formatted(journal.name, e));
             }
         }
     }
 
-    private void fold(long id, Memory memory, RaftEvent event) {
-        if (memory.wiped) {
-            violation("%s takes part again, though its disk has forgotten what it promised".formatted(memory.name));
+    private void fold(long id, JournalState journal, RaftEvent event) {
+        if (journal.wiped) {
+            violation("%s takes part again after its disk was wiped".formatted(journal.name));
             return;
         }
         if (event instanceof RaftEvent.VoteCast vote) {
@@ -147,48 +148,48 @@ final class ConsensusWatch {
         } else if (event instanceof RaftEvent.EntriesAppended appended) {
             for (Entry entry : appended.entries()) {
                 Committed known = at(entry.index());
-                if (known != null && known.term() != entry.term() && memory.holds(entry.index(), known.term())) {
+                if (known != null && known.term() != entry.term() && journal.holds(entry.index(), known.term())) {
                     violation("%s replaced committed entry %d of term %d by one of term %d"
-                            .formatted(memory.name, entry.index(), known.term(), entry.term()));
+                            .formatted(journal.name, entry.index(), known.term(), entry.term()));
                 }
             }
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
             tally.count("snapshots installed");
             Committed known = at(installed.index());
             if (known == null || known.term() != installed.term()) {
-                violation("%s installed a snapshot at %d of what was never committed"
-                        .formatted(memory.name, installed.index()));
+                violation("%s installed a snapshot at %d of an uncommitted entry"
+                        .formatted(journal.name, installed.index()));
             } else if (!installed.membership().equals(membershipAt(installed.index()))) {
-                violation("%s installed a snapshot at %d with %s, but %s counted there"
+                violation("%s installed a snapshot at %d with %s, but the membership was %s"
                         .formatted(
-                                memory.name,
+                                journal.name,
                                 installed.index(),
                                 installed.membership(),
                                 membershipAt(installed.index())));
             }
-            memory.changes.clear();
+            journal.changes.clear();
         } else if (event instanceof RaftEvent.LogCompacted) {
             tally.count("log compactions");
         }
-        memory.log.apply(event);
+        journal.log.apply(event);
         if (event instanceof RaftEvent.EntriesAppended appended) {
-            oneChangeAtATime(memory, appended.entries());
+            oneChangeAtATime(journal, appended.entries());
         }
     }
 
-    /** Whoever has a change in its log has it on top of one that is committed (thesis 4.1). */
-    private void oneChangeAtATime(Memory memory, List<Entry> entries) {
-        memory.changes.tailSet(entries.get(0).index(), true).clear();
+    /** A log may hold a membership change only if the previous change is committed (thesis 4.1). */
+    private void oneChangeAtATime(JournalState journal, List<Entry> entries) {
+        journal.changes.tailSet(entries.get(0).index(), true).clear();
         for (Entry entry : entries) {
             if (entry.kind() == Entry.Kind.CONFIG) {
-                Long before = memory.changes.floor(entry.index());
-                memory.changes.add(entry.index());
-                if (before != null && before > committed.size() && before > memory.log.baseIndex()) {
-                    long term = memory.log.term(before);
-                    Membership voters = memory.log.membershipAt(before - 1);
+                Long before = journal.changes.floor(entry.index());
+                journal.changes.add(entry.index());
+                if (before != null && before > committed.size() && before > journal.log.baseIndex()) {
+                    long term = journal.log.term(before);
+                    Membership voters = journal.log.membershipAt(before - 1);
                     if (holders(before, term, voters) < voters.quorum()) {
                         violation("%s has a change at %d, but the one at %d is not committed"
-                                .formatted(memory.name, entry.index(), before));
+                                .formatted(journal.name, entry.index(), before));
                     }
                 }
             }
@@ -202,7 +203,7 @@ final class ConsensusWatch {
     private long holders(long index, long term, Membership membership) {
         return membership.voters().stream()
                 .map(members::get)
-                .filter(memory -> memory != null && memory.holds(index, term))
+                .filter(journal -> journal != null && journal.holds(index, term))
                 .count();
     }
 
@@ -212,51 +213,51 @@ final class ConsensusWatch {
 
     /** A member opened its store, which holds the machine at {@code index}. */
     void opened(long id, long index) {
-        Memory memory = memory(id);
-        memory.applied = index;
+        JournalState journal = journal(id);
+        journal.applied = index;
         if (index > committed.size()) {
             violation("%s has stored up to %d, but nothing beyond %d is committed"
-                    .formatted(memory.name, index, committed.size()));
+                    .formatted(journal.name, index, committed.size()));
         }
     }
 
     /** A member has applied everything up to {@code index}. */
     void applied(long id, long index) {
-        Memory memory = memory(id);
-        for (long next = memory.applied + 1; next <= index; next++) {
-            applied(memory, next);
+        JournalState journal = journal(id);
+        for (long next = journal.applied + 1; next <= index; next++) {
+            applied(journal, next);
         }
-        memory.applied = index;
+        journal.applied = index;
     }
 
-    private void applied(Memory memory, long index) {
-        RaftLog log = memory.log;
-        if (!memory.whole) {
+    private void applied(JournalState journal, long index) {
+        RaftLog log = journal.log;
+        if (!journal.readable) {
             return;
         }
         if (index > log.lastIndex()) {
-            violation("%s applied entry %d, which is not durable there".formatted(memory.name, index));
+            violation("%s applied entry %d, which is not durable there".formatted(journal.name, index));
             return;
         }
         if (index <= log.baseIndex()) {
-            return; // its log begins later by now; what it applies was checked when the first one did
+            return; // compacted away; the entry was checked when it was first applied
         }
         Entry entry = log.entry(index);
         Committed now = new Committed(entry.term(), hash(entry));
         Committed known = at(index);
         if (known != null && !known.equals(now)) {
             violation("%s applied another entry at %d: of term %d, not %d"
-                    .formatted(memory.name, index, now.term(), known.term()));
+                    .formatted(journal.name, index, now.term(), known.term()));
         }
         if (known == null) {
             if (index != committed.size() + 1L) {
                 violation("%s applied entry %d first, but %d was the last"
-                        .formatted(memory.name, index, committed.size()));
+                        .formatted(journal.name, index, committed.size()));
                 return;
             }
             committed.add(now);
             committedBy.add(newestTerm);
-            checkDurable(memory, index, now.term());
+            checkDurable(journal, index, now.term());
             if (entry.kind() == Entry.Kind.CONFIG) {
                 ConfigChange change = ConfigChange.decode(entry.data());
                 memberships.put(index, membership().after(change));
@@ -270,8 +271,8 @@ final class ConsensusWatch {
         return data.hashCode() * 31 + entry.kind().name().hashCode();
     }
 
-    /** A change is committed by those who counted before it; what follows it, by those who count since. */
-    private void checkDurable(Memory by, long index, long term) {
+    /** A change is committed by the membership before it, and later entries by the membership after it. */
+    private void checkDurable(JournalState by, long index, long term) {
         Membership membership = membershipAt(index - 1);
         long holders = holders(index, term, membership);
         if (holders < membership.quorum()) {
@@ -281,32 +282,32 @@ final class ConsensusWatch {
         }
     }
 
-    /** A member takes itself for the leader of a term. */
+    /** A member believes that it leads this term. */
     void leads(long id, long term) {
         Long other = leaderOfTerm.putIfAbsent(term, id);
-        Memory memory = memory(id);
+        JournalState journal = journal(id);
         if (other != null) {
             if (other != id) {
-                violation("term %d has two leaders: %s and %s".formatted(term, memory(other).name, memory.name));
+                violation("term %d has two leaders: %s and %s".formatted(term, journal(other).name, journal.name));
             }
             return;
         }
         tally.count("leaders");
         newestTerm = Math.max(newestTerm, term);
-        // It need not know yet that the last change in its log is committed.
-        RaftLog log = memory.log;
+        // The leader may not know yet that the last change in its log is committed.
+        RaftLog log = journal.log;
         Set<Long> given = votes.getOrDefault(new Ballot(term, id), Set.of());
         Membership before = log.membershipAt(Math.max(log.baseIndex(), log.lastConfigIndex() - 1));
         if (!isMajority(given, log.membership()) && !isMajority(given, before)) {
-            violation("%s leads term %d by durable votes of %s, but %s counts, and %s before"
-                    .formatted(memory.name, term, given, log.membership(), before));
+            violation("%s leads term %d by durable votes of %s, but the membership is %s, previously %s"
+                    .formatted(journal.name, term, given, log.membership(), before));
         }
         for (long index = Math.max(1, committed.size() - 20L); index <= committed.size(); index++) {
             Committed entry = at(index);
-            // A leader of an older term, elected by votes that came late, need not have it: it can commit nothing.
+            // A leader of an older term, elected by delayed votes, may lack the entry: it cannot commit anything.
             boolean mustHold = committedBy.get((int) index - 1) < term;
-            if (mustHold && entry != null && !memory.holds(index, entry.term())) {
-                violation("%s leads term %d without committed entry %d".formatted(memory.name, term, index));
+            if (mustHold && entry != null && !journal.holds(index, entry.term())) {
+                violation("%s leads term %d without committed entry %d".formatted(journal.name, term, index));
                 return;
             }
         }

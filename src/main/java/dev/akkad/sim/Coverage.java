@@ -3,12 +3,12 @@ package dev.akkad.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What must have happened somewhere in a long sweep, or it has tested less than it says. */
+/** The events that a long sweep must have seen at least once; otherwise it tested less than it claims. */
 public final class Coverage {
-    /** Seeds from which on each of these is expected. */
+    /** Coverage is demanded of sweeps with at least this many seeds. */
     public static final long SEEDS_MIN = 500;
 
-    /** Before the name of a kind of actor: each kind that was spawned must have been struck. */
+    /** Counter prefix for a kind of actor. Each kind that was spawned must also have been struck. */
     static final String SPAWNED = "spawned: ";
 
     static final String STRUCK = "struck: ";
@@ -63,7 +63,7 @@ public final class Coverage {
 
     private Coverage() {}
 
-    /** What never happened. */
+    /** The required events that never happened. */
     public static List<String> missing(Tally tally) {
         List<String> missing = new ArrayList<>();
         for (Fault fault : Fault.values()) {

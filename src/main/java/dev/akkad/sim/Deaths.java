@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-/** Counts the deaths of one process's actors, and finds an actor that fails again and again once all is healed. */
+/** Counts the actor failures of one process, and reports a crash loop after all faults were healed. */
 final class Deaths implements Strikes.Listener {
     private static final int FAILURES_MAX = 20;
     private static final long WINDOW_SECONDS = 10;
@@ -31,7 +31,7 @@ final class Deaths implements Strikes.Listener {
         world.disturbances().disturbed(member.id());
         world.tell("struck", member.name(), () -> actor);
         world.tally().count(Coverage.STRUCK + actor);
-        if (isBroken || actor.equals("guardian")) { // nobody restarts the guardian
+        if (isBroken || actor.equals("guardian")) { // the guardian has no supervisor
 
             member.broken(actor);
         }
@@ -40,7 +40,7 @@ final class Deaths implements Strikes.Listener {
     @Override
     public void failed(String actor, RuntimeException failure) {
         world.tell("failed", member.name(), () -> actor + ": " + failure);
-        if (world.isStormy()) {
+        if (world.isInFaultPhase()) {
             return;
         }
         long now = world.loop().nowNanos();

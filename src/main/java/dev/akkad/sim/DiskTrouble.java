@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with the disk of one machine, as the nemesis has it. */
+/** The faults that the nemesis has set on one member's disk. */
 final class DiskTrouble implements DiskFaults {
-    /** A moment at which a process can die, as seen from its disk. */
+    /** When a process crashes, relative to a write. */
     enum Point {
         BEFORE,
         AFTER
@@ -27,11 +27,11 @@ final class DiskTrouble implements DiskFaults {
     private final SplittableRandom random;
     private final Map<File, Boolean> failing = new EnumMap<>(File.class);
     private final Set<File> full = EnumSet.noneOf(File.class);
-    private @Nullable Place deadly;
+    private @Nullable Place crashPoint;
     private long stalledUntil;
     private boolean isStoreStuck;
     private boolean toBlame;
-    /** Turns of the journal's thread that fold what a replay has read already, and do not wait for the disk. */
+    /** Turns of the journal's thread that process already replayed records, and so do not wait for the disk. */
     private long turnsInMemory;
 
     DiskTrouble(World world, SimMember member) {
@@ -40,12 +40,16 @@ final class DiskTrouble implements DiskFaults {
         this.random = world.options().stream("disk of " + member.name());
     }
 
-    /** The process dies at the next write of this kind. */
-    void deadlyAt(File file, Point point) {
-        deadly = new Place(file, point);
+    /** Crashes the process at the next write to this file. */
+    void crashAt(File file, Point point) {
+        crashPoint = new Place(file, point);
     }
 
-    /** The next write of this kind fails. @param written whether it reaches the disk all the same */
+    /**
+     * Fails the next write to this file.
+     *
+     * @param written whether the write reaches the disk anyway
+     */
     void failNext(File file, boolean written) {
         failing.put(file, written);
     }
@@ -71,31 +75,31 @@ final class DiskTrouble implements DiskFaults {
         stalledUntil = untilNanos;
     }
 
-    /** A new process finds what the disk holds, not what failed before. */
+    /** A new process sees the disk's contents, but none of its earlier failures. */
     void processStarts() {
         toBlame = false;
         turnsInMemory = 0;
     }
 
-    /** Whether a process that ends because of its disk is right. */
-    boolean isToBlame() {
+    /** Whether the disk justifies an exit with a disk error. */
+    boolean justifiesExit() {
         return toBlame || member.disk().isRotten() || member.disk().isWiped();
     }
 
-    /** Whether it takes what is written, as fast as it can. */
-    boolean isWell() {
+    /** Whether the disk accepts writes at full speed. */
+    boolean isHealthy() {
         return full.isEmpty() && !isStoreStuck && stalledUntil <= world.loop().nowNanos();
     }
 
     void heal() {
-        deadly = null;
+        crashPoint = null;
         isStoreStuck = false;
         failing.clear();
         full.clear();
         stalledUntil = 0;
     }
 
-    /** How long an access takes that begins then. */
+    /** The duration of an access that starts at {@code begins}. */
     long accessNanos(long begins, long mean) {
         long access = (long) (-Math.log(1 - random.nextDouble()) * mean);
         if (turnsInMemory > 0) {
@@ -143,8 +147,8 @@ final class DiskTrouble implements DiskFaults {
     }
 
     private void dieIf(File file, Point point) {
-        if (new Place(file, point).equals(deadly)) {
-            deadly = null;
+        if (new Place(file, point).equals(crashPoint)) {
+            crashPoint = null;
             world.tally().count("died " + point.name().toLowerCase(java.util.Locale.ROOT) + " a write");
             world.nemesis().restartLater(member);
             member.dieHere();

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Who was disturbed, and when last: members by crashes, disks, pauses and deaths of actors, links by cuts. A majority
- * that has been left alone must serve, whatever happens to the others.
+ * Records when each member was last disturbed (by a crash, disk fault, pause or actor failure) and each link last cut.
+ * An undisturbed majority must serve, whatever happens to the other members.
  */
 final class Disturbances {
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
 
     /**
-     * Members that hear each other and make a majority.
+     * A majority of voters with working links between them.
      *
-     * @param sinceNanos since when nothing has happened to any of them, nor to a link between two
+     * @param sinceNanos when one of them, or a link between two of them, was last disturbed
      */
     record Majority(long sinceNanos, List<Long> members) {}
 
@@ -34,16 +34,15 @@ final class Disturbances {
     }
 
     void start() {
-        world.members().stream().filter(member -> !member.isWell()).forEach(member -> disturbed(member.id()));
+        world.members().stream().filter(member -> !member.isHealthy()).forEach(member -> disturbed(member.id()));
         world.network().broken().forEach(this::disturbed);
-        world.laterMillis(LOOK_MILLIS, this::start);
+        world.laterMillis(POLL_MILLIS, this::start);
     }
 
     private long now() {
         return world.loop().nowNanos();
     }
 
-    /** Something has just happened to a member. */
     void disturbed(long id) {
         members.put(id, now());
     }
@@ -57,17 +56,17 @@ final class Disturbances {
         }
     }
 
-    /** When a member last had no link to a leader. While the others have one, they elect nobody for its sake. */
+    /** When a member was last cut off from a leader. The others hold no election just for that member. */
     long cutFromLeaderNanos(long id) {
         return cutFromLeader.getOrDefault(id, 0L);
     }
 
-    /** Others count from now on, or somebody is gone for good. */
+    /** The membership has changed, or a member is permanently gone. */
     void membershipChanged() {
         changedNanos = now();
     }
 
-    /** When something last happened to anybody who still takes part, or to any link. */
+    /** When any remaining member or any link was last disturbed. */
     long lastNanos() {
         Stream<Long> ofMembers = world.members().stream()
                 .filter(member -> !member.isGone())
@@ -75,13 +74,13 @@ final class Disturbances {
         return Stream.concat(ofMembers, links.values().stream()).reduce(changedNanos, Math::max);
     }
 
-    /** The majority that has been left alone for the longest time. */
+    /** The majority that has been undisturbed for longest. */
     Majority majority() {
         Membership membership = world.consensus().membership();
         return longest(List.copyOf(membership.voters()), 0, new ArrayList<>(), changedNanos, membership.quorum(), NONE);
     }
 
-    /** Since when nothing has happened to a voter and those of a majority with it; never is far in the future. */
+    /** Since when some majority that includes this voter is undisturbed; {@code Long.MAX_VALUE} if there is none. */
     long majoritySinceNanos(long id) {
         Membership membership = world.consensus().membership();
         if (!membership.isVoter(id)) {
@@ -94,7 +93,7 @@ final class Disturbances {
                 .sinceNanos();
     }
 
-    /** Tries each choice of voters that begins with those chosen. */
+    /** Searches all majorities that extend {@code chosen}. */
     private Majority longest(
             List<Long> voters, int place, List<Long> chosen, long sinceNanos, int quorum, Majority best) {
         if (sinceNanos >= best.sinceNanos() || chosen.size() + voters.size() - place < quorum) {

@@ -4,79 +4,76 @@ import dev.akkad.base.Keys;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What can be done to a cluster, and how often a minute it is at most. */
+/** The faults that the nemesis injects, each with its highest rate per minute. */
 public enum Fault {
     /** A process dies between two steps, and starts again after a while. */
     CRASH(10),
-    /** It dies again while it starts, several times. */
+    /** A process crashes several times while it starts. */
     CRASH_LOOP(2),
     /** All processes die at nearly the same time. */
     CRASH_ALL(2),
     /** A process dies when it is about to write its journal. */
     CRASH_BEFORE_JOURNAL(6),
-    /** A process dies when its journal is written, but nobody knows yet. */
+    /** A process dies after a journal write is durable, but before the write returns. */
     CRASH_AFTER_JOURNAL(6),
     CRASH_BEFORE_STORE(6),
     CRASH_AFTER_STORE(6),
-    /** A process dies when a received snapshot is complete, or when it has just taken the store's place. */
+    /** A process dies when a received snapshot is complete, or has just replaced the store. */
     CRASH_AT_SNAPSHOT(6),
-    /** A process stands still for a while, and then everything is due at once. */
+    /** A process is suspended; when it resumes, all its timers fire at once. */
     PAUSE(6),
     /** Every step of one process takes long. */
     SLOW(2),
-    /** Two groups do not hear each other. */
+    /** The members are split into two groups. */
     PARTITION(4),
-    /** The leader hears nobody. */
+    /** The leader is cut off in both directions. */
     ISOLATE_LEADER(4),
-    /** Someone hears nobody. */
+    /** A random member is cut off in both directions. */
     ISOLATE_ONE(4),
-    /** A member is heard but hears nobody, or the other way round. */
+    /** A member can send but not receive, or the reverse. */
     ONE_WAY(4),
-    /** Each hears its neighbours only. */
+    /** Each member reaches only its two neighbours. */
     RING(2),
     /** One member sees both sides of a partition. */
     BRIDGE(2),
-    /** A link holds everything, and then lets it go at once. */
+    /** A link holds back all messages, then delivers them at once. */
     CLOG(6),
-    /** Links are clogged one by one and let go in another order. */
+    /** Links are clogged one by one and released in a different order. */
     SWIZZLE(2),
-    /** A member hears nobody until the log of the others has gone on without it. */
+    /** A member is cut off until the others have compacted their logs past it. */
     BLACKHOLE(2),
-    /** A disk takes very long for everything. */
+    /** Every access to a disk stalls. */
     DISK_STALL(4),
-    /** A disk has no room, until it has again. */
+    /** A disk is full for a while. */
     DISK_FULL(2),
     /** A write of the journal fails; whether it reached the disk is not known. */
     JOURNAL_FAILS(2),
     STORE_FAILS(2),
-    /** A bit of the journal of a process that is down flips: it must not come back. */
+    /** A bit flips in a journal, and its process crashes: the member must refuse to start. */
     BIT_ROT(1),
-    /** Somebody sets the wall clock of a machine. */
+    /** A member's wall clock jumps. */
     CLOCK_JUMP(4),
     KILL_RAFT_MEMBER(4),
     KILL_RAFT_JOURNAL(4),
     KILL_KEYSPACE(4),
     KILL_LEASE_MANAGER(4),
     KILL_WATCH_SESSIONS(4),
-    /** The leader gives leadership away. */
+    /** The leader transfers leadership. */
     HAND_OVER(4),
-    /** A store is rewritten. */
     DEFRAGMENT(4),
     /** The connection of a watcher breaks. */
     DISCONNECT(10),
-    /** Somebody adds a member that votes at once. */
     ADD_VOTER(3),
-    /** Somebody adds a member that only listens. */
     ADD_LEARNER(4),
-    /** Somebody has a learner vote. */
+    /** A learner is promoted to a voter. */
     PROMOTE(8),
-    /** Somebody takes a member away, the leader too; those that will not come back first. */
+    /** A member is removed, possibly the leader; permanently lost members go first. */
     REMOVE(4),
-    /** An exception ends whichever actor of a process handles its next message, or one of the next. */
+    /** An actor of a process throws an exception at one of its next messages. */
     STRIKE(8),
-    /** A process ends its actor system in good order, and starts another in its place. */
+    /** A process shuts its actor system down cleanly and starts a new one. */
     REBUILD(4),
-    /** An Error does so: what the actor holds may be wrong, and the whole process must end. */
+    /** An actor throws an Error: its state may be wrong, so the whole process must exit. */
     STRIKE_ERROR(8),
     /** A disk is replaced by an empty one: its member must not come back. */
     WIPE(1),
@@ -85,19 +82,18 @@ public enum Fault {
     /** A store takes no writes for a while; the journal does. */
     STORE_STUCK(2),
     KILL_STORE_WRITER(4),
-    /** Whenever the leader next sends a snapshot. */
+    /** Strikes when the leader next sends a snapshot. */
     KILL_SNAPSHOT_SENDER(4),
     KILL_SNAPSHOT_RECEIVER(4),
-    /** A client takes a copy of a store. */
+    /** A client streams a snapshot. */
     EXPORT(8);
 
-    /** Those that change who is a member. */
     static final Set<Fault> OF_MEMBERSHIP = Set.of(ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE);
 
-    /** Came later than most seeds: what these mean must not change with it. */
+    /** Drawn after the other faults, so that they do not change what a seed draws for those. */
     static final Set<Fault> DRAWN_LAST = Set.of(STRIKE, REBUILD);
 
-    /** Each drawn from a stream of its own: whatever comes later changes no other. */
+    /** Each is drawn from its own random stream, so adding a fault here changes no other draw. */
     static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, EXPORT);
 
     private final int perMinuteMax;
@@ -110,12 +106,12 @@ public enum Fault {
         return perMinuteMax;
     }
 
-    /** The fault that is written so. */
+    /** Parses a {@link #key()}. */
     public static Fault named(String key) {
         return Keys.named(Fault.class, key, "a fault");
     }
 
-    /** As it is written on a command line. */
+    /** The name on the command line. */
     public String key() {
         return Keys.of(this);
     }

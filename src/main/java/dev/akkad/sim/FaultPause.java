@@ -5,37 +5,38 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks after a cluster in which no write has been answered for long, which shows nothing. Where no majority has been
- * left alone, all is mended for a while. Where one has, nothing more is done to it and nothing mended: it must serve.
+ * Steps in when no write has been answered for a long time, because such a run tests nothing. If no majority has been
+ * undisturbed, it heals all faults for a while. Otherwise it suspends new faults, heals nothing, and requires that
+ * majority to serve.
  */
 final class FaultPause {
     private static final int ELECTIONS = 2;
     private static final long SECONDS = 4;
-    private static final long LOOK_MILLIS = 500;
-    /** With so much loss most transfers of a snapshot fail, each at the cost of an election time-out or more. */
+    private static final long POLL_MILLIS = 500;
+    /** At this loss rate most snapshot transfers fail, and each failure costs at least an election time-out. */
     private static final int LOSSY_PERMILLE = 200;
 
-    private static final int LOSSY_PATIENCE = 3;
+    private static final int LOSSY_FACTOR = 3;
 
-    /** A majority that must show that it serves. */
+    /** A running check that a majority serves. */
     private record Trial(Disturbances.Majority majority, List<SimMember> members, Service service, long until) {}
 
     private final World world;
-    private final long patienceNanos;
+    private final long outageNanosMax;
     private long answered;
     private long sinceNanos;
     private @Nullable Trial trial;
 
     FaultPause(World world) {
         this.world = world;
-        this.patienceNanos = world.electionTimeout().toNanos() * ELECTIONS + TimeUnit.SECONDS.toNanos(SECONDS);
+        this.outageNanosMax = world.electionTimeout().toNanos() * ELECTIONS + TimeUnit.SECONDS.toNanos(SECONDS);
     }
 
     void start() {
-        world.laterMillis(LOOK_MILLIS, this::look);
+        world.laterMillis(POLL_MILLIS, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         Trial running = trial;
         if (world.nemesis().isStopped()) {
             if (running != null) {
@@ -46,11 +47,11 @@ final class FaultPause {
         long now = world.loop().nowNanos();
         long answers = world.tally().of("writes answered");
         if (running != null) {
-            look(running, now);
+            poll(running, now);
         } else if (answers > answered) {
             answered = answers;
             sinceNanos = now;
-        } else if (now - sinceNanos >= patienceNanos) {
+        } else if (now - sinceNanos >= outageNanosMax) {
             begin(now);
         }
         start();
@@ -58,8 +59,8 @@ final class FaultPause {
 
     private void begin(long now) {
         Disturbances.Majority majority = world.disturbances().majority();
-        if (world.options().of(Setting.OUTAGES) == 0 || now - majority.sinceNanos() < patienceNanos / 2) {
-            rest(now);
+        if (world.options().of(Setting.OUTAGES) == 0 || now - majority.sinceNanos() < outageNanosMax / 2) {
+            healForAWhile(now);
             return;
         }
         world.tally().count("majorities tried");
@@ -68,12 +69,12 @@ final class FaultPause {
                 .filter(member -> majority.members().contains(member.id()))
                 .toList();
         boolean isLossy = world.options().of(Setting.LOSS_PERMILLE) >= LOSSY_PERMILLE;
-        long until = now + world.servesWithinNanos() * (isLossy ? LOSSY_PATIENCE : 1);
-        world.nemesis().holdUntil(until);
+        long until = now + world.servesWithinNanos() * (isLossy ? LOSSY_FACTOR : 1);
+        world.nemesis().suspendUntil(until);
         trial = new Trial(majority, members, new Service(world, members, 0), until);
     }
 
-    private void look(Trial running, long now) {
+    private void poll(Trial running, long now) {
         boolean isDisturbed = world.disturbances().majority().sinceNanos()
                 > running.majority().sinceNanos();
         if (!running.service().isDone() && !isDisturbed && now < running.until()) {
@@ -83,23 +84,23 @@ final class FaultPause {
             world.findings()
                     .add(
                             Findings.Kind.LIVENESS,
-                            "nothing has happened to a majority, but it does not answer %s: %s"
-                                    .formatted(running.service().owing(), world.states()));
+                            "an undisturbed majority does not answer %s: %s"
+                                    .formatted(running.service().unanswered(), world.states()));
         }
         trial = null;
         running.service().giveUp();
-        world.nemesis().holdUntil(now);
+        world.nemesis().suspendUntil(now);
         if (running.service().isDone()) {
             sinceNanos = now;
         } else {
-            rest(now);
+            healForAWhile(now);
         }
     }
 
-    private void rest(long now) {
+    private void healForAWhile(long now) {
         world.tally().count("respites");
         world.tell("respite", "", () -> "");
-        sinceNanos = now + 2 * patienceNanos;
-        world.nemesis().restUntil(sinceNanos);
+        sinceNanos = now + 2 * outageNanosMax;
+        world.nemesis().healAndSuspendUntil(sinceNanos);
     }
 }

@@ -3,13 +3,13 @@ package dev.akkad.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is wrong with a run, by the kind of wrong. */
+/** The violations found in one run. */
 public final class Findings {
-    /** From the worst; each has an exit code of its own. */
+    /** In order of severity; each has its own exit code. */
     public enum Kind {
-        /** A promise was broken: something was lost, stale, doubled or invented. */
+        /** A guarantee was violated: data was lost, stale, duplicated or invented. */
         SAFETY(1),
-        /** Nothing wrong was said, but what must make progress did not. */
+        /** No response was wrong, but required progress did not happen. */
         LIVENESS(2),
         /** Too little happened to have tested anything. */
         NOT_COVERED(3),
@@ -27,7 +27,7 @@ public final class Findings {
         }
     }
 
-    /** One thing that is wrong. */
+    /** One violation. */
     public record Finding(Kind kind, String text) {
         @Override
         public String toString() {

@@ -11,7 +11,7 @@ import dev.akkad.check.Window;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Holds everything that clients and watchers saw against everything that was committed. */
+/** The checks at the end of a run: compares all that clients and watchers observed with what was committed. */
 final class Judge {
     private static final int WINDOWS = 4;
     private static final int WINDOW_REVISIONS = 120;
@@ -25,11 +25,11 @@ final class Judge {
     }
 
     void judge() {
-        List<Commit> log = world.chronicle().commits();
+        List<Commit> log = world.revisions().commits();
         List<Op> ops = new ArrayList<>();
         for (Op op : world.history().ops()) {
             if (op.result() != null || op.action() instanceof Action.Write) {
-                ops.add(op); // a read without an answer says nothing
+                ops.add(op); // an unanswered read constrains nothing
             }
         }
         ops.addAll(world.leases().ends(log));
@@ -62,7 +62,7 @@ final class Judge {
         world.tally().add("watches checked", records.size());
     }
 
-    /** The search does not trust revisions, but cannot take in the whole: it gets some parts, spread evenly. */
+    /** The linearizability search trusts no revision but is expensive, so it checks evenly spaced windows. */
     private void search(List<Op> all, List<Commit> log) {
         List<Op> ops = all.stream()
                 .filter(op -> !(op.action() instanceof Action.Read read) || read.revision() == 0)
@@ -74,13 +74,13 @@ final class Judge {
         }
     }
 
-    /** A part that is too much is searched as two halves, for what was not decided has not passed. */
+    /** Splits a window that exceeds the budget, because an undecided window has not passed. */
     private void search(List<Op> ops, List<Commit> log, long from, int revisions) {
         Window window = Window.of(ops, log, from, from + revisions);
         switch (LinearizabilityCheck.check(window.model(), window.ops(), BUDGET)) {
             case LINEARIZABLE ->
                 world.tally().add("operations searched", window.ops().size());
-            case ILLEGAL -> unsafe("no order explains revisions %d to %d".formatted(from, from + revisions));
+            case ILLEGAL -> unsafe("revisions %d to %d are not linearizable".formatted(from, from + revisions));
             case UNDECIDED -> {
                 if (revisions < 2 * WINDOW_REVISIONS_MIN) {
                     world.tally().count("searches given up");

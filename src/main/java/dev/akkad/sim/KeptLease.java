@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A lease whose holder does all that it can: each third of its time it asks to have it renewed. It must not end while a
- * majority is left alone that is asked too.
+ * A lease whose holder sends a keep-alive every third of its TTL. It must not expire while an undisturbed majority
+ * receives those keep-alives.
  */
 final class KeptLease {
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
     private static final int ELECTIONS = 4;
     private static final long ATTEMPT_MILLIS = 1000;
 
@@ -27,7 +27,7 @@ final class KeptLease {
     private boolean held;
     private boolean released;
 
-    /** @param members whom its holder asks, one after the other */
+    /** @param members the members that the holder uses, in turn */
     KeptLease(World world, String name, List<SimMember> members) {
         this.world = world;
         this.key = LeaseHolder.PREFIX + name;
@@ -46,27 +46,27 @@ final class KeptLease {
         return TimeUnit.SECONDS.toNanos(seconds);
     }
 
-    /** Whether it is there, with its key. */
+    /** Whether the lease is granted and its key is written. */
     boolean isHeld() {
         return held;
     }
 
-    /** Whether its key is gone although nobody gave it up. */
+    /** Whether its key is gone although the lease was not released. */
     boolean isLost() {
-        return held && !released && world.chronicle().isWithout(key);
+        return held && !released && world.revisions().isWithout(key);
     }
 
-    /** For a storm: it may end only where no majority has been left alone, and then there is another one. */
+    /** Keeps a lease alive while faults are injected, and replaces it if it expires for lack of a majority. */
     static void keep(World world, int number) {
-        if (!world.isStormy()) {
+        if (!world.isInFaultPhase()) {
             return;
         }
         KeptLease lease = new KeptLease(world, "kept" + number, world.members());
-        lease.look(() -> keep(world, number + 1));
+        lease.poll(() -> keep(world, number + 1));
     }
 
-    private void look(Runnable next) {
-        if (!world.isStormy()) {
+    private void poll(Runnable next) {
+        if (!world.isInFaultPhase()) {
             release();
         } else if (isLost()) {
             long quiet =
@@ -77,13 +77,13 @@ final class KeptLease {
                 world.findings()
                         .add(
                                 Findings.Kind.SAFETY,
-                                "a lease of %d s ended, though a majority left alone was asked to renew it"
+                                "a lease of %d s expired despite keep-alives to an undisturbed majority"
                                         .formatted(seconds));
             }
             release();
             next.run();
         } else {
-            world.laterMillis(LOOK_MILLIS, () -> look(next));
+            world.laterMillis(POLL_MILLIS, () -> poll(next));
         }
     }
 
@@ -97,7 +97,7 @@ final class KeptLease {
         }
         long now = world.loop().nowNanos();
         Request request = new Request.LeaseGrant(0, seconds);
-        world.door()
+        world.clientNetwork()
                 .ask(
                         next(),
                         new Question.Submit(request),
@@ -123,7 +123,7 @@ final class KeptLease {
         SimMember member = next();
         History.Call call = world.history().call(world.nextClientId(), member.answering(), action);
         boolean[] over = new boolean[1];
-        world.door()
+        world.clientNetwork()
                 .ask(
                         member,
                         new Question.Submit(Requests.of(action, id)),
@@ -135,7 +135,7 @@ final class KeptLease {
                             } else if (!over[0] && outcome.equals(new Outcome.Refused(EtcdError.LEASE_NOT_FOUND))) {
                                 over[0] = true;
                                 call.refused();
-                                id = 0; // it ended before it had a key
+                                id = 0; // it expired before its key was written
                                 world.laterMillis(ATTEMPT_MILLIS, this::grant);
                             }
                         },
@@ -153,8 +153,8 @@ final class KeptLease {
         if (released || id == 0) {
             return;
         }
-        if (world.isStormy()) {
-            members.forEach(this::renew); // nobody knows who is well
+        if (world.isInFaultPhase()) {
+            members.forEach(this::renew); // the holder cannot know which members are healthy
         } else {
             renew(next());
         }
@@ -163,7 +163,7 @@ final class KeptLease {
 
     private void renew(SimMember member) {
         long now = world.loop().nowNanos();
-        world.door()
+        world.clientNetwork()
                 .ask(
                         member,
                         (node, reply) -> node.keepAlive(id, reply),
@@ -177,13 +177,13 @@ final class KeptLease {
                         () -> {});
     }
 
-    /** Nobody needs it any more. */
+    /** Stops renewing and revokes the lease. */
     void release() {
         released = true;
         if (id == 0) {
             return;
         }
         world.leases().revokeAsked(id, world.loop().nowNanos());
-        world.door().ask(next(), new Question.Submit(new Request.LeaseRevoke(id)), o -> {}, () -> {});
+        world.clientNetwork().ask(next(), new Question.Submit(new Request.LeaseRevoke(id)), o -> {}, () -> {});
     }
 }

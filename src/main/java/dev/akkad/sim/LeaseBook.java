@@ -15,16 +15,16 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What clients know about leases: granted, renewed, revoked, each with the moment it was asked for. Afterwards every
- * disappearance of a lease's keys must be explained by it: all of them at once, and not before its time.
+ * Records when clients requested each grant, renewal and revocation. At the end of a run these must explain every
+ * deletion of leased keys: all keys of a lease go at one revision, and never before the TTL has elapsed.
  */
 final class LeaseBook {
     /** Clocks are read in milliseconds. */
     private static final long ROUNDING_NANOS = 3_000_000;
 
-    private static final class Page {
+    private static final class LeaseRecord {
         private long ttlSeconds;
-        /** When the last renewal was asked for that was acknowledged. */
+        /** When the last acknowledged renewal was sent. */
         private long renewedNanos;
 
         private long revokeAskedNanos = Long.MAX_VALUE;
@@ -32,54 +32,54 @@ final class LeaseBook {
     }
 
     private final World world;
-    private final Map<Long, Page> pages = new HashMap<>();
+    private final Map<Long, LeaseRecord> leases = new HashMap<>();
 
     LeaseBook(World world) {
         this.world = world;
     }
 
-    private Page page(long id) {
-        return pages.computeIfAbsent(id, unknown -> new Page());
+    private LeaseRecord recordOf(long id) {
+        return leases.computeIfAbsent(id, unknown -> new LeaseRecord());
     }
 
-    /** @param askedNanos when the client asked for it */
+    /** @param askedNanos when the client sent the request */
     void granted(long id, long ttlSeconds, long askedNanos) {
-        Page page = page(id);
-        page.ttlSeconds = ttlSeconds;
-        page.renewedNanos = askedNanos;
+        LeaseRecord known = recordOf(id);
+        known.ttlSeconds = ttlSeconds;
+        known.renewedNanos = askedNanos;
     }
 
     void renewed(long id, long askedNanos) {
-        Page page = page(id);
-        page.renewedNanos = Math.max(page.renewedNanos, askedNanos);
+        LeaseRecord known = recordOf(id);
+        known.renewedNanos = Math.max(known.renewedNanos, askedNanos);
         world.tally().count("leases renewed");
-        if (page.goneForCertain) {
-            violation("lease %d was renewed after it was said to be gone".formatted(id));
+        if (known.goneForCertain) {
+            violation("lease %d was renewed after it was reported as not found".formatted(id));
         }
     }
 
     void revokeAsked(long id, long nanos) {
-        Page page = page(id);
-        page.revokeAskedNanos = Math.min(page.revokeAskedNanos, nanos);
+        LeaseRecord known = recordOf(id);
+        known.revokeAskedNanos = Math.min(known.revokeAskedNanos, nanos);
     }
 
-    /** A client was told that there is no such lease, before it asked for anything else. */
+    /** A client learned that the lease does not exist, so no later renewal may succeed. */
     void gone(long id) {
-        page(id).goneForCertain = true;
+        recordOf(id).goneForCertain = true;
     }
 
     private void violation(String text) {
         world.findings().add(Findings.Kind.SAFETY, text);
     }
 
-    /** Whether no key of a lease is left, which must be so some time after the last renewal. */
-    boolean isOver(RevisionHistory chronicle) {
-        return chronicle.isWithout(LeaseHolder.PREFIX);
+    /** Whether all leased keys are gone, as they must be some time after the last renewal. */
+    boolean isOver(RevisionHistory revisions) {
+        return revisions.isWithout(LeaseHolder.PREFIX);
     }
 
-    /** The operations that nobody asked for, or not as such: the ends of leases, as one delete each. */
+    /** Expiries and revocations, each as one delete operation for the history checks. */
     List<Op> ends(List<Commit> log) {
-        Map<Revision, KeyValue> puts = world.chronicle().puts();
+        Map<Revision, KeyValue> puts = world.revisions().puts();
         Map<String, Long> leaseOfKey = new HashMap<>();
         List<Op> ends = new ArrayList<>();
         for (Commit commit : log) {
@@ -117,7 +117,8 @@ final class LeaseBook {
         Set<String> found = new TreeSet<>();
         commit.changes().forEach(change -> found.add(change.key()));
         if (lease == 0 || !found.equals(expected)) {
-            violation("revision %d took %s, but lease %d has %s".formatted(commit.revision(), found, lease, expected));
+            violation(
+                    "revision %d deleted %s, but lease %d has %s".formatted(commit.revision(), found, lease, expected));
         }
         checkTime(commit.revision(), lease);
         world.tally().count("leases ended");
@@ -132,17 +133,17 @@ final class LeaseBook {
     }
 
     private void checkTime(long revision, long lease) {
-        Page page = pages.get(lease);
-        long at = world.chronicle().madeAtNanos(revision);
-        if (page == null || page.revokeAskedNanos <= at || page.renewedNanos > at) {
-            return; // of a grant whose answer was lost, asked for, or renewed by a request on its way
+        LeaseRecord known = leases.get(lease);
+        long at = world.revisions().madeAtNanos(revision);
+        if (known == null || known.revokeAskedNanos <= at || known.renewedNanos > at) {
+            return; // the grant's response was lost, a client revoked it, or a renewal was in flight
         }
         double fastest = 1 + world.options().of(Setting.DRIFT_PERMILLE) / 1000.0;
         long earliest =
-                page.renewedNanos + (long) (TimeUnit.SECONDS.toNanos(page.ttlSeconds) / fastest) - ROUNDING_NANOS;
+                known.renewedNanos + (long) (TimeUnit.SECONDS.toNanos(known.ttlSeconds) / fastest) - ROUNDING_NANOS;
         if (at < earliest) {
             violation("lease %d of %d s ended %d ms too early, at revision %d"
-                    .formatted(lease, page.ttlSeconds, (earliest - at) / 1_000_000, revision));
+                    .formatted(lease, known.ttlSeconds, (earliest - at) / 1_000_000, revision));
         } else {
             world.tally().count("leases expired");
         }

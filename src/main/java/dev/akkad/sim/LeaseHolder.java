@@ -8,17 +8,17 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import java.util.SplittableRandom;
 
-/** A client that takes a lease, attaches some keys, renews it for a while, and then forgets or revokes it. */
+/** A client that grants a lease, attaches keys, renews it for a while, then abandons or revokes it. */
 final class LeaseHolder {
-    /** Keys that only leases take away. */
+    /** Prefix of the keys that only the end of a lease deletes. */
     static final String PREFIX = "l";
 
     private static final int TTL_SECONDS_MAX = 4;
     private static final int KEYS_MAX = 3;
     private static final int RENEWALS_MAX = 8;
-    private static final long PATIENCE_MILLIS = 3000;
+    private static final long TIMEOUT_MILLIS = 3000;
     private static final int ATTEMPTS_MAX = 5;
-    /** Of the time that a lease has: some renewals come too late. */
+    /** The longest pause between renewals, in quarters of the TTL: some renewals come too late. */
     private static final int LATEST_QUARTER = 5;
 
     private final World world;
@@ -35,7 +35,7 @@ final class LeaseHolder {
         this.target = place % world.members().size();
     }
 
-    /** What to do with an answer that came in time. */
+    /** Handles an answer that came in time. */
     private interface Then {
         void done(Outcome outcome);
     }
@@ -44,18 +44,18 @@ final class LeaseHolder {
         world.laterMillis(200 + random.nextInt(2000), this::grant);
     }
 
-    /** Asks once; after an answer goes on there, without one somewhere else from the beginning. */
+    /** Sends one request. Without an answer, starts over with a new lease at another member. */
     private void ask(Question what, Then then) {
-        ask(what, then, PATIENCE_MILLIS, this::grant);
+        ask(what, then, TIMEOUT_MILLIS, this::grant);
     }
 
-    /** @param silence what to do without an answer, then with another member */
-    private void ask(Question what, Then then, long patienceMillis, Runnable silence) {
+    /** @param onTimeout runs if there is no answer, after another member was chosen */
+    private void ask(Question what, Then then, long timeoutMillis, Runnable onTimeout) {
         if (!world.isWorking()) {
             return;
         }
         long mine = ++turn;
-        world.door()
+        world.clientNetwork()
                 .ask(
                         world.members().get(target),
                         what,
@@ -65,15 +65,15 @@ final class LeaseHolder {
                                 then.done(outcome);
                             }
                         },
-                        () -> elsewhere(mine, silence));
-        world.laterMillis(patienceMillis, () -> elsewhere(mine, silence));
+                        () -> switchMember(mine, onTimeout));
+        world.laterMillis(timeoutMillis, () -> switchMember(mine, onTimeout));
     }
 
-    private void elsewhere(long mine, Runnable silence) {
+    private void switchMember(long mine, Runnable onTimeout) {
         if (mine == turn) {
             turn++;
             target = random.nextInt(world.members().size());
-            world.laterMillis(200, silence);
+            world.laterMillis(200, onTimeout);
         }
     }
 
@@ -123,7 +123,7 @@ final class LeaseHolder {
                 () -> renew(lease, ttlSeconds, left, ATTEMPTS_MAX));
     }
 
-    /** Whoever does not answer may be the only one who is ill: the same lease is kept alive through another. */
+    /** A silent member may be the only faulty one, so the same lease is renewed through another. */
     private void renew(long lease, long ttlSeconds, int left, int attempts) {
         long asked = world.loop().nowNanos();
         ask(

@@ -2,20 +2,20 @@ package dev.akkad.sim;
 
 import java.util.function.BiConsumer;
 
-/** What may be wrong with members that no majority needs, after everything else was healed. */
-@SuppressWarnings("ImmutableEnumChecker") // functions without a state
+/** The fault that a minority keeps after all other faults are healed, while the majority must serve. */
+@SuppressWarnings("ImmutableEnumChecker") // stateless functions
 enum Minority {
     /** Their processes have ended. */
     DEAD((world, member) -> member.crash()),
-    /** Their disks never finish what they begin; they go on talking. */
+    /** Their disks hang; they keep sending messages. */
     HANGING((world, member) -> member.trouble().stall(Long.MAX_VALUE / 2)),
-    /** Their disks have no room. */
+    /** Their disks are full. */
     FULL((world, member) -> member.trouble().fill(true)),
-    /** The others hear them, they hear nobody. */
+    /** They send but do not receive. */
     DEAF((world, member) -> world.network().cutTo(member.id())),
-    /** They hear the others, and nobody hears them. */
+    /** They receive but do not send. */
     MUTE((world, member) -> world.network().cutFrom(member.id())),
-    /** Their stores take no writes; their journals do. */
+    /** Their stores refuse writes; their journals work. */
     STUCK((world, member) -> member.trouble().stickStore(true));
 
     private final BiConsumer<World, SimMember> harm;

@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Does harm, at moments that the seed draws, until it is told to stop; and mends most of it after a while. */
+/** Injects faults at times drawn from the seed until it is stopped, and heals most of them after a while. */
 final class Nemesis {
     private static final double MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int STEPS_MAX = 60;
-    private static final long LOOK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long CLEAR_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final int RESTART_MILLIS_MAX = 6000;
-    /** In a member that is asked for nothing a hundred messages take a second or so. */
+    /** An idle member handles about a hundred messages a second. */
     private static final int MESSAGES_MAX = 100;
 
     private static final int ITS_MESSAGES_MAX = 5;
@@ -33,63 +33,64 @@ final class Nemesis {
 
     private final World world;
     private final SplittableRandom random;
-    private final Map<Fault, Runnable> deeds = new EnumMap<>(Fault.class);
+    private final Map<Fault, Runnable> actions = new EnumMap<>(Fault.class);
     private final Set<SimMember> restarting = new HashSet<>();
     private boolean stopped;
-    private long restsUntil;
+    private long suspendedUntil;
 
     Nemesis(World world) {
         this.world = world;
         this.random = world.options().stream("nemesis");
-        deeds.put(Fault.CRASH, () -> crashSoon(anyone()));
-        deeds.put(Fault.CRASH_LOOP, this::crashLoop);
-        deeds.put(Fault.CRASH_ALL, () -> world.members().forEach(member -> within(20, () -> crash(member))));
-        deeds.put(Fault.CRASH_BEFORE_JOURNAL, () -> deadly(File.JOURNAL, DiskTrouble.Point.BEFORE));
-        deeds.put(Fault.CRASH_AFTER_JOURNAL, () -> deadly(File.JOURNAL, DiskTrouble.Point.AFTER));
-        deeds.put(Fault.CRASH_BEFORE_STORE, () -> deadly(File.STORE, DiskTrouble.Point.BEFORE));
-        deeds.put(Fault.CRASH_AFTER_STORE, () -> deadly(File.STORE, DiskTrouble.Point.AFTER));
-        deeds.put(
+        actions.put(Fault.CRASH, () -> crashSoon(randomMember()));
+        actions.put(Fault.CRASH_LOOP, this::crashLoop);
+        actions.put(Fault.CRASH_ALL, () -> world.members().forEach(member -> within(20, () -> crash(member))));
+        actions.put(Fault.CRASH_BEFORE_JOURNAL, () -> crashAtWrite(File.JOURNAL, DiskTrouble.Point.BEFORE));
+        actions.put(Fault.CRASH_AFTER_JOURNAL, () -> crashAtWrite(File.JOURNAL, DiskTrouble.Point.AFTER));
+        actions.put(Fault.CRASH_BEFORE_STORE, () -> crashAtWrite(File.STORE, DiskTrouble.Point.BEFORE));
+        actions.put(Fault.CRASH_AFTER_STORE, () -> crashAtWrite(File.STORE, DiskTrouble.Point.AFTER));
+        actions.put(
                 Fault.CRASH_AT_SNAPSHOT,
-                () -> deadly(random.nextBoolean() ? File.SNAPSHOT : File.ADOPTION, anyPoint()));
-        deeds.put(Fault.PAUSE, this::pause);
-        deeds.put(Fault.SLOW, this::slow);
-        deeds.put(Fault.PARTITION, () -> partition(0));
-        deeds.put(Fault.BRIDGE, () -> partition(1));
-        deeds.put(Fault.ISOLATE_LEADER, () -> isolate(leader(), true, true));
-        deeds.put(Fault.ISOLATE_ONE, () -> isolate(anyone(), true, true));
-        deeds.put(Fault.ONE_WAY, this::oneWay);
-        deeds.put(Fault.RING, this::ring);
-        deeds.put(Fault.CLOG, this::clog);
-        deeds.put(Fault.SWIZZLE, this::swizzle);
-        deeds.put(Fault.BLACKHOLE, this::blackhole);
-        deeds.put(Fault.DISK_STALL, this::stall);
-        deeds.put(Fault.DISK_FULL, this::fill);
-        deeds.put(Fault.JOURNAL_FAILS, () -> anyone().trouble().failNext(File.JOURNAL, random.nextBoolean()));
-        deeds.put(Fault.STORE_FAILS, () -> anyone().trouble().failNext(File.STORE, random.nextBoolean()));
-        deeds.put(Fault.BIT_ROT, this::rot);
-        deeds.put(Fault.CLOCK_JUMP, () -> anyone().clock().jump(random.nextInt(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)));
-        deeds.put(Fault.KILL_RAFT_MEMBER, () -> kill(ActorKind.RAFT_MEMBER));
-        deeds.put(Fault.KILL_RAFT_JOURNAL, () -> kill(ActorKind.RAFT_JOURNAL));
-        deeds.put(Fault.KILL_KEYSPACE, () -> kill(ActorKind.KEYSPACE));
-        deeds.put(Fault.KILL_LEASE_MANAGER, () -> kill(ActorKind.LEASE_MANAGER));
-        deeds.put(Fault.KILL_WATCH_SESSIONS, () -> kill(ActorKind.WATCH_SESSIONS));
-        deeds.put(Fault.STRIKE, () -> strikeAnyActor(false));
-        deeds.put(Fault.STRIKE_ERROR, () -> strikeAnyActor(true));
-        deeds.put(Fault.KILL_STORE_WRITER, () -> strikeNext(leaderOrAnyone(), "store-writer"));
-        deeds.put(Fault.KILL_SNAPSHOT_SENDER, () -> strikeNext(leader(), "snapshot-sender"));
-        deeds.put(Fault.KILL_SNAPSHOT_RECEIVER, () -> strikeNext(anyone(), "snapshots"));
-        deeds.put(Fault.WIPE, this::wipe);
-        deeds.put(Fault.BUSY, () -> leaderOrAnyone().keepBusy(spanNanos()));
-        deeds.put(Fault.STORE_STUCK, this::stickStore);
-        deeds.put(Fault.EXPORT, () -> world.operator().backUp());
-        deeds.put(Fault.REBUILD, this::rebuild);
-        deeds.put(Fault.HAND_OVER, this::handOver);
-        deeds.put(Fault.DEFRAGMENT, this::defragment);
-        deeds.put(Fault.DISCONNECT, this::disconnect);
-        deeds.put(Fault.ADD_VOTER, () -> world.recruiter().add(MemberChange.Kind.ADD));
-        deeds.put(Fault.ADD_LEARNER, () -> world.recruiter().add(MemberChange.Kind.ADD_LEARNER));
-        deeds.put(Fault.PROMOTE, () -> world.recruiter().promote());
-        deeds.put(Fault.REMOVE, () -> world.recruiter().remove());
+                () -> crashAtWrite(random.nextBoolean() ? File.SNAPSHOT : File.ADOPTION, anyPoint()));
+        actions.put(Fault.PAUSE, this::pause);
+        actions.put(Fault.SLOW, this::slow);
+        actions.put(Fault.PARTITION, () -> partition(0));
+        actions.put(Fault.BRIDGE, () -> partition(1));
+        actions.put(Fault.ISOLATE_LEADER, () -> isolate(leader(), true, true));
+        actions.put(Fault.ISOLATE_ONE, () -> isolate(randomMember(), true, true));
+        actions.put(Fault.ONE_WAY, this::oneWay);
+        actions.put(Fault.RING, this::ring);
+        actions.put(Fault.CLOG, this::clog);
+        actions.put(Fault.SWIZZLE, this::swizzle);
+        actions.put(Fault.BLACKHOLE, this::blackhole);
+        actions.put(Fault.DISK_STALL, this::stall);
+        actions.put(Fault.DISK_FULL, this::fill);
+        actions.put(Fault.JOURNAL_FAILS, () -> randomMember().trouble().failNext(File.JOURNAL, random.nextBoolean()));
+        actions.put(Fault.STORE_FAILS, () -> randomMember().trouble().failNext(File.STORE, random.nextBoolean()));
+        actions.put(Fault.BIT_ROT, this::rot);
+        actions.put(
+                Fault.CLOCK_JUMP, () -> randomMember().clock().jump(random.nextInt(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)));
+        actions.put(Fault.KILL_RAFT_MEMBER, () -> kill(ActorKind.RAFT_MEMBER));
+        actions.put(Fault.KILL_RAFT_JOURNAL, () -> kill(ActorKind.RAFT_JOURNAL));
+        actions.put(Fault.KILL_KEYSPACE, () -> kill(ActorKind.KEYSPACE));
+        actions.put(Fault.KILL_LEASE_MANAGER, () -> kill(ActorKind.LEASE_MANAGER));
+        actions.put(Fault.KILL_WATCH_SESSIONS, () -> kill(ActorKind.WATCH_SESSIONS));
+        actions.put(Fault.STRIKE, () -> strikeAnyActor(false));
+        actions.put(Fault.STRIKE_ERROR, () -> strikeAnyActor(true));
+        actions.put(Fault.KILL_STORE_WRITER, () -> strikeNext(leaderOrRandom(), "store-writer"));
+        actions.put(Fault.KILL_SNAPSHOT_SENDER, () -> strikeNext(leader(), "snapshot-sender"));
+        actions.put(Fault.KILL_SNAPSHOT_RECEIVER, () -> strikeNext(randomMember(), "snapshots"));
+        actions.put(Fault.WIPE, this::wipe);
+        actions.put(Fault.BUSY, () -> leaderOrRandom().keepBusy(spanNanos()));
+        actions.put(Fault.STORE_STUCK, this::stickStore);
+        actions.put(Fault.EXPORT, () -> world.operator().backUp());
+        actions.put(Fault.REBUILD, this::rebuild);
+        actions.put(Fault.HAND_OVER, this::handOver);
+        actions.put(Fault.DEFRAGMENT, this::defragment);
+        actions.put(Fault.DISCONNECT, this::disconnect);
+        actions.put(Fault.ADD_VOTER, () -> world.recruiter().add(MemberChange.Kind.ADD));
+        actions.put(Fault.ADD_LEARNER, () -> world.recruiter().add(MemberChange.Kind.ADD_LEARNER));
+        actions.put(Fault.PROMOTE, () -> world.recruiter().promote());
+        actions.put(Fault.REMOVE, () -> world.recruiter().remove());
     }
 
     void start() {
@@ -104,7 +105,7 @@ final class Nemesis {
         double mean = MINUTE_NANOS / world.options().perMinute(fault);
         world.later((long) (-Math.log(1 - random.nextDouble()) * mean), () -> {
             if (!stopped) {
-                if (world.loop().nowNanos() >= restsUntil) {
+                if (world.loop().nowNanos() >= suspendedUntil) {
                     strike(fault);
                 }
                 next(fault);
@@ -112,14 +113,14 @@ final class Nemesis {
         });
     }
 
-    /** Begins no harm until then. */
-    void holdUntil(long nanos) {
-        restsUntil = nanos;
+    /** Injects no new fault until then. */
+    void suspendUntil(long nanos) {
+        suspendedUntil = nanos;
     }
 
-    /** Does no harm until then, and mends at once what it has done. */
-    void restUntil(long nanos) {
-        restsUntil = nanos;
+    /** Heals all faults now, and injects none until then. */
+    void healAndSuspendUntil(long nanos) {
+        suspendedUntil = nanos;
         world.network().mend();
         world.members().forEach(SimMember::heal);
         world.members().forEach(SimMember::start);
@@ -130,53 +131,53 @@ final class Nemesis {
         return stopped;
     }
 
-    /** Does one kind of harm now. */
+    /** Injects one fault now. */
     void strike(Fault fault) {
-        Runnable deed = deeds.get(fault);
-        if (deed == null) {
-            throw new IllegalStateException("nobody knows how to do " + fault);
+        Runnable action = actions.get(fault);
+        if (action == null) {
+            throw new IllegalStateException("no action for fault " + fault);
         }
         world.tally().count("fault " + fault.key());
         world.tell("fault", fault.key(), () -> "");
-        deed.run();
+        action.run();
     }
 
-    /** No more harm; what was done is mended by whoever heals. */
+    /** Stops injecting. Healing the faults that remain is up to the caller. */
     void stop() {
         stopped = true;
     }
 
-    private SimMember anyone() {
+    private SimMember randomMember() {
         return world.members().get(random.nextInt(world.members().size()));
     }
 
     private SimMember leader() {
-        return world.members().stream().filter(SimMember::leads).findFirst().orElseGet(this::anyone);
+        return world.members().stream().filter(SimMember::leads).findFirst().orElseGet(this::randomMember);
     }
 
-    private SimMember leaderOrAnyone() {
-        return random.nextBoolean() ? leader() : anyone();
+    private SimMember leaderOrRandom() {
+        return random.nextBoolean() ? leader() : randomMember();
     }
 
     private DiskTrouble.Point anyPoint() {
         return random.nextBoolean() ? DiskTrouble.Point.BEFORE : DiskTrouble.Point.AFTER;
     }
 
-    private void within(int millis, Runnable deed) {
+    private void within(int millis, Runnable action) {
         world.laterMillis(random.nextInt(millis + 1), () -> {
             if (!stopped) {
-                deed.run();
+                action.run();
             }
         });
     }
 
-    /** A span that is short or long beside an election. */
+    /** A duration between a tenth of an election time-out and ten of them. */
     private long spanNanos() {
         double factor = Math.pow(10, random.nextDouble() * 2 - 1);
         return (long) (world.electionTimeout().toNanos() * factor);
     }
 
-    private void mendAfter(long nanos, Runnable mend) {
+    private void healAfter(long nanos, Runnable mend) {
         world.later(nanos, () -> {
             if (!stopped) {
                 mend.run();
@@ -193,7 +194,7 @@ final class Nemesis {
         }
     }
 
-    /** After some more of its own steps, in the middle of the last one's consequences. */
+    /** Crashes the process after a few more of its steps, so that work is in flight. */
     private void crashSoon(SimMember member) {
         SimMember.Process process = member.process();
         if (process == null) {
@@ -213,7 +214,7 @@ final class Nemesis {
         }
     }
 
-    /** Has a process that died start again some time; once, however often it is asked to. */
+    /** Schedules one restart of a crashed process; further calls before that restart do nothing. */
     void restartLater(SimMember member) {
         if (restarting.add(member)) {
             long millis = random.nextInt(4) == 0 ? random.nextInt(50) : random.nextInt(RESTART_MILLIS_MAX);
@@ -227,7 +228,7 @@ final class Nemesis {
     }
 
     private void crashLoop() {
-        SimMember member = anyone();
+        SimMember member = randomMember();
         int times = 1 + random.nextInt(5);
         long at = 0;
         for (int i = 0; i < times; i++) {
@@ -246,19 +247,19 @@ final class Nemesis {
         }
     }
 
-    private void deadly(File file, DiskTrouble.Point point) {
-        SimMember member = leaderOrAnyone();
-        member.trouble().deadlyAt(file, point);
+    private void crashAtWrite(File file, DiskTrouble.Point point) {
+        SimMember member = leaderOrRandom();
+        member.trouble().crashAt(file, point);
     }
 
     private void pause() {
-        SimMember member = leaderOrAnyone();
+        SimMember member = leaderOrRandom();
         SimMember.Process process = member.process();
         if (process == null || process.host().isPaused()) {
             return;
         }
         world.loop().pause(process.host());
-        mendAfter(spanNanos(), () -> resume(process.host()));
+        healAfter(spanNanos(), () -> resume(process.host()));
     }
 
     private void resume(Host host) {
@@ -268,15 +269,15 @@ final class Nemesis {
     }
 
     private void slow() {
-        SimMember.Process process = anyone().process();
+        SimMember.Process process = randomMember().process();
         if (process != null) {
             process.host().costNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(1, SLOW_MICROS_MAX)));
-            mendAfter(spanNanos(), () -> process.host().costNanos(0));
+            healAfter(spanNanos(), () -> process.host().costNanos(0));
         }
     }
 
     private void kill(ActorKind victim) {
-        SimMember member = leaderOrAnyone();
+        SimMember member = leaderOrRandom();
         SimMember.Process process = member.process();
         if (process != null) {
             world.tell("kill", member.name(), victim::name);
@@ -285,7 +286,7 @@ final class Nemesis {
         }
     }
 
-    /** The first actor of its kind in a process is spawned. */
+    /** Called when a process spawns its first actor of a kind. */
     void spawned(SimMember member, String actor) {
         boolean isError = world.options().perMinute(Fault.STRIKE) == 0;
         boolean isOn = !stopped && (!isError || world.options().perMinute(Fault.STRIKE_ERROR) > 0);
@@ -303,9 +304,9 @@ final class Nemesis {
     }
 
     private void strikeAnyActor(boolean isError) {
-        SimMember.Process process = leaderOrAnyone().process();
+        SimMember.Process process = leaderOrRandom().process();
         if (process != null) {
-            // Most messages are few actors': each second time one is named.
+            // A few actors handle most messages, so half of the strikes choose their target by name.
             List<String> names = process.strikes().names();
             boolean isNamed = random.nextBoolean() && !names.isEmpty();
             process.strikes()
@@ -318,7 +319,7 @@ final class Nemesis {
     }
 
     private void rebuild() {
-        SimMember member = leaderOrAnyone();
+        SimMember member = leaderOrRandom();
         SimMember.Process process = member.process();
         if (process != null) {
             world.loop().submit(process.host(), () -> member.rebuild(process));
@@ -337,7 +338,7 @@ final class Nemesis {
     }
 
     private void defragment() {
-        SimMember.Process process = anyone().process();
+        SimMember.Process process = randomMember().process();
         if (process != null) {
             world.loop().submit(process.host(), () -> process.node().defragment(outcome -> {}));
         }
@@ -351,14 +352,14 @@ final class Nemesis {
 
     // Links.
 
-    private interface Between {
+    private interface LinkAction {
         void link(long from, long to);
     }
 
     private void cutWhile(long nanos, Set<Network.Link> links) {
-        links.forEach(world.disturbances()::disturbed); // it may be over before Disturbances looks
+        links.forEach(world.disturbances()::disturbed); // the cut may end before Disturbances polls
         links.forEach(link -> world.network().cut(link.from(), link.to()));
-        mendAfter(nanos, () -> links.forEach(link -> world.network().mend(link.from(), link.to())));
+        healAfter(nanos, () -> links.forEach(link -> world.network().mend(link.from(), link.to())));
     }
 
     private List<Long> shuffled() {
@@ -367,7 +368,7 @@ final class Nemesis {
         return ids;
     }
 
-    /** @param bridges members that hear both sides */
+    /** @param bridges how many members reach both sides */
     private void partition(int bridges) {
         List<Long> ids = shuffled();
         if (ids.size() < 2 + bridges) {
@@ -382,7 +383,7 @@ final class Nemesis {
         cutWhile(spanNanos(), links);
     }
 
-    private static void bothWays(long one, long other, Between each) {
+    private static void bothWays(long one, long other, LinkAction each) {
         each.link(one, other);
         each.link(other, one);
     }
@@ -406,7 +407,7 @@ final class Nemesis {
 
     private void oneWay() {
         boolean deaf = random.nextBoolean();
-        isolate(leaderOrAnyone(), deaf, !deaf);
+        isolate(leaderOrRandom(), deaf, !deaf);
     }
 
     private void ring() {
@@ -424,11 +425,11 @@ final class Nemesis {
     }
 
     private void clog() {
-        long from = anyone().id();
-        long to = anyone().id();
+        long from = randomMember().id();
+        long to = randomMember().id();
         if (from != to) {
             world.network().clog(from, to);
-            mendAfter(spanNanos(), () -> world.network().unclog(from, to));
+            healAfter(spanNanos(), () -> world.network().unclog(from, to));
         }
     }
 
@@ -451,9 +452,9 @@ final class Nemesis {
         }
     }
 
-    /** Until the others have committed so much that their logs may begin behind it. */
+    /** Isolates a member until the others have committed enough to compact their logs past it. */
     private void blackhole() {
-        SimMember member = anyone();
+        SimMember member = randomMember();
         long enough =
                 world.options().of(Setting.SNAPSHOT_ENTRIES) + world.options().of(Setting.CATCH_UP_ENTRIES);
         long wanted = world.consensus().committed() + enough;
@@ -463,7 +464,7 @@ final class Nemesis {
     }
 
     private void endBlackhole(Set<Network.Link> links, long wanted, long latest) {
-        mendAfter(TimeUnit.MILLISECONDS.toNanos(100), () -> {
+        healAfter(TimeUnit.MILLISECONDS.toNanos(100), () -> {
             if (world.consensus().committed() >= wanted || world.loop().nowNanos() > latest) {
                 links.forEach(link -> world.network().mend(link.from(), link.to()));
             } else {
@@ -475,28 +476,29 @@ final class Nemesis {
     // Disks.
 
     private void stall() {
-        SimMember member = leaderOrAnyone();
+        SimMember member = leaderOrRandom();
         member.trouble().stall(world.loop().nowNanos() + spanNanos());
     }
 
     private void fill() {
-        SimMember member = anyone();
+        SimMember member = randomMember();
         member.trouble().fill(true);
-        mendAfter(spanNanos() * 2, () -> {
+        healAfter(spanNanos() * 2, () -> {
             member.trouble().fill(false);
             world.operator().clearAlarms();
-            // One that was on its way meanwhile: operators look twice.
-            world.later(LOOK_AGAIN_NANOS, () -> world.operator().clearAlarms());
+            // An alarm may have been in flight, so clear them a second time.
+            world.later(CLEAR_AGAIN_NANOS, () -> world.operator().clearAlarms());
         });
     }
 
     /**
-     * One founder in a run, once the stores of all other founders say that it has started: before that, nobody could
-     * tell it from a new one. Without it there is a majority, whatever change of the membership is under way.
+     * Wipes at most one founding member's disk per run. All other founders must have stored that it started, because
+     * before that it is indistinguishable from a new member. A majority must remain without it, whatever membership
+     * change is in flight.
      */
     private void wipe() {
         Membership membership = world.consensus().membership();
-        SimMember member = anyone();
+        SimMember member = randomMember();
         boolean isSpare = membership.isVoter(member.id())
                 && membership.voters().size() > membership.quorum()
                 && membership.voters().stream().noneMatch(world::isLost)
@@ -519,16 +521,16 @@ final class Nemesis {
     }
 
     private void stickStore() {
-        SimMember member = leaderOrAnyone();
+        SimMember member = leaderOrRandom();
         member.trouble().stickStore(true);
-        mendAfter(spanNanos() * 2, () -> member.trouble().stickStore(false));
+        healAfter(spanNanos() * 2, () -> member.trouble().stickStore(false));
     }
 
-    /** Never the last good copy: as many members stay as make a majority, and one more. */
+    /** Corrupts a journal only if a majority plus one member stays intact. */
     private void rot() {
         Membership membership = world.consensus().membership();
         long good = membership.voters().stream().filter(id -> !world.isLost(id)).count();
-        SimMember member = anyone();
+        SimMember member = randomMember();
         if (good - 2 < membership.quorum() || member.isGone() || !member.disk().rot(random.nextLong())) {
             return;
         }

@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network between members: each direction of each pair is a link. Bytes only, so that nothing is shared that a real
- * network could not share.
+ * The network between members: each direction of each pair is a link. It carries only bytes, so members share no
+ * objects.
  *
- * <p>Packets belong to nobody: those of a sender that died meanwhile are on their way all the same. Whether they arrive
- * at a member that took the sender's connections for broken is a matter of {@link Setting#GHOSTS}.
+ * <p>Packets in flight outlive their sender. {@link Setting#GHOSTS} decides whether they are still delivered after
+ * either end has restarted.
  */
 final class Network {
     /** One direction between two members. */
@@ -32,8 +32,8 @@ final class Network {
 
     private record Track(Link link, PeerTransport.Lane lane) {}
 
-    /** Where packets end. */
-    private record Port(Host host, PeerTransport.Receiver receiver, Set<Long> strangers) {}
+    /** The receiving end of a process. */
+    private record Port(Host host, PeerTransport.Receiver receiver, Set<Long> removedPeers) {}
 
     private static final int PERMILLE = 1000;
     private static final double REPLAY_SECONDS_MAX = 30;
@@ -60,7 +60,7 @@ final class Network {
 
     /** The transport of one process. */
     PeerTransport transport(long self, Host host) {
-        Set<Long> strangers = new HashSet<>();
+        Set<Long> removedPeers = new HashSet<>();
         return new PeerTransport() {
             @Override
             public void send(long to, Lane lane, Bytes payload) {
@@ -72,17 +72,17 @@ final class Network {
             @Override
             public void receiver(Receiver receiver) {
                 if (host.isAlive()) {
-                    ports.put(self, new Port(host, receiver, strangers));
+                    ports.put(self, new Port(host, receiver, removedPeers));
                 }
             }
 
             @Override
             public void resolve(long memberId, String peerUrl) {
-                // Ids are addresses here; only who is gone matters.
+                // Member ids serve as addresses here, so only removals matter.
                 if (peerUrl.isEmpty()) {
-                    strangers.add(memberId);
+                    removedPeers.add(memberId);
                 } else {
-                    strangers.remove(memberId);
+                    removedPeers.remove(memberId);
                 }
             }
         };
@@ -117,9 +117,9 @@ final class Network {
     }
 
     /**
-     * A follower hands a client's request on to the leader without another look: transports must not double it, and no
-     * connection does. Everything else may come as often as it likes. A change of the membership may too, but not half
-     * a minute after it was refused.
+     * Whether the payload must not be duplicated. The leader does not deduplicate forwarded proposals, and a real
+     * connection never repeats one. A membership change tolerates a duplicate, but not one that arrives half a minute
+     * after the change was refused. All other messages may be repeated freely.
      */
     private static boolean isProposal(Bytes payload) {
         try {
@@ -128,11 +128,11 @@ final class Network {
                     || message instanceof PeerMessage.RaftBatch batch
                             && batch.messages().stream().anyMatch(Message.ForwardedProposal.class::isInstance);
         } catch (CodecException e) {
-            throw new IllegalStateException("a member sent what nobody can read", e);
+            throw new IllegalStateException("a member sent an undecodable message", e);
         }
     }
 
-    /** @param target the process that the sender was connected to, as far as one was there */
+    /** @param target the process that the sender was connected to; null if there was none */
     private record Packet(Host sender, @Nullable Host target, Track track, Bytes payload) {}
 
     private long delay() {
@@ -142,13 +142,13 @@ final class Network {
         return isCalm ? Math.min(drawn, calmNanosMax()) : drawn;
     }
 
-    /** Nobody is promised a leader unless messages are much faster than elections (paper, 5.6). */
+    /** Raft promises a leader only if messages are much faster than elections (paper, 5.6). */
     private long calmNanosMax() {
         long electionMillis = options.of(Setting.TICK_MILLIS) * options.of(Setting.ELECTION_TICKS);
         return TimeUnit.MILLISECONDS.toNanos(electionMillis) / 20;
     }
 
-    /** As often at once as in another term. */
+    /** Log-uniform, so a replay is as likely to arrive at once as in a later term. */
     private long replayNanos() {
         double seconds = REPLAY_SECONDS_MIN * Math.pow(REPLAY_SECONDS_MAX / REPLAY_SECONDS_MIN, random.nextDouble());
         return (long) (TimeUnit.SECONDS.toNanos(1) * seconds);
@@ -188,7 +188,7 @@ final class Network {
             }
             tally.count("packets of the dead");
         }
-        if (port.strangers().contains(link.from())) {
+        if (port.removedPeers().contains(link.from())) {
             tally.count("packets turned away");
             loop.submit(port.host(), () -> port.receiver().turnedAway(link.from()));
         } else {
@@ -204,19 +204,19 @@ final class Network {
         cut.remove(new Link(from, to));
     }
 
-    /** Those that carry nothing at the moment. */
+    /** The links that are cut or clogged. */
     Set<Link> broken() {
         Set<Link> broken = new HashSet<>(cut);
         broken.addAll(clogged.keySet());
         return broken;
     }
 
-    /** Whoever is there hears nobody. */
+    /** Cuts all links to a member. */
     void cutTo(long to) {
         ports.keySet().stream().filter(other -> other != to).forEach(other -> cut(other, to));
     }
 
-    /** Nobody hears whoever is there. */
+    /** Cuts all links from a member. */
     void cutFrom(long from) {
         ports.keySet().stream().filter(other -> other != from).forEach(other -> cut(from, other));
     }
@@ -232,13 +232,13 @@ final class Network {
         }
     }
 
-    /** From now on everything arrives, once, in order, and soon. */
+    /** From now on every packet arrives once, in order and quickly. */
     void calm() {
         isCalm = true;
         mend();
     }
 
-    /** All links are whole, as bad as they are. */
+    /** Restores cut and clogged links. Random loss and delay continue. */
     void mend() {
         cut.clear();
         for (Link link : List.copyOf(new TreeMap<>(byText()).values())) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Who looks after the cluster: takes backups, and clears alarms once their cause is gone. */
+/** The simulated operator: takes backups, and clears alarms once their cause is gone. */
 final class Operator {
     private static final long REPEAT_MILLIS = 500;
 
@@ -21,19 +21,19 @@ final class Operator {
         this.random = world.options().stream("operator");
     }
 
-    /** Makes room whenever the quota is used up. No simulated fault makes members differ, so none may be found to. */
+    /** Compacts when the quota is exceeded. Any CORRUPT alarm is a finding: no fault here makes members diverge. */
     void start() {
         if (alarms().anyMatch(alarm -> alarm.type() == Request.AlarmType.CORRUPT)) {
-            world.findings().add(Findings.Kind.SAFETY, "members were found to differ: " + world.states());
+            world.findings().add(Findings.Kind.SAFETY, "a CORRUPT alarm was raised: " + world.states());
         } else if (world.options().of(Setting.QUOTA_BYTES) > 0 && world.isWorking() && isAlarmed()) {
-            world.compactor().compactTo(world.chronicle().last());
+            world.compactor().compactTo(world.revisions().last());
             clearAlarms();
         }
         world.laterMillis(REPEAT_MILLIS, this::start);
     }
 
     void backUp() {
-        SimMember.Process process = anyone().process();
+        SimMember.Process process = randomMember().process();
         if (process != null) {
             backups.add(new Backup(world, process));
         }
@@ -43,7 +43,7 @@ final class Operator {
         return backups.stream().anyMatch(Backup::isWaiting);
     }
 
-    /** Asks until nobody knows of an alarm any more. */
+    /** Disarms alarms until no running member reports one. */
     void clearAlarms() {
         if (!clearing) {
             clearing = true;
@@ -52,12 +52,12 @@ final class Operator {
     }
 
     private void clear() {
-        SimMember member = anyone();
+        SimMember member = randomMember();
         if (member.isUp()) {
             for (Response.AlarmMember alarm : member.node().status().alarms()) {
                 Request request =
                         new Request.Alarm(Request.Alarm.Action.DEACTIVATE, alarm.memberId(), Request.AlarmType.NOSPACE);
-                world.door().ask(member, new Question.Submit(request), outcome -> {}, () -> {});
+                world.clientNetwork().ask(member, new Question.Submit(request), outcome -> {}, () -> {});
             }
         }
         if (isAlarmed()) {
@@ -77,7 +77,7 @@ final class Operator {
                 .flatMap(member -> member.node().status().alarms().stream());
     }
 
-    private SimMember anyone() {
+    private SimMember randomMember() {
         return world.members().get(random.nextInt(world.members().size()));
     }
 }

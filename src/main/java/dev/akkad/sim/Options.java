@@ -11,21 +11,21 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Everything that decides about a run: the seed, what was drawn from it, and what was given instead.
+ * All inputs of a run: the seed, the settings and fault rates drawn from it, and explicit overrides.
  *
- * <p>Each run has a climate of its own: a fault kind is off in most runs, for what happens all the time hides what
- * happens rarely.
+ * <p>Each kind of fault is off in most runs (swarm testing), because faults that happen all the time mask the rare
+ * ones.
  */
 public final class Options {
     private static final int FAULT_SHARE = 3;
 
-    /** An election time-out is at least so many times what a message takes. */
+    /** An election time-out lasts at least this many mean link delays. */
     private static final int LINKS_PER_ELECTION = 8;
 
     private final long seed;
     private final Map<Setting, Long> settings = new EnumMap<>(Setting.class);
     private final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
-    /** What differs from what the seed gives, as it is written on a command line. */
+    /** The overrides, by their names on the command line. */
     private final Map<String, Long> given;
 
     private Options(long seed, Map<String, Long> given) {
@@ -43,7 +43,7 @@ public final class Options {
         for (Setting setting : Setting.DRAWN_APART) {
             settings.put(setting, setting.draw(Chance.stream(seed, setting.key())));
         }
-        makeLivable();
+        keepElectionsPossible();
         for (Setting setting : Setting.values()) {
             settings.computeIfPresent(setting, (key, drawn) -> given.getOrDefault(setting.key(), drawn));
         }
@@ -66,8 +66,8 @@ public final class Options {
         faults.put(fault, isOn && !isCalm ? rate : 0);
     }
 
-    /** Where an election takes no longer than messages do nobody ever leads, and nothing can be seen. */
-    private void makeLivable() {
+    /** If messages take as long as an election time-out, no leader is ever elected and the run tests nothing. */
+    private void keepElectionsPossible() {
         long linkMicros = of(Setting.LINK_MEAN_MICROS);
         long tickMicros = TimeUnit.MILLISECONDS.toMicros(of(Setting.TICK_MILLIS));
         settings.merge(Setting.ELECTION_TICKS, LINKS_PER_ELECTION * linkMicros / tickMicros, Math::max);
@@ -81,12 +81,12 @@ public final class Options {
         }
     }
 
-    /** As the seed has it. */
+    /** The options that the seed draws. */
     public static Options of(long seed) {
         return new Options(seed, Map.of());
     }
 
-    /** As the seed has it, but for what is given by name: a setting's value, or how often a minute a fault comes. */
+    /** The options that the seed draws, with overrides by name: a setting's value or a fault's rate per minute. */
     public static Options of(long seed, Map<String, Long> given) {
         for (String key : given.keySet()) {
             if (!isKnown(key)) {
@@ -101,7 +101,7 @@ public final class Options {
                 || Arrays.stream(Fault.values()).anyMatch(fault -> fault.key().equals(key));
     }
 
-    /** The same with one more thing given. */
+    /** A copy with one more override. */
     public Options with(String key, long value) {
         Map<String, Long> more = new TreeMap<>(given);
         more.put(key, value);
@@ -116,7 +116,7 @@ public final class Options {
         return with(fault.key(), perMinute);
     }
 
-    /** The same with only these faults. */
+    /** A copy with only these faults. */
     public Options only(Set<Fault> kept) {
         Options result = this;
         for (Fault fault : Fault.values()) {
@@ -141,7 +141,7 @@ public final class Options {
         return Math.toIntExact(of(setting));
     }
 
-    /** How often a minute a fault comes, 0 = never. */
+    /** The fault's rate per minute; 0 = never. */
     public long perMinute(Fault fault) {
         return faults.getOrDefault(fault, 0L);
     }
@@ -150,7 +150,7 @@ public final class Options {
         return Chance.stream(seed, purpose);
     }
 
-    /** What to add to {@code akkad sim} to have the same run again. */
+    /** The arguments of {@code akkad sim} that repeat this run. */
     public String commandLine() {
         StringJoiner line = new StringJoiner(" ");
         line.add("--seed").add(Long.toString(seed));
@@ -158,7 +158,7 @@ public final class Options {
         return line.toString();
     }
 
-    /** All of it, as a reader wants it. */
+    /** All settings and fault rates, for display. */
     public String describe() {
         StringJoiner text = new StringJoiner(" ");
         settings.forEach((setting, value) -> text.add(setting.key() + "=" + value));

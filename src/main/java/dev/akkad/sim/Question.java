@@ -5,7 +5,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
 
-/** What a client asks of a member. */
+/** One call of a client to a member. */
 @FunctionalInterface
 interface Question {
     void ask(Member member, Reply<Outcome> reply);

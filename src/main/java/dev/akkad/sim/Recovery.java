@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * What must come back once nothing goes wrong any more: first a majority without the others, then everybody; and then
- * all must be the same.
+ * The liveness checks after the fault phase: first a bare majority must serve, then all members, and finally all must
+ * converge on the same state.
  */
 final class Recovery {
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -40,7 +40,7 @@ final class Recovery {
         this.random = world.options().stream("recovery");
     }
 
-    /** Runs on until all is well again, or it is clear that it will not be. */
+    /** Runs until the cluster has recovered or a check has failed. */
     void run() {
         world.nemesis().stop();
         world.recruiter().stop();
@@ -60,20 +60,20 @@ final class Recovery {
             return;
         }
         world.members().forEach(SimMember::start);
-        if (!catchUp() || !serves(survivors(), "everybody", patienceNanos()) || !removedLeave()) {
+        if (!catchUp() || !serves(survivors(), "all members", timeoutNanos()) || !removedLeave()) {
             return;
         }
-        switchOffStrangers();
+        stopNonMembers();
         world.stopWork();
         world.watchers().forEach(SimWatcher::hurry);
         if (await(this::isQuiet)) {
             compareHashes();
         } else {
-            complain();
+            reportUnconverged();
         }
     }
 
-    /** A majority serves already: every member applies what that has committed, and soon. */
+    /** Once a majority serves, every member must soon apply what is committed. */
     private boolean catchUp() {
         long committed = world.consensus().committed();
         boolean done = await(
@@ -87,7 +87,7 @@ final class Recovery {
         return done;
     }
 
-    /** A majority comes back from whatever there was, alone. */
+    /** A bare majority must recover and serve while the other members are down. */
     private boolean servesWithout() {
         List<SimMember> core = core(List.of());
         for (SimMember member : world.members()) {
@@ -97,14 +97,14 @@ final class Recovery {
                 member.crash();
             }
         }
-        if (core.isEmpty() || !serves(core, "a majority without the others", patienceNanos())) {
+        if (core.isEmpty() || !serves(core, "a majority without the others", timeoutNanos())) {
             return false;
         }
         leaveBehind();
         return true;
     }
 
-    /** Where a log is short the others shall need a snapshot when they come back. */
+    /** If the log is short, commits enough for the stopped members to need a snapshot when they return. */
     private void leaveBehind() {
         long entries =
                 world.options().of(Setting.SNAPSHOT_ENTRIES) + world.options().of(Setting.CATCH_UP_ENTRIES);
@@ -118,10 +118,10 @@ final class Recovery {
         }
     }
 
-    /** All are well again; then as many as nobody needs are half dead, the leader among them, and must not matter. */
+    /** Recovers all members, then gives the largest minority, leader included, a fault. The rest must serve. */
     private boolean servesBeside(Minority minority) {
         world.members().forEach(SimMember::start);
-        if (!serves(survivors(), "everybody", patienceNanos())) {
+        if (!serves(survivors(), "all members", timeoutNanos())) {
             return false;
         }
         List<SimMember> leaders = survivors().stream().filter(SimMember::leads).toList();
@@ -132,8 +132,8 @@ final class Recovery {
             return world.findings().isEmpty();
         }
         KeptLease lease = new KeptLease(world, "kept", core);
-        if (!await(lease::isHeld, patienceNanos())) {
-            liveness("everybody healed, but no lease is granted: " + world.states());
+        if (!await(lease::isHeld, timeoutNanos())) {
+            liveness("all healed, but no lease is granted: " + world.states());
             return false;
         }
         world.tell("minority", "", () -> minority + " " + names(others));
@@ -149,7 +149,7 @@ final class Recovery {
             world.findings()
                     .add(
                             Findings.Kind.SAFETY,
-                            "a lease of %d s ended, though a majority beside %s %s was asked in time to renew it"
+                            "a lease of %d s expired despite keep-alives to a majority beside %s %s"
                                     .formatted(TimeUnit.NANOSECONDS.toSeconds(lease.nanos()), names(others), minority));
         }
         lease.release();
@@ -169,7 +169,7 @@ final class Recovery {
         }
     }
 
-    /** An alarm may still be on its way when the first ones are cleared. */
+    /** Repeats, because an alarm may still be in flight when the first ones are cleared. */
     private void clearAlarms() {
         world.operator().clearAlarms();
         world.laterMillis(ATTEMPT_MILLIS, this::clearAlarms);
@@ -179,7 +179,7 @@ final class Recovery {
         return Fault.OF_MEMBERSHIP.stream().anyMatch(fault -> world.options().perMinute(fault) > 0);
     }
 
-    /** What of the membership is still under way comes or does not: a majority can be named only when it is known. */
+    /** Lets membership changes in flight commit or fail: choosing a majority needs the final membership. */
     private void settle() {
         world.members().forEach(SimMember::start);
         long until = world.loop().nowNanos()
@@ -188,7 +188,7 @@ final class Recovery {
         world.loop().run(until, () -> !world.findings().isEmpty());
     }
 
-    /** Members that take part and can. */
+    /** The current members that are not permanently lost. */
     private List<SimMember> survivors() {
         return world.members().stream()
                 .filter(member -> membership().contains(member.id()))
@@ -200,7 +200,7 @@ final class Recovery {
         return world.consensus().membership();
     }
 
-    /** As few voters as can decide, without some if they are not needed. */
+    /** A bare quorum of voters, leaving out {@code unwanted} where possible. */
     private List<SimMember> core(List<SimMember> unwanted) {
         Membership membership = membership();
         List<SimMember> left = new ArrayList<>(survivors().stream()
@@ -221,40 +221,40 @@ final class Recovery {
         return left;
     }
 
-    /** Who is no member any more learns of it from the others, and ends; but not who knows none of them. */
+    /** A removed member must learn of its removal and exit, unless it knows none of the current members. */
     private boolean removedLeave() {
         boolean done = await(() -> removed().isEmpty());
         if (!done && world.findings().isEmpty()) {
             world.findings()
                     .add(
                             Findings.Kind.LIVENESS,
-                            "removed, and still there: "
+                            "removed members are still running: "
                                     + removed().stream().map(SimMember::name).toList());
         }
         return done && world.findings().isEmpty();
     }
 
-    /** Who was removed before it knew anybody waits for ever, and so would those who watch there. */
-    private void switchOffStrangers() {
-        strangers().forEach(SimMember::crash);
+    /** A member removed before it knew any peer waits for ever, and so would its watchers. */
+    private void stopNonMembers() {
+        nonMembers().forEach(SimMember::crash);
     }
 
-    private Stream<SimMember> strangers() {
+    private Stream<SimMember> nonMembers() {
         return world.members().stream().filter(member -> !membership().contains(member.id()));
     }
 
     private List<SimMember> removed() {
-        return strangers()
+        return nonMembers()
                 .filter(member -> member.isUp() && world.consensus().knowsMembers(member.id()))
                 .toList();
     }
 
-    private long patienceNanos() {
+    private long timeoutNanos() {
         return world.electionTimeout().toNanos() * ELECTIONS_MAX + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     }
 
     private boolean await(BooleanSupplier condition) {
-        return await(condition, patienceNanos());
+        return await(condition, timeoutNanos());
     }
 
     private boolean await(BooleanSupplier condition, long nanos) {
@@ -271,26 +271,26 @@ final class Recovery {
         return condition.getAsBoolean();
     }
 
-    /** Each of them must do what clients ask of it, and that within a bounded time. */
+    /** Each member must answer a put, a get and a keep-alive within {@code nanos}. */
     private boolean serves(List<SimMember> members, String who, long nanos) {
         Service service = new Service(world, members, 0);
         boolean done = await(service::isDone, nanos);
         if (!done) {
-            liveness("%s must serve, but does not answer %s: %s".formatted(who, service.owing(), world.states()));
+            liveness("%s must serve, but does not answer %s: %s".formatted(who, service.unanswered(), world.states()));
         }
         return done && world.findings().isEmpty();
     }
 
-    /** Nothing is left to be done: all have applied the same, and watchers have seen it. */
+    /** Whether all members and watchers are at the last revision, and all backups and leases have ended. */
     private boolean isQuiet() {
-        long last = world.chronicle().last();
+        long last = world.revisions().last();
         return survivors().stream().allMatch(member -> isAt(member, last))
                 && world.watchers().stream().allMatch(watcher -> watcher.isAt(last))
                 && !world.operator().waitsForBackup()
-                && world.leases().isOver(world.chronicle());
+                && world.leases().isOver(world.revisions());
     }
 
-    /** And nobody waits there for anything, so that it stays so. */
+    /** Also requires that no request is pending, so that the member stays at the revision. */
     private static boolean isAt(SimMember member, long revision) {
         if (!member.isUp()) {
             return false;
@@ -299,12 +299,12 @@ final class Recovery {
         return status.store().revision() == revision && status.raft().pending() == 0;
     }
 
-    /** Says what did not come to rest. */
-    private void complain() {
+    /** Reports what did not converge. */
+    private void reportUnconverged() {
         if (!world.findings().isEmpty()) {
             return;
         }
-        long last = world.chronicle().last();
+        long last = world.revisions().last();
         List<String> behind = world.watchers().stream()
                 .filter(watcher -> !watcher.isAt(last))
                 .map(SimWatcher::name)
@@ -312,16 +312,16 @@ final class Recovery {
         world.findings()
                 .add(
                         Findings.Kind.LIVENESS,
-                        "all healed, but it does not come to rest at revision %d: members %s, watchers behind %s,"
+                        "all healed, but the cluster does not converge at revision %d: members %s, watchers behind %s,"
                                         .formatted(last, world.states(), behind)
                                 + (world.operator().waitsForBackup() ? " a backup does not end" : "")
-                                + (world.leases().isOver(world.chronicle()) ? "" : " leases do not end"));
+                                + (world.leases().isOver(world.revisions()) ? "" : " leases do not end"));
     }
 
     private void compareHashes() {
         askForHashes();
         if (!await(this::areOfOneState)) {
-            world.findings().add(Findings.Kind.LIVENESS, "not every member told the hash of the same state: " + hashes);
+            world.findings().add(Findings.Kind.LIVENESS, "members returned no hashes of one revision: " + hashes);
         } else if (hashes.values().stream().distinct().count() > 1) {
             world.findings().add(Findings.Kind.SAFETY, "members have different hashes: " + hashes);
         } else {
@@ -344,7 +344,7 @@ final class Recovery {
         }
     }
 
-    /** A compaction may still be on its way to some: it makes no revision. Then they are asked once more. */
+    /** A compaction creates no revision, so some members may not have applied it yet; then asks all again. */
     private boolean areOfOneState() {
         if (hashes.size() < survivors().size()) {
             return false;

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Who changes the membership, and starts the members that were added. It goes by what is committed, not by what it is
- * told: an answer can be lost, and the change still come.
+ * Requests membership changes and starts the members that were added. It acts on committed changes rather than on
+ * responses, because a change can commit although its response is lost.
  */
 final class Recruiter {
     private static final int MEMBERS_MAX = 7;
     private static final int START_MILLIS_MAX = 2000;
-    private static final long PATIENCE_MILLIS = 3000;
-    private static final long NOBODY = 0;
+    private static final long TIMEOUT_MILLIS = 3000;
+    private static final long NO_MEMBER = 0;
 
     private final World world;
     private final SplittableRandom random;
@@ -35,11 +35,11 @@ final class Recruiter {
     void add(MemberChange.Kind kind) {
         if (membership().all().size() < MEMBERS_MAX) {
             urls++;
-            ask(kind, NOBODY, List.of("http://peer" + urls + ":2380"));
+            ask(kind, NO_MEMBER, List.of("http://peer" + urls + ":2380"));
         }
     }
 
-    /** Not one that will never come back: nobody would. */
+    /** Never promotes a permanently lost learner; no operator would. */
     void promote() {
         List<Long> learners =
                 membership().learners().stream().filter(id -> !world.isLost(id)).toList();
@@ -48,7 +48,7 @@ final class Recruiter {
         }
     }
 
-    /** Who will never come back goes first; without such, those that stay are a majority of themselves. */
+    /** Removes a permanently lost member if there is one, so that the remaining members keep a quorum. */
     void remove() {
         Membership members = membership();
         List<Long> lost = members.all().stream().filter(world::isLost).toList();
@@ -59,7 +59,7 @@ final class Recruiter {
         }
     }
 
-    /** Asks for nothing more, and for nothing again. */
+    /** Stops new requests and retries. */
     void stop() {
         stopped = true;
         isWaiting = false;
@@ -73,7 +73,7 @@ final class Recruiter {
         return ids.get(random.nextInt(ids.size()));
     }
 
-    /** One change at a time, as an operator would; but nobody can tell whether a change without an answer will come. */
+    /** One change at a time, as an operator would; an unanswered change may still commit later. */
     private void ask(MemberChange.Kind kind, long id, List<String> peerUrls) {
         if (isWaiting || stopped) {
             return;
@@ -83,14 +83,14 @@ final class Recruiter {
         SimMember member = world.members().get(random.nextInt(world.members().size()));
         world.tell("change", member.name(), () -> kind + " " + Long.toHexString(id) + " " + peerUrls);
         world.tally().count("changes asked");
-        world.door()
+        world.clientNetwork()
                 .ask(
                         member,
                         (node, reply) -> node.changeMembers(kind, id, peerUrls, reply),
                         outcome -> over(mine),
                         () -> over(mine),
                         () -> isWaiting && mine == asked);
-        world.laterMillis(PATIENCE_MILLIS, () -> over(mine));
+        world.laterMillis(TIMEOUT_MILLIS, () -> over(mine));
     }
 
     private void over(int number) {
@@ -99,7 +99,7 @@ final class Recruiter {
         }
     }
 
-    /** A change is committed: somebody is new, or gone. */
+    /** Called for each committed change. */
     void committed(ConfigChange change) {
         switch (change.type()) {
             case ADD_VOTER, ADD_LEARNER -> {

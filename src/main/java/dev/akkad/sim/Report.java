@@ -4,14 +4,14 @@ import dev.akkad.base.Defect;
 import java.util.List;
 
 /**
- * What came of a run.
+ * The result of a run.
  *
- * @param digest of everything that happened: the same for the same options and program, on any machine
- * @param virtualNanos how long it was, in its own time
+ * @param digest a hash of everything that happened: equal for the same options and build, on any machine
+ * @param virtualNanos the run's length in virtual time
  */
 public record Report(
         Options options, String digest, long steps, long virtualNanos, Tally tally, List<Findings.Finding> findings) {
-    /** The worst of what is wrong, 0 = nothing. */
+    /** The exit code of the most severe finding; 0 if there is none. */
     public int exitCode() {
         return findings.stream()
                 .mapToInt(finding -> finding.kind().exitCode())
@@ -19,12 +19,12 @@ public record Report(
                 .orElse(0);
     }
 
-    /** Whether it shows the harm that a defect does: a lack of progress convicts only one that stalls. */
+    /** Whether the run detected the defect. A liveness finding counts only for a defect that stalls clients. */
     public boolean convicts(Defect defect) {
         return isUnsafe() || defect.stalls() && exitCode() == Findings.Kind.LIVENESS.exitCode();
     }
 
-    /** Whether a promise was broken, whatever else is wrong. */
+    /** Whether there is a safety finding. */
     public boolean isUnsafe() {
         return findings.stream().anyMatch(finding -> finding.kind() == Findings.Kind.SAFETY);
     }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** What the checks call an action, in a member's own words, and back. */
+/** Converts the history checks' actions to a member's requests, and its responses to their results. */
 public final class Requests {
     /** No key has this name. */
     private static final String NEVER = "never";
@@ -22,7 +22,7 @@ public final class Requests {
         return of(action, 0);
     }
 
-    /** @param lease that every put attaches its key to, 0 = none */
+    /** @param lease the lease that every put attaches its key to; 0 = none */
     public static Request of(Action action, long lease) {
         if (action instanceof Action.Read read) {
             return new Request.Range(
@@ -42,11 +42,7 @@ public final class Requests {
         return new Request.Txn(compares, ops, List.of());
     }
 
-    /**
-     * The same within so many more transactions, by turns as what they do and as what they do otherwise.
-     *
-     * @param depth 0 = as it is
-     */
+    /** Wraps the write in {@code depth} transactions, alternately in the success and the failure branch. */
     static Request nested(Action.Write write, int depth) {
         Request.Op inner = (Request.Op) of(write);
         for (int i = 0; i < depth; i++) {
@@ -57,7 +53,7 @@ public final class Requests {
         return inner;
     }
 
-    /** The same within one more transaction, which then reads all keys again and again. */
+    /** Wraps the write in a transaction that also reads all keys as many times as one transaction may. */
     static Request greedy(Action.Write write) {
         Request.Op list = (Request.Op) of(new Action.Read("k", "l", 0, false));
         List<Request.Op> ops = new ArrayList<>(List.of((Request.Op) of(write)));
@@ -65,7 +61,7 @@ public final class Requests {
         return new Request.Txn(List.of(), ops, List.of());
     }
 
-    /** Of what stands innermost in so many transactions. */
+    /** The result of the innermost operation of a response nested {@code depth} transactions deep. */
     static Result result(Response response, int depth) {
         Response inner = response;
         for (int i = 0; i < depth; i++) {

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Every revision that any member ever made, as the first one made it: all others must make the same, and make it again
- * after a restart. Not what members say about the past: compaction takes nothing away here.
+ * Every revision, as the first member to apply it produced it. All other members must produce the same, also when they
+ * reapply it after a restart. Compaction removes nothing from this history.
  */
 final class RevisionHistory {
     private record Change(boolean tombstone, Bytes encoded) {}
@@ -57,17 +57,17 @@ final class RevisionHistory {
                 : kv.key().utf8() + "=" + kv.value().utf8();
     }
 
-    /** The highest revision that anybody made, 1 = none. */
+    /** The highest revision of any member; 1 if nothing was written. */
     long last() {
         return changes.isEmpty() ? 1 : changes.lastKey().main();
     }
 
-    /** Whether no key that begins so is alive at the last revision. */
+    /** Whether no key with this prefix exists at the last revision. */
     boolean isWithout(String prefix) {
         return alive.isEmpty() || !alive.tailSet(prefix).stream().anyMatch(key -> key.startsWith(prefix));
     }
 
-    /** When the first member made a revision. */
+    /** When the revision was first applied. */
     long madeAtNanos(long revision) {
         return madeAtNanos.getOrDefault(revision, 0L);
     }
@@ -95,7 +95,7 @@ final class RevisionHistory {
         return commits;
     }
 
-    /** The lease that each key is attached to by a put, by revision and key. */
+    /** Every put by its revision, including the lease that it attached its key to. */
     Map<Revision, KeyValue> puts() {
         Map<Revision, KeyValue> puts = new TreeMap<>();
         changes.forEach((revision, change) -> {

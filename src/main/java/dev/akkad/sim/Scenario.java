@@ -9,27 +9,28 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A climate in which one kind of bug shows: the classics of consensus, and what etcd has had (its issue in the name).
- * Akkad passes each for every seed; with one of the defects named there it must be caught within {@link #SEEDS_MAX}.
+ * Settings and fault rates that provoke one kind of bug: a classic of consensus, or one that etcd had (named after its
+ * issue). akkad must pass each for every seed. With one of the listed defects switched on, a run must fail within
+ * {@link #SEEDS_MAX} seeds.
  */
 @SuppressWarnings("ImmutableEnumChecker") // its sets are never handed out
 public enum Scenario {
-    /** Leaders die before what they wrote is anywhere else, and come back with it. */
+    /** Leaders crash before their entries are replicated, and return with them. */
     FIGURE_8(
             "members=5 isolate-leader=40 crash-all=20 crash=100 crash-after-journal=80 hand-over=20"
                     + " link-mean-micros=8000",
             EnumSet.of(Defect.VOTE_FOR_SHORTER_LOG)),
-    /** Leaders that nobody hears go on appending, and come back with what nobody else has. */
+    /** Isolated leaders keep appending, and return with entries that no other member has. */
     DIVERGED_LOGS(
             "members=3 isolate-leader=60 hand-over=240 clients=24 think-millis=2 read-percent=0",
             EnumSet.of(Defect.APPEND_UNCHECKED)),
-    /** Everybody stands for election at once, again and again. */
+    /** All members campaign at once, repeatedly. */
     SPLIT_VOTE("members=5 crash-all=20 crash=30 pause=20 link-mean-micros=10000", EnumSet.of(Defect.VOTE_TWICE)),
-    /** A leader that is cut off is asked for what somebody else has written meanwhile. */
+    /** An isolated leader is asked for keys that its successor has overwritten. */
     STALE_READ(
             "isolate-leader=40 one-way=20 pause=60 drift-permille=300 read-percent=60 client-timeout-millis=300 keys=2",
             EnumSet.of(Defect.READ_UNCONFIRMED, Defect.READ_LOCAL)),
-    /** Members die with votes and acknowledgements on their way. */
+    /** Members crash with votes and acknowledgements in flight. */
     FORGETFUL_VOTER(
             "crash=60 crash-before-journal=40 crash-all=10 disk-micros=5000",
             EnumSet.of(Defect.VOTE_NOT_DURABLE, Defect.ACK_BEFORE_FSYNC, Defect.APPLIES_UNWRITTEN)),
@@ -37,15 +38,15 @@ public enum Scenario {
     MINORITY(
             "members=5 partition=40 isolate-leader=20 client-timeout-millis=500",
             EnumSet.of(Defect.COMMIT_BY_MINORITY)),
-    /** Messages come late, twice, and from another life. */
+    /** Messages arrive late, twice, and from previous incarnations. */
     GHOSTS(
             "replay-permille=100 duplicate-permille=100 reorder-permille=300 ghosts=1 hand-over=30 crash=20",
             EnumSet.of(Defect.STALE_TERM_OBEYED, Defect.OLD_APPEND_CUTS, Defect.HEARTBEAT_COMMITS_TOO_FAR)),
-    /** Leaders change while disks hang, and what was under way is replaced. */
+    /** Leaders change while disks stall, and entries that are being written are replaced. */
     SLOW_DISKS(
             "members=3 disk-stall=60 isolate-leader=40 one-way=30 disk-micros=5000 client-timeout-millis=300",
             EnumSet.of(Defect.OLD_WRITE_COUNTS)),
-    /** A member alone acknowledged what was not yet on its disk. */
+    /** A single member acknowledged writes that were not yet durable. */
     ETCD_14370(
             "members=1 crash-before-journal=60 crash=30 disk-micros=5000", EnumSet.of(Defect.LEADER_COUNTS_UNWRITTEN)),
     /** The applied index was ahead of what had been applied, and the entry was left out after a crash. */
@@ -57,7 +58,7 @@ public enum Scenario {
             "compact-millis=100 compaction-batch=1000 crash=60 kill-keyspace=40 keys=1 read-percent=30"
                     + " snapshot-entries=50 think-millis=150 clients=2",
             EnumSet.noneOf(Defect.class)),
-    /** A compaction at the revision of a delete took the delete from those who watched from there. */
+    /** A compaction at the revision of a delete hid the delete from watches that started there. */
     ETCD_18089(
             "compact-millis=50 watchers=6 disconnect=200 keys=2 read-percent=10 kill-watch-sessions=60 crash=10",
             EnumSet.noneOf(Defect.class)),
@@ -71,8 +72,8 @@ public enum Scenario {
                     + " keys=2 clients=8 think-millis=5 client-timeout-millis=2000 link-mean-micros=10000",
             EnumSet.of(Defect.READ_JOINS_ROUND)),
     /**
-     * Members are reborn while answers to reads of their former lives are still on their way. So are all heartbeats of
-     * former leaders, which put elections off: requests may time out.
+     * RaftMember restarts while ReadIndex responses for its previous incarnations are in flight. Heartbeats of former
+     * leaders are replayed too and delay elections, so requests may time out.
      */
     ANSWERS_TO_THE_DEAD(
             "seconds=20 kill-raft-member=60 replay-permille=1000 loss-permille=100 link-mean-micros=10000"
@@ -82,67 +83,67 @@ public enum Scenario {
     ETCD_15220(
             "watchers=6 kill-keyspace=40 disconnect=60 progress-millis=100 read-percent=10",
             EnumSet.of(Defect.PROGRESS_TOO_EARLY)),
-    /** Watches that go on elsewhere. */
+    /** Watches resume on other members. */
     RESUMED_WATCH(
             "watchers=6 disconnect=120 crash=20 kill-keyspace=30 kill-watch-sessions=30 read-percent=10",
             EnumSet.of(Defect.WATCH_RESUMES_LATE, Defect.WATCH_RESUMES_EARLY, Defect.WATCH_SKIPS_AT_RESTART)),
-    /** A leader that was deposed without noticing ended leases that others renewed. */
+    /** A leader that was deposed without noticing revoked leases that clients renewed elsewhere. */
     ETCD_15247(
             "leases=6 isolate-leader=20 one-way=20 hand-over=30 seconds=30", EnumSet.of(Defect.LEASE_ENDED_BY_DEPOSED)),
     /** Leaders change more often than leases end. */
     LOST_LEASE(
             "leases=6 hand-over=60 crash=10 seconds=30",
             EnumSet.of(Defect.LEASE_NOT_REARMED, Defect.LEASE_RENEWED_BY_FOLLOWER, Defect.LEASE_LEAVES_KEY)),
-    /** New leaders go on with the time that was left of each lease. */
+    /** New leaders continue from each lease's checkpointed remaining TTL. */
     LEASE_CHECKPOINTS(
             "leases=12 checkpoint-millis=1000 hand-over=30 kill-lease-manager=10 clients=1 seconds=30",
             EnumSet.of(Defect.CHECKPOINT_NOT_CLEARED)),
-    /** Managers of leases die while the ends of leases are on their way to a log that is slow. */
+    /** LeaseManager restarts while revocations are on their way to a slow log. */
     REBORN_LESSOR(
             "leases=20 kill-lease-manager=100 hand-over=2 loss-permille=100 link-mean-micros=30000 disk-micros=20000"
                     + " client-loss-permille=100 seconds=30",
             EnumSet.of(Defect.LEASE_REVIVED)),
-    /** Members are left behind until only a snapshot helps, and die while they take it. */
+    /** Members fall behind until they need a snapshot, and crash while they install it. */
     SNAPSHOT_RACE(
             "blackhole=30 crash-at-snapshot=30 snapshot-entries=50 catch-up-entries=5 leases=4 seconds=30",
             EnumSet.of(Defect.SNAPSHOT_WITHOUT_LEASES)),
-    /** What told a member to adopt a snapshot dies meanwhile, and its next life says it again. */
+    /** The actor that requested a snapshot's adoption restarts meanwhile, and requests it again. */
     ADOPTED_ONCE(
             "blackhole=120 disk-stall=60 kill-raft-journal=300 snapshot-entries=20 catch-up-entries=5"
                     + " clients=12 think-millis=5 read-percent=0 disk-micros=3000 seconds=30",
             EnumSet.noneOf(Defect.class)),
-    /** A journal is not what was written. */
+    /** A journal is corrupted on disk. */
     BIT_ROT("members=5 bit-rot=20 crash=10", EnumSet.of(Defect.CHECKSUM_IGNORED)),
-    /** Members come, learn, vote and go, the leader too, while others are cut off. */
+    /** Members are added, promoted and removed, the leader too, while others are cut off. */
     CHANGING_MEMBERS(
             "strict=0 add-voter=30 add-learner=60 promote=90 remove=60 isolate-leader=30 hand-over=20 crash=10"
                     + " snapshot-entries=50 catch-up-entries=5 seconds=30",
             EnumSet.of(Defect.CHANGES_OVERLAP, Defect.LEARNER_COUNTS)),
-    /** A learner that was far behind is made to vote at the worst moment. */
+    /** A learner that is far behind is promoted at the worst moment. */
     LEARNER_CATCH_UP(
             "strict=0 add-learner=60 promote=120 remove=60 blackhole=20 crash-at-snapshot=20 snapshot-entries=50"
                     + " catch-up-entries=5 seconds=30",
             EnumSet.noneOf(Defect.class)),
-    /** A member dies in its first moments, when others may know it already. */
+    /** A member crashes right after its first start, when others may already know it. */
     FIRST_STEPS("members=5 disk-stall=200 crash=150 election-ticks=20", EnumSet.of(Defect.PUBLISHED_UNWRITTEN)),
-    /** API servers of Kubernetes: guarded writes, lists, watches that go on elsewhere, and compaction behind them. */
+    /** Kubernetes API servers: guarded writes, lists, resumed watches, and compaction close behind them. */
     KUBERNETES(
             "kubernetes=1 clients=8 watchers=4 keys=8 compact-millis=300 disconnect=60 crash=10 hand-over=10"
                     + " kill-keyspace=10 kill-watch-sessions=20 client-timeout-millis=500",
             EnumSet.noneOf(Defect.class)),
-    /** Actors die of whatever message they happen to handle: those that decide, and those that only help. */
+    /** Any actor, helpers included, throws at a random message. */
     ANY_ACTOR(
             "strike=200 watchers=4 leases=4 disconnect=20 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
                     + " blackhole=10 hand-over=10 read-percent=60",
             EnumSet.noneOf(Defect.class)),
-    /** Actor systems are ended in good order and replaced, with all that clients wait for. */
+    /** Actor systems are shut down cleanly and replaced while clients wait. */
     REBUILT(
             "rebuild=120 disk-stall=40 disk-full=40 watchers=4 leases=4 disconnect=60 kill-watch-sessions=20"
                     + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60",
             EnumSet.noneOf(Defect.class)),
-    /** All is well but the leader's disk, which never finishes what it begins. */
+    /** Only the leader's disk is faulty: it hangs. */
     HANGING_LEADER("minority=1 seconds=5", EnumSet.of(Defect.HANGING_DISK_LEADS)),
-    /** The leader's store takes no writes, while its journal does and its log fills. */
+    /** The leader's store refuses writes, while its journal works and its log fills. */
     STUCK_STORE(
             "minority=5 queues=1 seconds=2 election-ticks=100 read-percent=0 clients=12 client-timeout-millis=100",
             EnumSet.of(Defect.LOG_UNBOUNDED, Defect.STUCK_STORE_LEADS)),
@@ -167,23 +168,23 @@ public enum Scenario {
     DEAD_HELPERS(
             "kill-store-writer=6 kill-snapshot-sender=20 queues=1 isolate-one=12 minority=4 read-percent=20",
             EnumSet.of(Defect.WRITER_FORGETS, Defect.SENDER_UNWATCHED)),
-    /** Strangers ask members that start, while authentication is on. */
+    /** Unauthenticated clients call starting members while authentication is on. */
     STRANGERS("users=1 crash=30 opening-millis=1000 disk-micros=3000", EnumSet.of(Defect.UNGUARDED_AT_START)),
-    /** A member that was forced to be alone is joined by others, and then its Raft dies. */
+    /** Others join a member started with {@code --force-new-cluster}, and then its RaftMember restarts. */
     FORCED_ALONE(
             "members=1 forced-alone=1 strict=0 add-voter=10 kill-raft-member=30",
             EnumSet.of(Defect.FORCED_ALONE_AGAIN)),
-    /** Stores take long to open, and members are left behind until only a snapshot helps: whoever asks there waits. */
+    /** Stores open slowly and members fall behind until they need a snapshot, so their clients wait. */
     SLOW_STORES(
             "opening-millis=1000 blackhole=20 kill-raft-member=20 kill-keyspace=20 kill-raft-journal=20"
                     + " snapshot-entries=50 catch-up-entries=5 read-percent=70",
             EnumSet.noneOf(Defect.class)),
-    /** Invariants break in actors of every kind: their members end, start again and have it all. */
+    /** Actors of every kind throw an Error: their members exit, restart and have lost nothing. */
     BROKEN_INVARIANTS(
             "strike-error=100 watchers=4 leases=4 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
                     + " blackhole=10 hand-over=10 read-percent=60",
             EnumSet.of(Defect.ERROR_UNNOTICED)),
-    /** Transactions stand in transactions, as deep as etcd takes them, or read more than an answer may hold. */
+    /** Transactions nest as deep as etcd allows, or read more than a response may hold. */
     DEEP_TRANSACTIONS(
             "nested-permille=100 greedy-permille=20 crash=10 kill-keyspace=10",
             EnumSet.of(Defect.ENTRY_TOO_DEEP, Defect.ANSWER_UNBOUNDED)),
@@ -191,18 +192,18 @@ public enum Scenario {
     LOST_DISK(
             "wipe=60 crash=60 isolate-one=60 pause=60 partition=40 isolate-leader=30",
             EnumSet.of(Defect.FOUNDS_UNANSWERED)),
-    /** A member is removed while one of those who stay is cut off. */
+    /** A member is removed while one of the remaining members is cut off. */
     REMOVED_IN_PARTITION(
             Script.REMOVED_IN_PARTITION.setting()
                     + " strict=0 tick-millis=100 election-ticks=50 snapshot-entries=1 catch-up-entries=0",
             EnumSet.of(Defect.REMOVED_LEAVES_EARLY, Defect.UNCONFIRMED_CHANGE_COMPACTED)),
-    /** A leader hands over just after a follower with a whole log has died. */
+    /** A leader transfers leadership just after an up-to-date follower has crashed. */
     DEAD_HEIR(Script.DEAD_HEIR.setting() + " members=5 election-ticks=50", EnumSet.of(Defect.HEIR_UNHEARD)),
-    /** A read comes between two actor systems. */
+    /** A read arrives while the actor system is being replaced. */
     LOST_WAKE_UP(Script.LOST_WAKE_UP.setting() + " tick-millis=100", EnumSet.of(Defect.READS_WAKE_NOBODY)),
     /** Every message kills an actor. */
     POISON(Script.POISON.setting(), EnumSet.of(Defect.RESTARTS_UNLIMITED)),
-    /** A compaction overtakes a watcher that wants former values. */
+    /** A compaction overtakes a watcher that asked for {@code prev_kv}. */
     OVERTAKEN_WATCH(
             Script.OVERTAKEN_WATCH.setting() + " compaction-batch=1000", EnumSet.of(Defect.WATCH_LOSES_FORMER_VALUES)),
     /** A watch is created right behind a progress request. */
@@ -212,17 +213,17 @@ public enum Scenario {
             Script.RENEWAL_AND_REVOKE.setting() + " reorder-permille=1000", EnumSet.of(Defect.RENEWAL_REVISION_LATE)),
     /** A member starts with the right keys and without a lease. */
     OTHER_LEASES(Script.OTHER_LEASES.setting() + " compare-millis=60000", EnumSet.of(Defect.KEYS_COMPARED_ALONE)),
-    /** A member that starts compares itself with one that applies nothing. */
+    /** A starting member compares its hash with a peer that applies nothing. */
     LAGGING_PEER(Script.LAGGING_PEER.setting() + " compare-millis=60000", EnumSet.of(Defect.HASH_AWAITS_APPLY)),
     /** More is written than memory holds while a follower receives a snapshot. */
     SLOW_RECEIVER(Script.SLOW_RECEIVER.setting() + " queues=1 election-ticks=50", EnumSet.of(Defect.OVERFLOW_DROPPED)),
-    /** Guards on keys that are not there. */
+    /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 
-    /** Seeds within which each defect of a scenario is found. */
+    /** Each defect of a scenario must be found within this many seeds. */
     public static final int SEEDS_MAX = 20;
 
-    /** What all have in common: short, busy, and nothing else goes wrong. */
+    /** The base of all scenarios: short, busy, and without other faults. */
     private static final String COMMON =
             "seconds=15 members=3 clients=6 think-millis=20 keys=4 read-percent=40 watchers=1"
                     + " leases=0 compact-millis=0 client-timeout-millis=1000 client-loss-permille=0 link-min-micros=500"
@@ -233,30 +234,30 @@ public enum Scenario {
                     + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
                     + " forced-alone=0 checkpoint-millis=0";
 
-    private final String climate;
+    private final String overrides;
     private final Set<Defect> defects;
 
-    Scenario(String climate, Set<Defect> defects) {
-        this.climate = climate;
+    Scenario(String overrides, Set<Defect> defects) {
+        this.overrides = overrides;
         this.defects = defects;
     }
 
-    /** As it is written on a command line. */
+    /** The name on the command line. */
     public String key() {
         return Keys.of(this);
     }
 
-    /** The scenario that is written so. */
+    /** Parses a {@link #key()}. */
     public static Scenario named(String key) {
         return Keys.named(Scenario.class, key, "a scenario");
     }
 
-    /** Defects that it convicts. */
+    /** The defects that this scenario must detect. */
     public List<Defect> defects() {
         return List.copyOf(defects);
     }
 
-    /** The one that convicts a defect. */
+    /** The scenario that detects a defect. */
     public static Scenario against(Defect defect) {
         for (Scenario scenario : values()) {
             if (scenario.defects.contains(defect)) {
@@ -271,7 +272,7 @@ public enum Scenario {
         for (Fault fault : Fault.values()) {
             given.put(fault.key(), 0L);
         }
-        for (String part : (COMMON + " " + climate).split(" ", -1)) {
+        for (String part : (COMMON + " " + overrides).split(" ", -1)) {
             int at = part.indexOf('=');
             given.put(part.substring(0, at), Long.parseLong(part.substring(at + 1)));
         }
@@ -279,9 +280,9 @@ public enum Scenario {
     }
 
     /**
-     * Tries one seed after the other until one convicts a defect.
+     * Runs seed after seed until one detects the defect.
      *
-     * @return the run that convicts it, the last one if none does
+     * @return the run that detects it, or the last run if none does
      */
     public Report convict(Defect defect) {
         Report report = Simulation.run(options(1), Trace.NONE, defect);

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Sequences of events that chance hardly ever draws, or whose harm shows only in a quiet cluster. */
-@SuppressWarnings("ImmutableEnumChecker") // functions without a state
+/** Fixed sequences of events that random faults rarely produce, or whose effect shows only in an idle cluster. */
+@SuppressWarnings("ImmutableEnumChecker") // stateless functions
 enum Script {
     REMOVED_IN_PARTITION(Script::removeInPartition),
     DEAD_HEIR(Script::handOverBesideTheDead),
@@ -36,7 +36,7 @@ enum Script {
         this.steps = steps;
     }
 
-    /** As a scenario chooses it. */
+    /** The override with which a scenario selects this script. */
     String setting() {
         return Setting.SCRIPT.key() + "=" + (ordinal() + 1);
     }
@@ -98,11 +98,11 @@ enum Script {
         for (int i = 0; i < 10; i++) {
             stage.ask(member, Stage.put("k", 200_000, 0));
         }
-        stage.ask(member, new Request.Compact(stage.world.chronicle().last(), true));
+        stage.ask(member, new Request.Compact(stage.world.revisions().last(), true));
         stage.on(member, () -> stream.request(CREDIT));
         stage.pass(SECOND);
         stage.expect(
-                "each change comes with the former value",
+                "each update carries prev_kv",
                 watch.responses.stream()
                         .flatMap(response -> response.events().stream())
                         .allMatch(told -> told.event().isCreate() || told.prevKv() != null));
@@ -121,7 +121,7 @@ enum Script {
             stream.create(Stage.create("l"));
         });
         stage.await(
-                "progress is told",
+                "a progress notification arrives",
                 SECOND,
                 () -> watch.responses.stream().anyMatch(response -> response.watchId() == -1));
     }
@@ -132,7 +132,7 @@ enum Script {
             long lease = id;
             stage.ask(follower, new Request.LeaseGrant(lease, 60));
             stage.ask(follower, Stage.put("k", 1, lease));
-            long lastAlive = stage.world.chronicle().last();
+            long lastAlive = stage.world.revisions().last();
             List<Outcome> renewal = stage.send(follower, (node, reply) -> node.keepAlive(lease, reply));
             stage.ask(follower, new Request.LeaseRevoke(lease));
             var renewed = (Response.LeaseKeepAlive) stage.response(renewal);
@@ -170,7 +170,7 @@ enum Script {
                 () -> member.node().whenReady().isDone());
     }
 
-    /** The log is cut several times while a snapshot is written. */
+    /** The leader compacts its log several times while the follower writes a snapshot. */
     private static void catchUpBehindABusyLeader(Stage stage) {
         SimMember leader = stage.leader();
         SimMember member = stage.followers().get(0);
@@ -188,7 +188,7 @@ enum Script {
         stage.await(
                 "the follower catches up",
                 () -> member.node().status().store().revision()
-                        == stage.world.chronicle().last());
+                        == stage.world.revisions().last());
         stage.await("one snapshot is enough", SECOND, () -> stage.world.tally().of("snapshots received") == 1);
     }
 }

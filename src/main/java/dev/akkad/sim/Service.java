@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Whether members serve: each is asked for a write, for the newest value and for the renewal of a lease, each again and
- * again until it is answered.
- */
+/** Checks that members serve: retries a put, a linearizable get and a keep-alive on each until all are answered. */
 final class Service {
     private static final long ATTEMPT_MILLIS = 1000;
 
@@ -33,7 +30,7 @@ final class Service {
     private final long lease;
     private final Set<Owed> owed = new LinkedHashSet<>();
 
-    /** @param lease that is to be renewed; what is said about one that is unknown is an answer too */
+    /** @param lease the lease to renew; "not found" counts as an answer */
     Service(World world, List<SimMember> members, long lease) {
         this.world = world;
         this.lease = lease;
@@ -50,13 +47,13 @@ final class Service {
         return owed.isEmpty();
     }
 
-    /** Asks for nothing more. */
+    /** Stops retrying. */
     void giveUp() {
         owed.clear();
     }
 
-    /** What was not answered yet. */
-    String owing() {
+    /** The requests that are still unanswered. */
+    String unanswered() {
         return owed.toString();
     }
 
@@ -64,7 +61,7 @@ final class Service {
         if (!owed.contains(question)) {
             return;
         }
-        question.member().start(); // it may have ended of what its disk did before all was healed
+        question.member().start(); // it may have exited because of an earlier disk fault
         switch (question.duty()) {
             case PUT -> ask(question, Action.Write.put("k0", "recovery-" + world.nextClientId()));
             case GET -> ask(question, Action.Read.of("k0"));
@@ -90,10 +87,13 @@ final class Service {
                 call::unknown);
     }
 
-    /** @param refused nobody listened, @param unanswered time is up */
+    /**
+     * @param refused runs if the connection is refused
+     * @param unanswered runs when the attempt times out
+     */
     private void ask(Owed question, Question what, Consumer<Outcome> answered, Runnable refused, Runnable unanswered) {
         boolean[] over = new boolean[1];
-        world.door()
+        world.clientNetwork()
                 .ask(
                         question.member(),
                         what,
@@ -121,7 +121,7 @@ final class Service {
         });
     }
 
-    /** While some disk is full, that is the answer to who writes. */
+    /** NOSPACE is the correct answer to a write while any disk is full. */
     private static boolean isAnswer(Outcome outcome) {
         return outcome instanceof Outcome.Done || outcome.equals(new Outcome.Refused(EtcdError.NO_SPACE));
     }

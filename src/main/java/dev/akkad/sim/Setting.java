@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.ToLongFunction;
 
-/** What a run is like, apart from its faults. Each value is drawn from the seed, unless it is given. */
-@SuppressWarnings("ImmutableEnumChecker") // functions without a state
+/** The parameters of a run other than its faults. Each is drawn from the seed unless it is overridden. */
+@SuppressWarnings("ImmutableEnumChecker") // stateless functions
 public enum Setting {
-    /** Virtual seconds with faults; the judgement comes after them. */
+    /** Length of the fault phase in virtual seconds; recovery and the final checks follow it. */
     SECONDS(random -> 60),
     MEMBERS(random -> pick(random, 1, 2, 3, 3, 3, 3, 4, 5, 5, 7)),
     /** Closed loop: each waits for its answer before it asks again. */
@@ -17,7 +17,7 @@ public enum Setting {
     /** Mean pause of a client between two requests. */
     THINK_MILLIS(random -> pick(random, 20, 50, 80, 150)),
     KEYS(random -> pick(random, 2, 5, 8, 20)),
-    /** Of 100 requests of a client. */
+    /** The share of reads among a client's requests. */
     READ_PERCENT(random -> random.nextLong(20, 70)),
     WATCHERS(random -> random.nextLong(0, 6)),
     LEASES(random -> random.nextLong(0, 4)),
@@ -25,14 +25,14 @@ public enum Setting {
     COMPACT_MILLIS(random -> pick(random, 0, 200, 1000, 5000)),
     COMPACTION_BATCH(random -> pick(random, 1, 10, 100, 1000)),
     CLIENT_TIMEOUT_MILLIS(random -> pick(random, 500, 2000, 10_000)),
-    /** Of 1000 requests or answers of clients. */
+    /** The share of client requests and responses that are lost. */
     CLIENT_LOSS_PERMILLE(random -> pick(random, 0, 0, 5, 30)),
     LINK_MIN_MICROS(random -> pick(random, 50, 500, 2000, 10_000)),
     LINK_MEAN_MICROS(random -> pick(random, 100, 500, 2000, 10_000, 50_000)),
     LOSS_PERMILLE(random -> pick(random, 0, 0, 1, 10, 50, 200)),
     DUPLICATE_PERMILLE(random -> pick(random, 0, 0, 10, 100)),
     REORDER_PERMILLE(random -> pick(random, 0, 0, 10, 200)),
-    /** Messages that come once more, up to half a minute later. */
+    /** The share of messages that are delivered again, up to half a minute later. */
     REPLAY_PERMILLE(random -> pick(random, 0, 0, 2, 20)),
     /** Whether messages of a dead process still arrive. */
     GHOSTS(random -> random.nextLong(2)),
@@ -43,49 +43,49 @@ public enum Setting {
     SNAPSHOT_ENTRIES(random -> pick(random, 50, 200, 1000, 10_000)),
     CATCH_UP_ENTRIES(random -> pick(random, 5, 50, 500)),
     PROGRESS_MILLIS(random -> pick(random, 100, 1000, 10_000)),
-    /** Messages an actor may take before the next one's turn. */
+    /** Akka's dispatcher throughput: the messages that an actor may handle in one turn. */
     THROUGHPUT(random -> pick(random, 1, 1, 5, 16)),
-    /** By the place in {@link dev.akkad.sim.loop.Policy}. */
+    /** An ordinal of {@link dev.akkad.sim.loop.Policy}. */
     POLICY(random -> random.nextLong(4)),
     /** How much faster or slower a member's clock may run. */
     DRIFT_PERMILLE(random -> pick(random, 0, 0, 5, 50)),
-    /** Whether a change of the membership is refused while it could cost the majority. */
+    /** Whether {@code --strict-reconfig-check} is on. */
     STRICT(random -> random.nextLong(2)),
-    /** Whether clients write as API servers of Kubernetes do: always guarded by what they have seen. */
+    /** Whether clients write like Kubernetes API servers: always guarded by the last revision they saw. */
     KUBERNETES(random -> pick(random, 0, 0, 1)),
-    /** What is wrong with those whom no majority needs, while that must serve: by the place in {@link Minority}. */
+    /** An ordinal of {@link Minority}: the minority's fault while the majority must serve. */
     MINORITY(random -> pick(random, 0, 0, 0, 1, 2, 3, 4, 5)),
-    /** Whether a majority that has been left alone must serve while others are disturbed. */
+    /** Whether an undisturbed majority must serve during the fault phase. */
     OUTAGES(random -> 1),
     /** Which time-outs are findings: 0 = none, 1 = those that no fault explains, 2 = all. */
     ANSWERS(random -> 1),
-    /** How long it takes at most to open a store, beside what is read from the disk. */
+    /** The longest time that opening a store takes, on top of its disk reads. */
     OPENING_MILLIS(random -> pick(random, 0, 0, 50, 1000)),
-    /** For how long members keep former revisions before they compact by themselves, 0 = for ever. */
+    /** The retention of automatic compaction; 0 = off. */
     KEPT_MILLIS(random -> pick(random, 0, 0, 0, 2000, 10_000)),
-    /** Pause between two comparisons of the members, which are compared when they start too; 0 = never. */
+    /** The interval of corruption checks, which then also run at each start; 0 = off. */
     COMPARE_MILLIS(random -> pick(random, 0, 0, 0, 1000, 10_000)),
-    /** Of 1000 writes those that stand in transactions within transactions. */
+    /** The share of writes that are wrapped in nested transactions. */
     NESTED_PERMILLE(random -> 10),
-    /** Of 1000 writes those that also read all keys as often as one transaction may. */
+    /** The share of writes that also read all keys as many times as one transaction may. */
     GREEDY_PERMILLE(random -> 5),
-    /** How many times the tiniest limits the queues and the log of a member have; 0 = the real ones. */
+    /** Scales the smallest limits of a member's queues and log; 0 = production limits. */
     QUEUES(random -> pick(random, 0, 0, 0, 1, 4)),
-    /** Of the store, 0 = none. */
+    /** The store's quota; 0 = none. */
     QUOTA_BYTES(random -> pick(random, 0, 0, 0, 20_000)),
     /** Whether authentication is switched on, and users come and go. */
     USERS(random -> pick(random, 0, 0, 1)),
-    /** How often a leader writes down what is left of leases, 0 = never. */
+    /** The interval of lease checkpoints; 0 = off. */
     CHECKPOINT_MILLIS(random -> pick(random, 0, 0, 500)),
     /** Whether a member that founds a cluster alone is first started with {@code --force-new-cluster}. */
     FORCED_ALONE(random -> random.nextLong(2)),
     /** Which {@link Script} is played in place of clients and faults, from 1; 0 = none. */
     SCRIPT(random -> 0);
 
-    /** Drawn after everything else, so that a seed's climate stayed what it was when they came. */
+    /** Drawn after the other settings, so that they do not change what a seed draws for those. */
     static final Set<Setting> DRAWN_LAST = Set.of(STRICT, KUBERNETES);
 
-    /** Each drawn from a stream of its own: whatever comes later changes no other. */
+    /** Each is drawn from its own random stream, so adding a setting here changes no other draw. */
     static final Set<Setting> DRAWN_APART = EnumSet.range(MINORITY, SCRIPT);
 
     private final ToLongFunction<SplittableRandom> draw;
@@ -98,7 +98,7 @@ public enum Setting {
         return draw.applyAsLong(random);
     }
 
-    /** As it is written on a command line. */
+    /** The name on the command line. */
     public String key() {
         return Keys.of(this);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class Shrinker {
     private static final int RUNS_MAX = 80;
 
-    /** What of a setting is the least there can be, or harmless. */
+    /** The smallest or most harmless value of a setting. */
     private record Least(Setting setting, long value) {}
 
     private static final List<Least> LEAST = List.of(
@@ -41,8 +41,10 @@ public final class Shrinker {
     }
 
     /**
+     * Returns the smallest options found that still fail.
+     *
      * @param failing options of a run that ended with {@code kind}
-     * @param defect that the members had
+     * @param defect the defect that was switched on in that run, if any
      */
     public static Options shrink(Options failing, Findings.Kind kind, @Nullable Defect defect) {
         return new Shrinker(failing, kind, defect).shrink();
@@ -93,7 +95,7 @@ public final class Shrinker {
         return less;
     }
 
-    /** Keeps what still fails. */
+    /** Keeps the smaller options if they still fail. */
     private boolean attempt(Options less) {
         if (++runs > RUNS_MAX) {
             return false;

@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that reads and writes a few keys, one request at a time, and writes down what it is told. It tries
- * everything once: what is not answered stays unknown, and it goes on as somebody else, at another member.
+ * A client that reads and writes a few keys, one request at a time, and records the results in the history. It never
+ * retries: an unanswered request stays indeterminate, and the client continues under a new id at another member.
  */
 final class SimClient {
-    /** What leaves nothing behind, whatever was asked. */
+    /** Errors that guarantee that the request had no effect. */
     private static final Set<EtcdError> WITHOUT_EFFECT = Set.of(
             EtcdError.COMPACTED,
             EtcdError.FUTURE_REVISION,
@@ -28,10 +28,10 @@ final class SimClient {
             EtcdError.LEASE_NOT_FOUND);
 
     private static final int PERMILLE = 1000;
-    /** Requests that a client has for one member, on average, before it goes on at another. */
-    private static final int STAYS = 20;
+    /** The mean number of requests before a client moves to another member. */
+    private static final int REQUESTS_PER_MEMBER = 20;
 
-    /** As deep as etcd takes them. */
+    /** The deepest nesting that etcd accepts. */
     private static final int DEPTH_MAX = 127;
 
     private final World world;
@@ -59,7 +59,7 @@ final class SimClient {
         pause();
     }
 
-    /** Whether it waits for no answer. */
+    /** Whether it has no request in flight. */
     boolean isIdle() {
         return open == null;
     }
@@ -73,7 +73,7 @@ final class SimClient {
         if (!world.isWorking()) {
             return;
         }
-        if (habits.nextInt(STAYS) == 0) {
+        if (habits.nextInt(REQUESTS_PER_MEMBER) == 0) {
             target = habits.nextInt(world.members().size());
         }
         count++;
@@ -95,7 +95,7 @@ final class SimClient {
         }
     }
 
-    /** @param depth in how many transactions of the request the action stands */
+    /** @param depth how many transactions of the request enclose the action */
     private void ask(Action action, Request request, int depth) {
         SimMember member = world.members().get(target);
         History.Call call = world.history().call(id, member.answering(), action);
@@ -106,7 +106,7 @@ final class SimClient {
             world.tally().count("reads during an adoption");
         }
         world.tell("ask", name, () -> member.name() + " " + action);
-        world.door()
+        world.clientNetwork()
                 .ask(
                         member,
                         new Question.Submit(request),

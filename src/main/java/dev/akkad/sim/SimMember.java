@@ -30,12 +30,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One member's machine: its disk and clock stay, its processes come and go. */
+/** One member's host: its disk and clock persist, its processes crash and restart. */
 final class SimMember {
     private static final long CLUSTER_ID = 0xC1;
     private static final int LEARNERS_MAX = 2;
     private static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
-    /** What is loaded of it is all that matters of a store: a little, or a lot. */
+    /** Opening a store costs between one and this many disk accesses. */
     private static final int OPENING_ACCESSES_MAX = 20;
 
     private static final int REBUILD_MILLIS_MAX = 200;
@@ -59,24 +59,24 @@ final class SimMember {
     private final SimClock clock;
     private final SplittableRandom random;
     private @Nullable Process process;
-    /** Of the present process; null while one has ended and another is about to come. */
+    /** The current process's actor system; null while it is being replaced. */
     private @Nullable ActorSystem<GuardianCommand> system;
 
-    /** When the last snapshot that it adopted is open. */
+    /** When the store of the last adopted snapshot is open. */
     private long adoptedNanos;
 
     private long appliedIndex;
     private long storedIndex;
     private long publishedIndex = Long.MAX_VALUE;
     private int starts;
-    /** The process of which an actor may be wrong, 0 = none. */
+    /** The number of the process in which an actor threw an Error; 0 = none. */
     private int broken;
 
     private long lastTermLed;
     private boolean gone;
-    private @Nullable ExitReason expectedEnding;
+    private @Nullable ExitReason expectedExit;
 
-    /** @param founder whether it is one of those that the cluster begins with; others are told who they are */
+    /** @param founder whether it belongs to the initial cluster; other members learn the membership when they join */
     SimMember(World world, long id, String name, boolean founder) {
         this.world = world;
         this.id = id;
@@ -84,7 +84,7 @@ final class SimMember {
         this.founder = founder;
         this.random = world.options().stream(name);
         this.trouble = new DiskTrouble(world, this);
-        this.disk = new Disk(new Ears());
+        this.disk = new Disk(new DiskObserver());
         disk.faults(trouble);
         long drift = world.options().of(Setting.DRIFT_PERMILLE);
         double rate = 1 + (random.nextDouble() * 2 - 1) * drift / 1000;
@@ -117,7 +117,7 @@ final class SimMember {
         return process;
     }
 
-    /** Of the process that is up. */
+    /** Throws if the member is down. */
     MemberNode node() {
         return up().node();
     }
@@ -143,7 +143,7 @@ final class SimMember {
         return current != null && current.number() == asked.number();
     }
 
-    /** Whether a snapshot is taking the place of its store. */
+    /** Whether a snapshot is replacing its store. */
     boolean isAdopting() {
         return isUp() && world.loop().nowNanos() < adoptedNanos;
     }
@@ -152,12 +152,12 @@ final class SimMember {
         return adoptedNanos >= nanos;
     }
 
-    /** Up to which it has applied entries itself and written their effect to its store. */
+    /** The highest index that it has both applied itself and written to its store. */
     long storedIndex() {
         return storedIndex;
     }
 
-    /** An index at which the log says that it has started; beyond all while it has not. */
+    /** An index that covers its publish entry; {@code Long.MAX_VALUE} until it has been ready once. */
     long publishedIndex() {
         return publishedIndex;
     }
@@ -166,20 +166,20 @@ final class SimMember {
         return founder;
     }
 
-    /** Nothing is applied for so long. */
+    /** Blocks the apply thread for this long. */
     void keepBusy(long nanos) {
         if (isUp()) {
             host().holdUp(KEYSPACE_DISPATCHER, world.loop().nowNanos(), nanos);
         }
     }
 
-    /** How long it may take to answer, as the world's clock has it. */
+    /** The request time-out plus {@code slack}, converted from the member's clock to the world's. */
     long answersWithin(Duration slack) {
         return (long) (settings().timing().requestTimeout().plus(slack).toNanos() / clock.rate());
     }
 
-    /** Whether its process runs, as fast as it can, on a disk that works. */
-    boolean isWell() {
+    /** Whether its process runs at full speed on a working disk. */
+    boolean isHealthy() {
         Process running = process;
         long now = world.loop().nowNanos();
         return running != null
@@ -187,16 +187,16 @@ final class SimMember {
                 && running.host().costNanos() == 0
                 && !running.host().isBusyAt(now)
                 && !isHeldUp()
-                && trouble.isWell()
+                && trouble.isHealthy()
                 && !disk.isWiped();
     }
 
-    /** Whether it still applies, opens a store or waits for an access to its disk that began in a stall. */
+    /** Whether it is still blocked by a long apply, by opening a store, or by an access that began in a disk stall. */
     boolean isHeldUp() {
         return isUp() && host().isHeldUpAt(world.loop().nowNanos() + HELD_UP_NANOS);
     }
 
-    /** Its disk works, and its process runs as fast as it can, if it has one. */
+    /** Heals its disk and, if it is up, its process. */
     void heal() {
         trouble.heal();
         Process running = process;
@@ -214,12 +214,12 @@ final class SimMember {
         return gone;
     }
 
-    /** Name of the present process, for those who remember whom they asked. */
+    /** The name of the current process. */
     String incarnation() {
         return name + "." + starts;
     }
 
-    /** Which of its processes answers somebody who asks now: while it is down, the one to come. */
+    /** The process that would answer a request sent now: the next one if the member is down. */
     String answering() {
         return name + "." + (isUp() ? starts : starts + 1);
     }
@@ -253,7 +253,7 @@ final class SimMember {
         Process started =
                 new Process(starts, host, hosted, new Strikes(new Deaths(world, this)), directory, directory.journal());
         process = started;
-        keepBusy(openingNanos()); // clients come before the store is open
+        keepBusy(openingNanos()); // clients can call before the store is open
         boot(started);
     }
 
@@ -278,7 +278,7 @@ final class SimMember {
                         random.split());
     }
 
-    /** What a member does whose peers have shut its actor system out. */
+    /** Replaces the actor system, as a member does when its peers have shut that system out. */
     void rebuild(Process rebuilding) {
         ActorSystem<GuardianCommand> old = system;
         if (!isPresent(rebuilding) || old == null) {
@@ -382,7 +382,7 @@ final class SimMember {
                 directory.discard(wanted);
             }
         };
-        MemberPorts.ClusterView nobody = new MemberPorts.ClusterView() {
+        MemberPorts.ClusterView noGossip = new MemberPorts.ClusterView() {
             @Override
             public void leaderChanged(long leader, boolean selfLeads) {
                 // Gossip decides nothing, and is not simulated.
@@ -397,12 +397,12 @@ final class SimMember {
                 incoming,
                 stores,
                 () -> {},
-                nobody,
+                noGossip,
                 (ending, reason) -> ended(started, ending, reason),
                 started.strikes());
     }
 
-    /** An actor met an Error: the process must end. */
+    /** An actor threw an Error: checks that the process exits. */
     void broken(String actor) {
         Process struck = process;
         ActorSystem<GuardianCommand> within = system;
@@ -410,21 +410,21 @@ final class SimMember {
             broken = struck.number();
             world.later(BROKEN_NANOS_MAX, () -> {
                 if (isPresent(struck) && system == within && !struck.host().isPaused()) {
-                    world.findings().add(Findings.Kind.SAFETY, name + " goes on though its " + actor + " may be wrong");
+                    world.findings().add(Findings.Kind.SAFETY, name + " keeps running after an Error in " + actor);
                 }
             });
         }
     }
 
-    /** The member says that it cannot go on: its process ends at once. */
+    /** The member's fatal-error port: the process exits at once. */
     private void ended(Process ending, ExitReason why, String reason) {
         if (!isPresent(ending)) {
             return;
         }
         world.tell("ends", name, () -> why + ": " + reason);
         world.tally().count("ended by itself: " + why);
-        if (!isRight(why)) {
-            world.findings().add(Findings.Kind.SAFETY, name + " ended itself, " + why + ": " + reason);
+        if (!isJustified(why)) {
+            world.findings().add(Findings.Kind.SAFETY, name + " exited unexpectedly, " + why + ": " + reason);
         }
         crash();
         if (disk.isRotten() || disk.isWiped() || why == ExitReason.REMOVED) {
@@ -435,22 +435,22 @@ final class SimMember {
         }
     }
 
-    /** A script has given it a reason to end so. */
+    /** Lets a script declare this exit reason as expected. */
     void mayEnd(ExitReason why) {
-        expectedEnding = why;
+        expectedExit = why;
     }
 
-    private boolean isRight(ExitReason why) {
+    private boolean isJustified(ExitReason why) {
         return switch (why) {
-            case DISK -> trouble.isToBlame();
+            case DISK -> trouble.justifiesExit();
             case INVARIANT -> broken == starts;
             case FORGOTTEN -> disk.isWiped();
             case REMOVED -> !world.consensus().membership().contains(id);
-            default -> why == expectedEnding;
+            default -> why == expectedExit;
         };
     }
 
-    /** Dies now. Called from its own work, that work must not go on: see {@link #dieHere}. */
+    /** Crashes the process. From inside the process's own work use {@link #dieHere}, which also aborts that work. */
     void crash() {
         Process current = process;
         if (current == null) {
@@ -467,14 +467,14 @@ final class SimMember {
         world.crashed(this);
     }
 
-    /** Dies in the middle of what it is doing. */
+    /** Crashes the process and unwinds its current work. */
     void dieHere() {
         crash();
         throw new PowerCut();
     }
 
-    /** Looks at what the member has become, after each of its steps. */
-    void look() {
+    /** Checks the member after each of its steps. */
+    void checkAfterStep() {
         Process current = up();
         world.bounds().check(name, current.hosted().backlog());
         if (current.node().whenReady().isDone()) {
@@ -487,8 +487,8 @@ final class SimMember {
         }
     }
 
-    /** What the disk tells goes to who must know. */
-    private final class Ears implements DiskListener {
+    /** Forwards the disk's events to the checks. */
+    private final class DiskObserver implements DiskListener {
         @Override
         public void journaled(List<JournalLog.Record> records) {
             records.forEach(record -> world.loop().digest().add(record.payload().unsafeArray()));
@@ -503,7 +503,7 @@ final class SimMember {
 
         @Override
         public void revised(Revision revision, boolean tombstone, Bytes encoded) {
-            world.chronicle().revised(name, revision, tombstone, encoded);
+            world.revisions().revised(name, revision, tombstone, encoded);
         }
 
         @Override
@@ -519,7 +519,7 @@ final class SimMember {
 
         @Override
         public void stored(long index) {
-            storedIndex = Math.min(index, appliedIndex); // an adopted snapshot is stored before clients are shown it
+            storedIndex = Math.min(index, appliedIndex); // an adopted snapshot is stored before it is served
             world.tally().count("store writes");
         }
     }

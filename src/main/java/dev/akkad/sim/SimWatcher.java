@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that watches, writes down every response, and goes on elsewhere where it stopped when its connection breaks.
- * As long as that does not break it waits, as clients of etcd do.
+ * A client that watches, records every response, and resumes at a random member when its connection breaks. Like etcd's
+ * clients, it waits indefinitely on a connection that stays open.
  */
 final class SimWatcher {
     private static final int CREDIT = 1 << 20;
@@ -40,14 +40,14 @@ final class SimWatcher {
         boolean all = random.nextInt(2) == 0;
         this.from = all ? "k" : "k" + random.nextInt(world.options().count(Setting.KEYS));
         this.to = all ? "m" : from + "y";
-        // What was compacted is no longer told, as in etcd: there it is not asked for.
+        // As in etcd, compacted previous values are not returned, so runs that compact do not ask for them.
         this.previous = random.nextBoolean() && !world.isCompacted();
         this.fragments = random.nextBoolean();
         this.slow = random.nextInt(4) == 0;
         this.next = random.nextBoolean() ? 1 : 0;
         world.whenCrashed(member -> {
             if (connection != null && connection.member == member) {
-                world.later(world.door().delayNanos(), this::reconnect);
+                world.later(world.clientNetwork().delayNanos(), this::reconnect);
             }
         });
     }
@@ -70,7 +70,7 @@ final class SimWatcher {
 
         private void open(SimMember.Process process) {
             host = process.host();
-            WatchStream opened = world.door().enter(process).openWatch(this);
+            WatchStream opened = world.clientNetwork().asClient(process).openWatch(this);
             stream = opened;
             opened.request(slow ? 2 : CREDIT);
             KeyRange range = new KeyRange(Bytes.utf8(from), Bytes.utf8(to));
@@ -87,13 +87,14 @@ final class SimWatcher {
             arrive(SimWatcher.this::reconnect);
         }
 
-        /** A stream keeps its order. */
+        /** Delivers after a delay, in order. */
         private void arrive(Runnable then) {
             if (over || host == null || !host.isAlive()) {
                 return;
             }
             arrivesAt = Math.max(
-                    arrivesAt + 1, world.loop().nowNanos() + world.door().delayNanos());
+                    arrivesAt + 1,
+                    world.loop().nowNanos() + world.clientNetwork().delayNanos());
             world.later(arrivesAt - world.loop().nowNanos(), () -> {
                 if (!over) {
                     then.run();
@@ -136,7 +137,7 @@ final class SimWatcher {
             }
         }
 
-        /** It may only say that history is gone, and only if it is. */
+        /** A watch may be cancelled only because of a compaction, and only if one was requested. */
         private void cancelled(WatchResponse response) {
             long gone = response.compactRevision();
             if (gone > 0) {
@@ -145,12 +146,12 @@ final class SimWatcher {
                     world.findings()
                             .add(
                                     Findings.Kind.SAFETY,
-                                    "%s on %s wanted %d and was told that %d is gone, but only %d was asked for"
+                                    "%s on %s at %d was cancelled as compacted to %d; requested compaction: %d"
                                             .formatted(name, member.name(), next, gone, world.compactionAsked()));
                 }
                 next = gone;
             } else {
-                // A client takes that for the end of the watch, and does not ask again.
+                // Real clients treat this as final and do not resume.
                 world.findings()
                         .add(
                                 Findings.Kind.SAFETY,
@@ -202,10 +203,12 @@ final class SimWatcher {
         }
         Connection opened = new Connection(member, next);
         connection = opened;
-        world.later(world.door().delayNanos(), () -> world.loop().submit(process.host(), () -> opened.open(process)));
+        world.later(
+                world.clientNetwork().delayNanos(),
+                () -> world.loop().submit(process.host(), () -> opened.open(process)));
     }
 
-    /** The connection breaks. */
+    /** Breaks the connection and resumes on a new one. */
     void reconnect() {
         Connection current = connection;
         if (current == null || current.over) {
@@ -240,7 +243,7 @@ final class SimWatcher {
         world.laterMillis(100 + random.nextInt(1500), this::askForProgress);
     }
 
-    /** From now on it reads all that comes at once. */
+    /** Stops being a slow reader. */
     void hurry() {
         Connection current = connection;
         if (slow && current != null && current.stream != null) {
@@ -250,7 +253,7 @@ final class SimWatcher {
         slow = false;
     }
 
-    /** Whether it has been told of everything up to a revision: by an event, or by a promise. */
+    /** Whether it has seen everything up to a revision, through events or a progress notification. */
     boolean isAt(long revision) {
         return next > revision;
     }
@@ -259,7 +262,7 @@ final class SimWatcher {
         return name;
     }
 
-    /** What it saw, in order; the last one goes on. */
+    /** One record for each connection, in order, including the open one. */
     List<WatchRecord> records() {
         List<WatchRecord> all = new ArrayList<>(finished);
         Connection current = connection;

@@ -5,7 +5,7 @@ import dev.akkad.sim.loop.Chance;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one seed from beginning to end, on the thread that calls. */
+/** Runs one seed from start to finish on the calling thread. */
 public final class Simulation {
     private static final long WRITES_MIN = 10;
 
@@ -27,7 +27,7 @@ public final class Simulation {
         return run(options, trace, null);
     }
 
-    /** @param defect that the members have */
+    /** @param defect the defect to switch on in all members, if any */
     public static Report run(Options options, Trace trace, @Nullable Defect defect) {
         return new Simulation(options, trace, defect).run();
     }
@@ -37,7 +37,7 @@ public final class Simulation {
         Defect.onThisThread(defect);
         try (World world = new World(options, trace)) {
             if (options.of(Setting.SCRIPT) == 0) {
-                storm(world);
+                runWithFaults(world);
             } else {
                 Script.play(world);
             }
@@ -53,7 +53,7 @@ public final class Simulation {
         }
     }
 
-    private void storm(World world) {
+    private void runWithFaults(World world) {
         world.start();
         long end = TimeUnit.SECONDS.toNanos(options.of(Setting.SECONDS));
         world.loop().run(end, () -> !world.findings().isEmpty());
@@ -64,7 +64,7 @@ public final class Simulation {
         coverage(world);
     }
 
-    /** A run in which nothing happened has shown nothing. */
+    /** A run with almost no writes has tested nothing. */
     private void coverage(World world) {
         if (world.findings().isEmpty() && world.tally().of("writes answered") < WRITES_MIN) {
             world.findings()

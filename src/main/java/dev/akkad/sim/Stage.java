@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** What a {@link Script} does to a world, step by step. Each step returns when it is done, in virtual time. */
+/** The steps that a {@link Script} is written in. Each runs the loop until the step is done. */
 final class Stage {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Ends a script after its first finding. */
     private static final class Abort extends RuntimeException {}
 
-    /** A watch stream, and all that it has said. */
+    /** Collects the responses of a watch stream. */
     static final class Watch implements WatchListener {
         final List<WatchResponse> responses = new ArrayList<>();
 
@@ -72,7 +72,7 @@ final class Stage {
     }
 
     void await(String what, BooleanSupplier condition) {
-        await(what, PATIENCE, condition);
+        await(what, TIMEOUT, condition);
     }
 
     void await(String what, Duration limit, BooleanSupplier condition) {
@@ -90,19 +90,23 @@ final class Stage {
         }
     }
 
-    /** Has the member's process do something, as a thread of its client port would. */
+    /** Runs work in the member's process, as a thread of its client port would. */
     void on(SimMember member, Runnable work) {
         world.loop().submit(member.host(), work);
     }
 
-    /** Asks without waiting. @return gets the answer */
+    /**
+     * Sends without waiting.
+     *
+     * @return a list that will receive the answer
+     */
     List<Outcome> send(SimMember member, Question question) {
         List<Outcome> answer = new ArrayList<>();
         on(member, () -> question.ask(member.node(), answer::add));
         return answer;
     }
 
-    /** Waits for the answer to what was sent, which must be no refusal. */
+    /** Waits for the answer to a {@link #send}, which must not be an error. */
     Response response(List<Outcome> answer) {
         await("a request is answered", () -> !answer.isEmpty());
         expect("a request is carried out: " + answer, answer.get(0) instanceof Outcome.Done);
@@ -118,7 +122,7 @@ final class Stage {
         return new Request.Put(Bytes.utf8(key), Bytes.wrap(new byte[valueBytes]), lease, false, false, false);
     }
 
-    /** Opens a stream with one watch of {@code key} that asks for former values. */
+    /** Opens a stream with one watch on {@code key}, with {@code prev_kv}. */
     WatchStream watch(SimMember member, String key, int credit, Watch watch) {
         List<WatchStream> opened = new ArrayList<>();
         on(member, () -> {

@@ -13,26 +13,26 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends an actor of one process with an exception or an Error, as a bug in it would: the one that handles the message
- * that the strike was set to, before it has done anything about it, or when it has done it all.
+ * Injects actor failures into one process. A <em>strike</em> makes an actor throw an exception or an Error, as a bug
+ * would, either just before or just after it handles a chosen message.
  */
 final class Strikes implements BehaviorDecorator {
-    /** Is told what was done. */
+    /** Observes strikes and other actor failures. */
     interface Listener {
-        /** @param isBroken whether what the actor holds may be wrong, so that its member must end */
+        /** @param isBroken whether it was an Error, after which the member must exit */
         void struck(String actor, boolean isBroken);
 
-        /** The first actor of this kind in the process. */
+        /** The process spawned its first actor of this kind. */
         void spawned(String actor);
 
-        /** An actor threw an exception that was no strike. */
+        /** An actor threw an exception that was not injected. */
         void failed(String actor, RuntimeException failure);
     }
 
     private final Listener listener;
     private final SortedSet<String> names = new TreeSet<>();
     private @Nullable String victim;
-    /** 0 = nobody is to be struck. */
+    /** Messages until the next strike; 0 = none is planned. */
     private int messagesLeft;
 
     private boolean isLate;
@@ -44,9 +44,11 @@ final class Strikes implements BehaviorDecorator {
     }
 
     /**
-     * @param name of the actor, null = whichever it is
-     * @param late when the message has been handled
-     * @param broken by an Error: an invariant does not hold
+     * Plans a strike at the {@code messages}-th message from now.
+     *
+     * @param name the actor; null = any
+     * @param late whether to throw after the message was handled
+     * @param broken whether to throw an Error instead of an exception
      */
     void after(int messages, @Nullable String name, boolean late, boolean broken) {
         victim = name;
@@ -56,18 +58,18 @@ final class Strikes implements BehaviorDecorator {
         repeats = false;
     }
 
-    /** An exception ends this actor at each of its messages. */
+    /** Makes this actor throw at every message. */
     void always(String name) {
         after(1, name, false, false);
         repeats = true;
     }
 
-    /** Strikes nobody any more. */
+    /** Cancels the planned strike. */
     void stop() {
         messagesLeft = 0;
     }
 
-    /** Of the actors that there have been. */
+    /** The names of all actors spawned so far. */
     List<String> names() {
         return List.copyOf(names);
     }
@@ -82,8 +84,8 @@ final class Strikes implements BehaviorDecorator {
         if (names.add(name)) {
             listener.spawned(name);
         }
-        Behavior<Object> mortal = Behaviors.intercept(() -> new Mortal<T>(name), behavior);
-        return mortal.narrow();
+        Behavior<Object> intercepted = Behaviors.intercept(() -> new StrikeInterceptor<T>(name), behavior);
+        return intercepted.narrow();
     }
 
     @Override
@@ -91,10 +93,10 @@ final class Strikes implements BehaviorDecorator {
         return within(name, behavior);
     }
 
-    private final class Mortal<T> extends BehaviorInterceptor<Object, T> {
+    private final class StrikeInterceptor<T> extends BehaviorInterceptor<Object, T> {
         private final String name;
 
-        private Mortal(String name) {
+        private StrikeInterceptor(String name) {
             super(Object.class);
             this.name = name;
         }
@@ -116,18 +118,18 @@ final class Strikes implements BehaviorDecorator {
         @Override
         public Behavior<T> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
             @SuppressWarnings("unchecked") // only the actor's messages come in
-            T its = (T) message;
-            boolean isMeant = messagesLeft > 0 && (victim == null || victim.equals(name));
-            if (!isMeant || --messagesLeft > 0) {
-                return observed(() -> target.apply(context, its));
+            T typed = (T) message;
+            boolean isTarget = messagesLeft > 0 && (victim == null || victim.equals(name));
+            if (!isTarget || --messagesLeft > 0) {
+                return observed(() -> target.apply(context, typed));
             }
             messagesLeft = repeats ? 1 : 0;
             listener.struck(name, isBroken);
             if (isLate) {
                 try {
-                    Behavior<T> unused = target.apply(context, its);
+                    Behavior<T> unused = target.apply(context, typed);
                 } catch (RuntimeException e) {
-                    listener.failed(name, e); // the strike comes on top
+                    listener.failed(name, e); // the strike is thrown anyway
                 }
             }
             if (isBroken) {

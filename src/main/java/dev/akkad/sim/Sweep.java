@@ -8,27 +8,28 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runs many seeds, a world for each thread at a time. What comes of a seed does not depend on its neighbours. */
+/** Runs many seeds, one world per thread at a time. A seed's result does not depend on the other runs. */
 public final class Sweep {
     private final long first;
     private final long last;
     private final LongFunction<Options> options;
     private final @Nullable Defect defect;
-    private final Consumer<Report> told;
+    private final Consumer<Report> onReport;
     private final AtomicLong next;
     private final Tally tally = new Tally();
 
     /**
-     * @param options of each seed
-     * @param defect that the members have
-     * @param told hears of each run, one at a time, in no order
+     * @param options the options for each seed
+     * @param defect the defect to switch on in all members, if any
+     * @param onReport called for each run, never concurrently, in no particular order
      */
-    public Sweep(long first, long last, LongFunction<Options> options, @Nullable Defect defect, Consumer<Report> told) {
+    public Sweep(
+            long first, long last, LongFunction<Options> options, @Nullable Defect defect, Consumer<Report> onReport) {
         this.first = first;
         this.last = last;
         this.options = options;
         this.defect = defect;
-        this.told = told;
+        this.onReport = onReport;
         this.next = new AtomicLong(first);
     }
 
@@ -48,21 +49,21 @@ public final class Sweep {
 
     private void work() {
         for (long seed = next.getAndIncrement(); seed <= last; seed = next.getAndIncrement()) {
-            tell(Simulation.run(options.apply(seed), Trace.NONE, defect));
+            record(Simulation.run(options.apply(seed), Trace.NONE, defect));
         }
     }
 
-    private synchronized void tell(Report report) {
+    private synchronized void record(Report report) {
         tally.addAll(report.tally().all());
-        told.accept(report);
+        onReport.accept(report);
     }
 
-    /** What happened in all runs so far. */
+    /** The counters of all runs so far. */
     public Tally tally() {
         return tally;
     }
 
-    /** Seeds of the whole sweep. */
+    /** The number of seeds. */
     public long size() {
         return last - first + 1;
     }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How often what happened. */
+/** Event counters by name. */
 public final class Tally {
     private final SortedMap<String, Long> counts = new TreeMap<>();
 

@@ -2,7 +2,7 @@ package dev.akkad.sim;
 
 import java.util.function.Supplier;
 
-/** What happens in a run, told as it happens; the text is made only if somebody listens. */
+/** Receives a run's events as they happen. The text is built only if the receiver asks for it. */
 @FunctionalInterface
 public interface Trace {
     Trace NONE = (nanos, what, who, text) -> {};

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /** A trace as lines of JSON, in the schema that docs/SIMULATION.md describes. */
 public final class TraceFile implements Trace, Closeable {
-    /** Raised when a reader of the former one would go wrong. */
+    /** Raised when a reader of the previous schema would misread the trace. */
     public static final int SCHEMA = 1;
 
     private final Writer out;

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** What one client asks next, given what it was told so far. */
+/** Chooses one client's next request from the results that it has seen. */
 final class Workload {
     private static final int PERCENT = 100;
     private static final int OLD_REVISIONS_MAX = 30;
@@ -15,7 +15,7 @@ final class Workload {
     private final Options options;
     private final SplittableRandom random;
     private final boolean isKubernetes;
-    /** Where each key was last seen to have changed, 0 = not there. */
+    /** The last mod revision seen for each key; 0 = absent. */
     private final SortedMap<String, Long> seen = new TreeMap<>();
 
     private long lastRevision = 1;
@@ -26,7 +26,7 @@ final class Workload {
         this.isKubernetes = options.of(Setting.KUBERNETES) != 0;
     }
 
-    /** @param value that no other write has, as far as the request writes one */
+    /** @param value a unique value, used if the action is a write */
     Action next(String value) {
         String key = "k" + random.nextInt(options.count(Setting.KEYS));
         if (random.nextInt(PERCENT) < options.of(Setting.READ_PERCENT)) {
@@ -59,7 +59,7 @@ final class Workload {
         return List.of(new Action.Put(key + "x", value + "b"), new Action.Put(key, value + "a"));
     }
 
-    /** As an API server does: it creates what is not there, and changes or deletes only what it has seen. */
+    /** Like an API server: creates absent keys, and updates or deletes a key only at the revision it has seen. */
     private Action guarded(String key, String value) {
         long known = seen.getOrDefault(key, 0L);
         boolean deletes = known > 0 && random.nextInt(5) == 0;
@@ -67,7 +67,7 @@ final class Workload {
         return new Action.Write(List.of(new Action.Guard(key, known)), List.of(change));
     }
 
-    /** What an answer teaches. */
+    /** Learns revisions from a result. */
     void told(Action action, Result result) {
         lastRevision = Math.max(lastRevision, result.revision());
         if (result instanceof Result.Found found && action instanceof Action.Read read && read.revision() == 0) {

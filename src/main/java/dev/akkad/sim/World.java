@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One simulated cluster with everything around it; lives as long as its run. */
+/** One simulated cluster with its clients, faults and checks, for the length of one run. */
 final class World implements AutoCloseable {
     static final int HEARTBEAT_TICKS = 2;
     private static final int SERVES_WITHIN_ELECTIONS = 10;
@@ -25,7 +25,7 @@ final class World implements AutoCloseable {
     private final Loop loop;
     private final Host wire;
     private final Network network;
-    private final RevisionHistory chronicle;
+    private final RevisionHistory revisions;
     private final ConsensusWatch consensus;
     private final History history;
     private final List<SimMember> members = new ArrayList<>();
@@ -33,7 +33,7 @@ final class World implements AutoCloseable {
     private final Nemesis nemesis;
     private final Recruiter recruiter;
     private final Bounds bounds;
-    private final ClientNetwork door;
+    private final ClientNetwork clientNetwork;
     private final Operator operator;
     private final Compactor compactor;
     private final LeaseBook leases;
@@ -56,7 +56,7 @@ final class World implements AutoCloseable {
                 text -> findings.add(Findings.Kind.INTERNAL, text));
         this.wire = loop.host("world");
         this.network = new Network(loop, wire, options, tally);
-        this.chronicle = new RevisionHistory(findings, loop::nowNanos);
+        this.revisions = new RevisionHistory(findings, loop::nowNanos);
         this.bounds = new Bounds(options, findings);
         this.consensus = new ConsensusWatch(findings, tally, bounds);
         this.history = new History(() -> ++moments);
@@ -70,7 +70,7 @@ final class World implements AutoCloseable {
             disturbances.membershipChanged();
             recruiter.committed(change);
         });
-        this.door = new ClientNetwork(this);
+        this.clientNetwork = new ClientNetwork(this);
         this.operator = new Operator(this);
         this.nemesis = new Nemesis(this);
         this.compactor = new Compactor(this);
@@ -84,20 +84,20 @@ final class World implements AutoCloseable {
         for (int place = 0; place < options.of(Setting.LEASES); place++) {
             holders.add(new LeaseHolder(this, place));
         }
-        loop.afterStep(this::look);
+        loop.afterStep(this::checkAfterStep);
     }
 
-    private void look(Host host) {
+    private void checkAfterStep(Host host) {
         for (SimMember member : members) {
             SimMember.Process process = member.process();
             if (process != null && process.host() == host) {
-                member.look();
+                member.checkAfterStep();
                 return;
             }
         }
     }
 
-    /** The members that found the cluster, as each of them is told. */
+    /** The initial cluster, as each founding member is configured with it. */
     List<MemberInfo> founding() {
         List<MemberInfo> founding = new ArrayList<>();
         for (int id = 1; id <= options.count(Setting.MEMBERS); id++) {
@@ -106,7 +106,7 @@ final class World implements AutoCloseable {
         return founding;
     }
 
-    /** Members, clients and faults begin. */
+    /** Starts members, clients and faults. */
     void start() {
         members.forEach(member -> laterMillis(member.id() * 7, member::start));
         clients.forEach(SimClient::start);
@@ -116,7 +116,7 @@ final class World implements AutoCloseable {
         if (!holders.isEmpty()) {
             KeptLease.keep(this, 1);
         }
-        door.start();
+        clientNetwork.start();
         operator.start();
         new Administrator(this).start();
         nemesis.start();
@@ -124,32 +124,32 @@ final class World implements AutoCloseable {
         new FaultPause(this).start();
     }
 
-    /** Clients ask for nothing new. */
+    /** Clients send no new requests. */
     void stopWork() {
         working = false;
     }
 
-    /** Whether clients go on asking. */
+    /** Whether clients still send requests. */
     boolean isWorking() {
         return working;
     }
 
-    /** Whether no client waits for an answer. */
+    /** Whether no client has a request in flight. */
     boolean isIdle() {
         return clients.stream().allMatch(SimClient::isIdle);
     }
 
-    /** Nothing goes wrong any more by itself. */
+    /** Ends the fault phase, including random loss and delay. */
     void calm() {
         calmSinceNanos = loop.nowNanos();
         network.calm();
     }
 
-    boolean isStormy() {
+    boolean isInFaultPhase() {
         return calmSinceNanos == Long.MAX_VALUE;
     }
 
-    /** Far in the future while the storm lasts. */
+    /** When the fault phase ended; {@code Long.MAX_VALUE} while it lasts. */
     long calmSinceNanos() {
         return calmSinceNanos;
     }
@@ -162,7 +162,7 @@ final class World implements AutoCloseable {
         return compactor;
     }
 
-    /** A name that no client has had. */
+    /** A fresh client id. */
     int nextClientId() {
         return ++clientIds;
     }
@@ -171,16 +171,16 @@ final class World implements AutoCloseable {
         return operator;
     }
 
-    ClientNetwork door() {
-        return door;
+    ClientNetwork clientNetwork() {
+        return clientNetwork;
     }
 
-    /** Up to which revision history may be gone: members that compact by themselves ask nobody. */
+    /** The highest revision that may have been compacted. With automatic compaction that is any revision. */
     long compactionAsked() {
-        return options.of(Setting.KEPT_MILLIS) > 0 ? chronicle.last() : compactor.asked();
+        return options.of(Setting.KEPT_MILLIS) > 0 ? revisions.last() : compactor.asked();
     }
 
-    /** Whether history goes at all. */
+    /** Whether this run compacts at all. */
     boolean isCompacted() {
         return options.of(Setting.COMPACT_MILLIS) > 0
                 || options.of(Setting.KEPT_MILLIS) > 0
@@ -191,7 +191,7 @@ final class World implements AutoCloseable {
         return disturbances;
     }
 
-    /** What members say of themselves, for readers. */
+    /** The status of every member, for the text of a finding. */
     String states() {
         return members.stream()
                 .map(member -> member.isUp()
@@ -229,8 +229,8 @@ final class World implements AutoCloseable {
         return network;
     }
 
-    RevisionHistory chronicle() {
-        return chronicle;
+    RevisionHistory revisions() {
+        return revisions;
     }
 
     ConsensusWatch consensus() {
@@ -241,7 +241,7 @@ final class World implements AutoCloseable {
         return history;
     }
 
-    /** All machines there are; who was added later takes the place of one that is gone, if there is one. */
+    /** All members. An added member reuses the slot of one that is gone, if there is one. */
     List<SimMember> members() {
         return members;
     }
@@ -267,12 +267,12 @@ final class World implements AutoCloseable {
         return Duration.ofMillis(options.of(Setting.TICK_MILLIS) * options.of(Setting.ELECTION_TICKS));
     }
 
-    /** Within which a majority must serve that nothing happens to, whatever happened to the others. */
+    /** The time within which an undisturbed majority must serve. */
     long servesWithinNanos() {
         return electionTimeout().toNanos() * SERVES_WITHIN_ELECTIONS + SERVES_WITHIN_NANOS;
     }
 
-    /** Has the world itself do something in a while. */
+    /** Schedules work that belongs to no member's process. */
     void later(long nanos, Runnable work) {
         loop.later(wire, nanos, work);
     }
@@ -285,13 +285,13 @@ final class World implements AutoCloseable {
         trace.tell(loop.nowNanos(), what, who, text);
     }
 
-    /** Those who have a connection to a member's process hear so when it dies. */
-    void whenCrashed(Consumer<SimMember> hear) {
-        whenCrashed.add(hear);
+    /** Registers a listener for crashes, so that clients notice broken connections. */
+    void whenCrashed(Consumer<SimMember> listener) {
+        whenCrashed.add(listener);
     }
 
     void crashed(SimMember member) {
-        whenCrashed.forEach(hear -> hear.accept(member));
+        whenCrashed.forEach(listener -> listener.accept(member));
     }
 
     @Override

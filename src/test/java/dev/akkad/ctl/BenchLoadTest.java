@@ -133,7 +133,7 @@ class BenchLoadTest {
     void aRangeThatFindsNothingIsAnError() {
         Ran ran = run("range --no-fill --total 30 --clients 2 --key-size 77");
 
-        assertThat(ran.out()).contains("30 x NOT_FOUND: an answer without what was asked for");
+        assertThat(ran.out()).contains("30 x NOT_FOUND: a response without the expected result");
         assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
     }
 

@@ -36,8 +36,7 @@ final class LabProgramTest {
     void eachCommandSaysWhatWasDone() throws IOException {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (Lab lab = Lab.open(new Lab.Settings("m1", anyPort, null, ""))) {
-            assertThat(ask(lab, "pause", "keyspace", "--for", "1.5s"))
-                    .isEqualTo("m1: keyspace stands still for 1500 ms");
+            assertThat(ask(lab, "pause", "keyspace", "--for", "1.5s")).isEqualTo("m1: keyspace is paused for 1500 ms");
             assertThat(ask(lab, "disk", "--file", "journal", "--fail-next", "1", "--slow", "200ms"))
                     .isEqualTo("m1: the next 1 writes of the journal fail;"
                             + " each write of the journal takes 200 ms more");
@@ -45,7 +44,7 @@ final class LabProgramTest {
             assertThat(ask(lab, "point", "afterCommit", "5.0%print")).isEqualTo("afterCommit=5.0%print");
             assertThat(ask(lab, "points"))
                     .contains("raftBeforeSave ", "afterCommit ")
-                    .contains("5.0%print, came into force 0 times");
+                    .contains("5.0%print, triggered 0 times");
             assertThat(ask(lab, "status")).contains("\"member\" : \"m1\"", "\"clockAheadMillis\" : -3600000");
             assertThat(ask(lab, "heal")).isEqualTo("m1: all is healed");
         }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** With nothing wrong, what stands around a disk is a disk; with something wrong, that is what happens, and no more. */
+/** Without faults the decorators behave like the disk; with a fault, exactly that fault happens. */
 final class DisksTest {
     private static Points noPoints() {
         return new Points(new Random(1), reason -> {});

@@ -108,7 +108,7 @@ final class LabServerTest {
             quoteCharacter = '~',
             value = {
                 "kill | {\"actor\":\"ceo\"} | actor: \\\"ceo\\\" (expected: raft-member, raft-journal, keyspace, ",
-                "kill | {\"actor\":\"keyspace\"} | the member does not run yet",
+                "kill | {\"actor\":\"keyspace\"} | the member has not started yet",
                 "kill | {} | actor: none (expected: a text)",
                 "pause | {\"actor\":\"keyspace\",\"millis\":0} | millis: 0 (expected: 1..600000)",
                 "pause | {\"actor\":\"keyspace\"} | millis: none (expected: 1..600000)",
@@ -120,8 +120,8 @@ final class LabServerTest {
                 "link | {\"peer\":\"m2\",\"direction\":\"out\",\"lossPercent\":101} | lossPercent: 101",
                 "link | {\"peer\":\"m2\",\"direction\":\"out\",\"lossPercent\":1} | peer: \\\"m2\\\" (expected: all)",
                 "clock | {\"jumpMillis\":\"1h\"} | jumpMillis: \\\"1h\\\" (expected: ",
-                "clock | [] | not an object of JSON",
-                "clock | { | not an object of JSON: ",
+                "clock | [] | not a JSON object",
+                "clock | { | not a JSON object: ",
             })
     void whatCannotBeDoneIsRefusedInOneLine(String fault, String body, String complaint) throws Exception {
         HttpResponse<String> response = ask("POST", "/lab/" + fault, body);
@@ -141,7 +141,7 @@ final class LabServerTest {
         assertThat(ask("PUT", "/beforeCommit", "x".repeat(70_000)).statusCode()).isEqualTo(413);
     }
 
-    /** A page in a browser reaches loopback addresses, and says which page it is. */
+    /** A web page can reach loopback addresses, but its requests carry an Origin header. */
     @Test
     void pagesInBrowsersAreTurnedAway() throws Exception {
         assertThat(ask("POST", "/lab/heal", "", "Origin", "http://example.com").statusCode())

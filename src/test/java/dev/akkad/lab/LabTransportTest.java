@@ -23,7 +23,7 @@ final class LabTransportTest {
     private boolean leads;
     private final LabTransport transport = new LabTransport(wire, links, points, () -> leads, time, new Random(1));
 
-    /** What really goes out, and who really listens. */
+    /** Stands in for the real transport. */
     private static final class Wire implements PeerTransport {
         final List<String> sent = new ArrayList<>();
         Receiver receiver = (from, payload) -> {};

@@ -29,7 +29,7 @@ final class PauseInterceptorTest {
         return Behaviors.supervise(behavior).onFailure(Exception.class, SupervisorStrategy.restart());
     }
 
-    /** A new behavior after each message: what is held must meet the one before it left. */
+    /** Returns a new behavior after each message, which the next buffered message must meet. */
     private Behavior<String> counting(int count) {
         return Behaviors.receiveMessage(message -> {
             if (message.equals("die")) {

@@ -67,14 +67,14 @@ final class PointsTest {
         sleeper.get(60, TimeUnit.SECONDS);
     }
 
-    /** As in gofail: who sets a point hears so before the process ends by it. */
+    /** As in gofail, the client that sets a point gets its response before the point crashes the process. */
     @Test
     void nothingCrashesWhileSomebodyIsAnswered() throws Exception {
         points.enable("raftBeforeSave", "panic");
         CountDownLatch striking = new CountDownLatch(1);
         CompletableFuture<Void> struck = new CompletableFuture<>();
 
-        points.undisturbed(() -> {
+        points.withoutCrash(() -> {
             new Thread(() -> {
                         striking.countDown();
                         points.crash("soon");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A seed is worth nothing unless it gives the same run everywhere. */
+/** A seed must give the same run everywhere. */
 @ExtendWith(Quiet.class)
 final class DeterminismTest {
     private static final List<Long> SEEDS = List.of(3L, 5L, 12L);
@@ -31,7 +31,7 @@ final class DeterminismTest {
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");
     private static final Pattern FEATURE = Pattern.compile("^JAVA_VERSION=\"(\\d+)");
 
-    /** With actor systems that end: Akka's hash sets would decide the order there, on each thread another. */
+    /** Includes actor systems that stop, where Akka's hash sets would give each thread a different order. */
     private static Options options(long seed) {
         return Options.of(seed).with(Setting.SECONDS, SECONDS).with(Fault.REBUILD, REBUILDS_PER_MINUTE);
     }
@@ -53,7 +53,7 @@ final class DeterminismTest {
         assertThat(digests()).isEqualTo(digests()).doesNotHaveDuplicates();
     }
 
-    /** The one that runs this, and any other that is installed where bin/akkad looks and may run it too. */
+    /** The current JDK, and every other suitable one that bin/akkad would find. */
     static Set<Path> javas() throws IOException {
         Set<Path> homes = new LinkedHashSet<>(List.of(Path.of(System.getProperty("java.home"))));
         if (Files.isDirectory(INSTALLED)) {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What piles up in a member whose disk takes nothing. */
+/** What accumulates in a member whose disk refuses writes. */
 @ExtendWith(Quiet.class)
 final class FullStoreTest {
     private static void play(Consumer<Stage> script) {

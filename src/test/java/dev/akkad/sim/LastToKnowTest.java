@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Whoever is removed may know alone that this is committed, while the others still need its vote. */
+/** A removed member may be the only one that knows of the commit, while the others still need its vote. */
 @ExtendWith(Quiet.class)
 final class LastToKnowTest {
     private static final long LIMIT_NANOS = TimeUnit.MINUTES.toNanos(3);
@@ -47,7 +47,7 @@ final class LastToKnowTest {
         }
     }
 
-    /** One of those who stay cannot hear of it. */
+    /** One of the remaining members is cut off. */
     @Test
     void whoIsRemovedStaysUntilTheOthersKnow() {
         try (World world = quiet(3)) {
@@ -60,7 +60,7 @@ final class LastToKnowTest {
             SimMember stays = followers.get(0);
             SimMember goes = followers.get(1);
 
-            world.nemesis().stop(); // it would mend a cluster that serves nobody
+            world.nemesis().stop(); // it would heal a cluster that serves no client
             world.network().cutTo(stays.id());
             world.network().cutFrom(stays.id());
             remove(world, leader, goes);
@@ -91,7 +91,7 @@ final class LastToKnowTest {
     }
 
     private static void remove(World world, SimMember asked, SimMember removed) {
-        world.door()
+        world.clientNetwork()
                 .ask(
                         asked,
                         (node, reply) -> node.changeMembers(MemberChange.Kind.REMOVE, removed.id(), List.of(), reply),

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The judge convicts whoever is guilty. */
+/** The simulation detects every deliberate defect. */
 @ExtendWith(Quiet.class)
 final class MutantsTest {
     @ParameterizedTest

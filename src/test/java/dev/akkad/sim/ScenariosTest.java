@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What etcd stumbled over, and the classics: akkad passes. */
+/** akkad passes every scenario: etcd's former bugs, and the classics of consensus. */
 @ExtendWith(Quiet.class)
 final class ScenariosTest {
     @ParameterizedTest

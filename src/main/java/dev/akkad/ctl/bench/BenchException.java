@@ -2,7 +2,7 @@ package dev.akkad.ctl.bench;
 
 import java.io.IOException;
 
-/** Why a run cannot go on, in words for whoever started it. */
+/** A failed run, with a message for the user. */
 public final class BenchException extends IOException {
     public BenchException(String message) {
         super(message);

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * A load beside which one more client lists the whole key space, one list after the other, on a connection and an event
- * loop of its own. Its requests are not counted, but what goes wrong with them is.
+ * Runs a load while one extra client repeatedly lists the whole key space, on its own connection and event loop. The
+ * lists are not measured, but their errors are counted.
  */
 public final class BesideLists implements Workload {
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     private final Workload load;
     private final Endpoint endpoint;
@@ -48,7 +48,7 @@ public final class BesideLists implements Workload {
         load.prepare(connections, lanes);
         Loops loops = new Loops(1);
         Connection connection =
-                Patience.await(loops.connect(endpoint, loops.next()), PATIENCE_SECONDS, "connect to " + endpoint);
+                Patience.await(loops.connect(endpoint, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint);
         // The first connection belongs to the first lane.
         Lister lister = new Lister(
                 connection,
@@ -87,7 +87,7 @@ public final class BesideLists implements Workload {
 
         private void stop() {
             stopping = true;
-            connection.close(); // the list under way is of no use any more
+            connection.close(); // abandons the list in flight
         }
 
         @Override

@@ -3,7 +3,7 @@ package dev.akkad.ctl.bench;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/** Walks over the fields of an encoded protobuf message without making objects. */
+/** Iterates over the fields of an encoded protobuf message without allocating. */
 final class FieldCursor {
     private static final int VARINT = 0;
     private static final int FIXED64 = 1;
@@ -14,7 +14,7 @@ final class FieldCursor {
     private int at;
     private int end;
 
-    /** Of the current field. */
+    /** The number of the current field. */
     int number;
     /** The value of a varint, 0 for the other kinds. */
     long value;
@@ -48,7 +48,7 @@ final class FieldCursor {
                 to = at + length;
                 at = to;
             }
-            default -> throw new IllegalStateException("no protobuf message: tag " + tag);
+            default -> throw new IllegalStateException("invalid protobuf message: tag " + tag);
         }
         return true;
     }
@@ -62,6 +62,6 @@ final class FieldCursor {
                 return result;
             }
         }
-        throw new IllegalStateException("no protobuf message: endless number");
+        throw new IllegalStateException("invalid protobuf message: varint too long");
     }
 }

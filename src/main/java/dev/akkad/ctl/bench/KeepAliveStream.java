@@ -17,7 +17,7 @@ final class KeepAliveStream extends Exchange {
     private final Connection connection;
     private final Lane lane;
     private final LongObjectHashMap<Lease> leases = new LongObjectHashMap<>();
-    /** Wait to be written, in order. */
+    /** Leases whose keep-alive is not written yet, in order. */
     private final ArrayDeque<Lease> unsent = new ArrayDeque<>();
 
     private final FieldCursor cursor = new FieldCursor();
@@ -109,13 +109,13 @@ final class KeepAliveStream extends Exchange {
         }
         Lease lease = leases.get(id);
         if (lease == null) {
-            lane.failed(GrpcStatus.UNKNOWN, "an answer for a lease that is not ours");
+            lane.failed(GrpcStatus.UNKNOWN, "a response for an unknown lease");
         } else {
             lease.answered(ttlSeconds);
         }
     }
 
-    /** No other stream is opened: all its leases are given up. */
+    /** The stream is not reopened: its leases stop. */
     @Override
     protected void ended(int status, String text) {
         List<Lease> orphans =

@@ -8,10 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import org.HdrHistogram.Histogram;
 
 /**
- * What one event loop's clients do and measure. Only that loop touches it between {@link #begin} and {@link #tally}.
+ * The clients and measurements of one event loop. Only that loop uses it between {@link #begin} and {@link #tally}.
  *
- * <p>Latency is counted when it ends inside the measured window, whenever it began; with a fixed number of requests,
- * when it began after the warm-up. Errors are counted from the first request to the last.
+ * <p>A latency counts if its request ends inside the measured window; with a fixed number of requests, if the request
+ * began after the warm-up. Errors count throughout, warm-up included.
  */
 public final class Lane {
     private static final long LATENCY_NANOS_MAX = 600_000_000_000L;
@@ -34,7 +34,11 @@ public final class Lane {
         random = new SplittableRandom(seed);
     }
 
-    /** What a lane has seen so far. @param ended everything that came to an end, counted or not */
+    /**
+     * The measurements so far.
+     *
+     * @param ended all completed requests, measured or not
+     */
     record Tally(Histogram latencies, Map<Integer, ErrorCount> errors, int active, long lastNanos, long ended) {}
 
     /** @param total requests to count, or negative to count what ends before {@code toNanos} */
@@ -84,7 +88,7 @@ public final class Lane {
         }
     }
 
-    /** A client begins nothing more and waits for nothing. */
+    /** A client has finished: it has no request in flight and sends no more. */
     void stopped() {
         if (--active == 0) {
             idle.complete(null);

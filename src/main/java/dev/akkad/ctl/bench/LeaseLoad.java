@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 /** Keep-alives: each client has a lease of its own, and the clients of a connection share one stream. */
 public final class LeaseLoad implements Workload {
     private static final int TTL_SECONDS = 60;
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final int clients;
     private final Queue<Long> leases = new ArrayDeque<>();
@@ -45,7 +45,7 @@ public final class LeaseLoad implements Workload {
         }
         for (CompletableFuture<byte[]> answer : answers) {
             try {
-                leases.add(LeaseGrantResponse.parseFrom(Patience.await(answer, PATIENCE_SECONDS, "grant a lease"))
+                leases.add(LeaseGrantResponse.parseFrom(Patience.await(answer, TIMEOUT_SECONDS, "grant a lease"))
                         .getID());
             } catch (InvalidProtocolBufferException e) {
                 throw new BenchException("the server grants no lease", e);

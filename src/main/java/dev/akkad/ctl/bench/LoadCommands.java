@@ -10,7 +10,7 @@ import dev.akkad.ctl.cli.Values;
 import java.io.IOException;
 import java.util.List;
 
-/** One load on servers that run already, and its report. */
+/** The commands that run one load against running servers and print its report. */
 public final class LoadCommands {
     private static final int KEYS = 10_000;
     private static final int KEYS_OF_PREFIX = 1_000;
@@ -23,7 +23,7 @@ public final class LoadCommands {
                             call -> new LoadCommands(call).put(),
                             Flag.bool(
                                     "beside-lists",
-                                    "one more client lists the whole key space over and over; it is put before"))
+                                    "fill the key space, then list it repeatedly from one extra client"))
                     .examples(
                             "bench put --clients 1000",
                             "with a thousand requests in flight, for ten seconds",
@@ -35,35 +35,37 @@ public final class LoadCommands {
                             "",
                             "Put every key of the key space, then read random ones",
                             call -> new LoadCommands(call).range(),
-                            Flag.bool("serializable", "read what the member has, without asking the others"),
+                            Flag.bool("serializable", "use serializable reads"),
                             Flag.integer(
-                                    "limit", 0, "read so many keys from the random one on (default: that key alone)"),
-                            Flag.bool("no-fill", "the keys are there already"))
+                                    "limit",
+                                    0,
+                                    "read this many keys starting at the random one (default: only that key)"),
+                            Flag.bool("no-fill", "do not put the keys first"))
                     .examples(
                             "bench range --clients 100",
                             "linearizable reads of one key each",
                             "bench range --clients 100 --serializable --no-fill",
-                            "from what the member has")
+                            "local reads of existing keys")
                     .with(LoadOptions.FLAGS),
             Command.<Invocation>of(
                             "txn",
                             "",
                             "Compare a random key's version (which always holds), then put the key",
                             call -> new LoadCommands(call).txn())
-                    .examples("bench txn --clients 100 --json", "figures for a program")
+                    .examples("bench txn --clients 100 --json", "machine-readable output")
                     .with(LoadOptions.FLAGS),
             Command.<Invocation>of(
                             "watch",
                             "",
                             "Put a key (or with --prefix any of many keys) and wait for the event of every watcher",
                             call -> new LoadCommands(call).watch(),
-                            Flag.integer("watchers", 1, "watchers, dealt out to one stream on each connection"),
+                            Flag.integer("watchers", 1, "watchers, spread over one stream per connection"),
                             Flag.bool("prefix", "watch all keys of the key space instead of one key"))
                     .examples(
                             "bench watch --watchers 1000",
-                            "how long until the last of them has heard",
+                            "fan-out of one key",
                             "bench watch --watchers 100 --prefix",
-                            "each of all keys")
+                            "each watches all keys")
                     .with(LoadOptions.FLAGS),
             Command.<Invocation>of(
                             "lease",
@@ -116,7 +118,10 @@ public final class LoadCommands {
         run(new LeaseLoad(load.clients()), load.clients(), false);
     }
 
-    /** @param users clients or watchers that share the connections, @param fills whether all keys are put before */
+    /**
+     * @param users the clients or watchers that share the connections
+     * @param fills whether to put all keys first
+     */
     private void run(Workload workload, int users, boolean fills) throws Failure, IOException, InterruptedException {
         try (LoadRun run = LoadRun.connect(load.settings(LoadOptions.connectionsFor(users)))) {
             Ticker.start("load");

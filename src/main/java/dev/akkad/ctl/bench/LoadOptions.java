@@ -10,7 +10,7 @@ public final class LoadOptions {
     private static final int VALUE_BYTES_MAX = 60_000;
 
     static final List<Flag> FLAGS = List.of(
-            Flag.text("endpoints", "127.0.0.1:2379", "members, between commas; connections are spread over them"),
+            Flag.text("endpoints", "127.0.0.1:2379", "comma-separated members; connections are spread over them"),
             Flag.bool("leader", "all connections to the leader among the endpoints"),
             Flag.integer("clients", 1, "clients, each with one request in flight"),
             Flag.integer(
@@ -81,7 +81,7 @@ public final class LoadOptions {
         return leader ? settings.to(List.of(Members.leader(all))) : settings;
     }
 
-    /** For what goes to one member only. */
+    /** The endpoint for requests that go to a single member. */
     Endpoint endpoint() throws BenchException, InterruptedException {
         List<Endpoint> all = Endpoint.parseAll(endpoints);
         return leader ? Members.leader(all) : all.get(0);

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.HdrHistogram.Histogram;
 
-/** Connections on event loops, and one run of a workload over them after the other. */
+/** Connections on event loops, over which workloads run one after the other. */
 public final class LoadRun implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final LoadSettings settings;
@@ -59,7 +59,7 @@ public final class LoadRun implements AutoCloseable {
             Endpoint endpoint = endpoints.get(i % endpoints.size());
             connections.add(Patience.await(
                     loops.connect(endpoint, threads.get(i % threads.size())),
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     "connect to " + endpoint));
         }
         int each = (settings.clients() + settings.connections() - 1) / settings.connections();
@@ -107,7 +107,7 @@ public final class LoadRun implements AutoCloseable {
         return measure(workload, workers, from, to, total > 0, probe);
     }
 
-    /** The part of a total for the clients after the first {@code before}; the parts of all add up to it. */
+    /** The share of {@code total} for the clients after the first {@code before}. The shares add up exactly. */
     private long share(long total, int before, int clients) {
         return total * (before + clients) / settings.clients() - total * before / settings.clients();
     }
@@ -126,7 +126,7 @@ public final class LoadRun implements AutoCloseable {
         }
         probe.windowEnds();
         long processorNanos = processorNanos() - processorFrom;
-        awaitUntil(idle, System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS));
+        awaitUntil(idle, System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
         return report(workload, tallies(workers), from, bounded ? 0 : to - from, processorNanos);
     }
 
@@ -152,7 +152,7 @@ public final class LoadRun implements AutoCloseable {
                 processorNanos / NANOS_PER_SECOND);
     }
 
-    /** Gives up when nothing has ended for a while. */
+    /** Waits for all clients, but gives up when no request has completed for a while. */
     private static void awaitProgress(CompletableFuture<Void> idle, List<Worker> workers)
             throws BenchException, InterruptedException {
         long seen = -1;
@@ -162,7 +162,7 @@ public final class LoadRun implements AutoCloseable {
                 return;
             }
             seen = ended;
-            awaitUntil(idle, System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS));
+            awaitUntil(idle, System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
         }
     }
 
@@ -170,7 +170,7 @@ public final class LoadRun implements AutoCloseable {
         try {
             idle.get(Math.max(0, nanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            // That is what we waited for.
+            // The deadline was reached, as intended.
         } catch (ExecutionException e) {
             throw new BenchException("the run failed: " + e.getCause(), e);
         }
@@ -179,7 +179,7 @@ public final class LoadRun implements AutoCloseable {
     private static List<Lane.Tally> tallies(List<Worker> workers) throws BenchException, InterruptedException {
         List<Lane.Tally> tallies = new ArrayList<>();
         for (Worker worker : workers) {
-            tallies.add(Patience.await(worker.loop().submit(worker.lane()::tally), PATIENCE_SECONDS, "count"));
+            tallies.add(Patience.await(worker.loop().submit(worker.lane()::tally), TIMEOUT_SECONDS, "count"));
         }
         return tallies;
     }

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param endpoints connections are spread over them in turn
  * @param clients requests in flight
- * @param connections clients are dealt out to them; some have none if there are more than clients
+ * @param connections shared by the clients; some stay idle if there are fewer clients
  * @param threads event loops
  * @param total requests to measure after the warm-up, or 0 to measure for {@code seconds}
  */
@@ -42,7 +42,7 @@ public record LoadSettings(
         return new LoadSettings(others, clients, connections, threads, total, warmupSeconds, seconds);
     }
 
-    /** @param name of the option, with its dashes */
+    /** @param name the flag's name, with its dashes */
     public static void atLeast(String name, long value, long least) {
         if (value < least) {
             throw new IllegalArgumentException(name + ": " + value + " (expected: at least " + least + ")");

@@ -10,9 +10,9 @@ import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import java.util.List;
 
-/** Questions to single members. */
+/** Queries to single members, outside the measured window. */
 public final class Members {
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     private Members() {}
 
@@ -42,7 +42,7 @@ public final class Members {
         try {
             byte[] answer = Patience.await(
                     OneCall.make(connection, Methods.STATUS, StatusRequest.getDefaultInstance()),
-                    PATIENCE_SECONDS,
+                    TIMEOUT_SECONDS,
                     "ask " + endpoint + " for its status");
             return StatusResponse.parseFrom(answer);
         } catch (InvalidProtocolBufferException e) {
@@ -53,10 +53,10 @@ public final class Members {
     }
 
     private static Connection connect(Loops loops, Endpoint endpoint) throws BenchException, InterruptedException {
-        return Patience.await(loops.connect(endpoint, loops.next()), PATIENCE_SECONDS, "connect to " + endpoint);
+        return Patience.await(loops.connect(endpoint, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint);
     }
 
-    /** Whether a linearizable read succeeds there now; waits for its answer for at most the given time. */
+    /** Whether the endpoint answers a linearizable read within {@code secondsMax}. */
     public static boolean serves(Loops loops, Endpoint endpoint, long secondsMax) throws InterruptedException {
         try {
             Connection connection =

@@ -5,11 +5,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for what another thread does, for a while. */
+/** Waits for a future, with a time-out and an error message for the user. */
 final class Patience {
     private Patience() {}
 
-    /** @param what to be named if it fails, such as {@code connect to 127.0.0.1:2379} */
+    /** @param what the action, for the error message, such as {@code connect to 127.0.0.1:2379} */
     static <T> T await(Future<T> future, long seconds, String what) throws BenchException, InterruptedException {
         try {
             return future.get(seconds, TimeUnit.SECONDS);

@@ -1,6 +1,6 @@
 package dev.akkad.ctl.bench;
 
-/** Someone who looks at the machine when the measured window begins and ends. Called on the main thread. */
+/** Takes measurements at the start and the end of the measured window. Called on the main thread. */
 public interface Probe {
     Probe NONE = new Probe() {
         @Override

@@ -11,7 +11,7 @@ import org.HdrHistogram.Histogram;
  * @param seconds length of the measured window
  * @param errors by gRPC's status, from the first request of the run to the last
  * @param unanswered requests given up at the end of the run; not among the errors
- * @param generatorSeconds processor time of the load itself in the measured window
+ * @param generatorSeconds CPU time of the load generator in the measured window
  */
 public record Report(
         String workload,
@@ -46,7 +46,7 @@ public record Report(
         return seconds == 0 ? 0 : count / seconds;
     }
 
-    /** Processor time of the load per counted event, in microseconds. */
+    /** CPU time of the load generator per counted event, in microseconds. */
     public double generatorMicros() {
         return count == 0 ? 0 : generatorSeconds * 1e6 / count;
     }

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** A report for people, and as JSON. */
+/** Formats a report as text or as JSON fields. */
 public final class ReportText {
     private ReportText() {}
 

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.function.BiFunction;
 
 /**
- * A request that was encoded once: for each use the number of its key and the bytes of its value are written over the
- * last ones. Keys are {@code bench/} and the number with leading zeros, as long as asked for. One thread uses it.
+ * A request that is encoded once and then patched in place with each key number and value, so that the load generator
+ * takes little CPU from the servers. Keys are {@code bench/} and a zero-padded number. Not thread-safe.
  */
 final class Template {
     private static final byte[] PREFIX = "bench/".getBytes(StandardCharsets.US_ASCII);
@@ -33,7 +33,7 @@ final class Template {
         this.digits = digits;
     }
 
-    /** @param request makes a request of a key and a value, which it need not use */
+    /** @param request builds a request from a key and a value; it may ignore the value */
     static Template of(KeySpace space, int valueLength, BiFunction<ByteString, ByteString, MessageLite> request) {
         ByteString key = key(space.keyLength(), 0);
         byte[] zeros = new byte[valueLength];
@@ -53,7 +53,7 @@ final class Template {
                 digits(space.keyLength()));
     }
 
-    /** The end of each byte that differs: keys 0 and 1 differ in their last. */
+    /** The offset after each differing byte. Keys 0 and 1 differ only in their last byte. */
     private static int[] ends(byte[] one, byte[] other) {
         int[] ends = new int[one.length];
         int count = 0;
@@ -95,12 +95,12 @@ final class Template {
         }
     }
 
-    /** For another thread. */
+    /** A copy for another thread. */
     Template copy() {
         return new Template(bytes.clone(), keyEnds, valueStart, valueLength, digits);
     }
 
-    /** Gives the value its bytes. */
+    /** Sets the value's bytes. */
     Template fillValue(byte[] from) {
         System.arraycopy(from, 0, bytes, valueStart, valueLength);
         return this;
@@ -132,7 +132,7 @@ final class Template {
         out.writeBytes(bytes);
     }
 
-    /** With a value from the pool. */
+    /** Writes the request with a value from the pool. */
     void write(ByteBuf out, Values values, int offset) {
         out.writeBytes(bytes, 0, valueStart);
         out.writeBytes(values.pool(), offset, valueLength);

@@ -5,7 +5,7 @@ import dev.akkad.ctl.client.Exchange;
 import dev.akkad.ctl.client.GrpcStatus;
 import io.netty.buffer.ByteBuf;
 
-/** A client with one unary request in flight: it sends the next one when the answer to the last one is there. */
+/** A closed-loop client of unary calls. */
 final class UnaryClient extends Exchange implements Client {
     private final Connection connection;
     private final Lane lane;
@@ -27,7 +27,7 @@ final class UnaryClient extends Exchange implements Client {
 
         void write(ByteBuf out);
 
-        /** Whether an answer holds what it must hold. */
+        /** Whether a response has the expected content. */
         boolean accepts(ByteBuf buffer, int length);
     }
 
@@ -75,7 +75,7 @@ final class UnaryClient extends Exchange implements Client {
     protected void ended(int status, String text) {
         long nowNanos = System.nanoTime();
         if (status == GrpcStatus.OK && empty) {
-            lane.failed(GrpcStatus.NOT_FOUND, "an answer without what was asked for");
+            lane.failed(GrpcStatus.NOT_FOUND, "a response without the expected result");
         } else {
             lane.ended(startNanos, nowNanos, status, text);
         }

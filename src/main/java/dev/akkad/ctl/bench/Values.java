@@ -3,7 +3,7 @@ package dev.akkad.ctl.bench;
 import java.util.SplittableRandom;
 
 /**
- * Random bytes to cut values from: any two neighbours on a disk page differ, so no store gains by compressing them.
+ * A pool of random bytes from which values are sliced at random offsets, so no store gains by compression.
  *
  * @param pool read only
  */

@@ -43,7 +43,7 @@ final class WatchClient extends Exchange implements Client {
         }
     }
 
-    /** A watcher's event of the put that began then; one of an earlier put, which had failed, is passed over. */
+    /** A watcher saw the put that began at {@code putNanos}. Events of an earlier, failed put are ignored. */
     void event(long putNanos, long nowNanos) {
         if (putNanos != startNanos || eventsMissing == 0) {
             return;
@@ -76,7 +76,7 @@ final class WatchClient extends Exchange implements Client {
 
     @Override
     protected void message(ByteBuf buffer, int length) {
-        // The status says it all.
+        // Only the status matters.
     }
 
     @Override

@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Puts whose events are waited for: a client puts again when the put is answered and every watcher has told its event.
- * What is counted is events, and their latency is from the beginning of the put. All watchers watch the same: the one
- * key, or all keys by their prefix.
+ * Puts with watchers: a client sends its next put once the last is answered and every watcher has its event. Events are
+ * counted, with latency from the start of the put. All watchers watch the same key, or the prefix of all keys.
  */
 public final class WatchLoad implements Workload {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final KeySpace space;
     private final int watchers;
@@ -61,11 +60,11 @@ public final class WatchLoad implements Workload {
         return "events";
     }
 
-    /** One stream on each connection; the watchers are dealt out to them. */
+    /** Opens one stream per connection and spreads the watchers over them. */
     @Override
     public void prepare(List<Connection> connections, List<Lane> lanes) throws BenchException, InterruptedException {
         if (lanes.size() != 1) {
-            throw new IllegalArgumentException("--threads: watch has one");
+            throw new IllegalArgumentException("--threads: watch supports only one thread");
         }
         int streams = Math.min(connections.size(), watchers);
         List<CompletableFuture<Void>> ready = new ArrayList<>();
@@ -75,7 +74,7 @@ public final class WatchLoad implements Workload {
             ready.add(stream.begin(connections.get(i)));
         }
         for (CompletableFuture<Void> one : ready) {
-            Patience.await(one, PATIENCE_SECONDS, "create the watchers");
+            Patience.await(one, TIMEOUT_SECONDS, "create the watchers");
         }
     }
 

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** One watch stream with some watchers that all watch the same; tells each event to the client that caused it. */
+/** One stream with several identical watchers. Passes each event to the client whose put caused it. */
 final class WatchStream extends Exchange {
     private static final int RESPONSE_CREATED = 3;
     private static final int RESPONSE_CANCELED = 4;
@@ -33,7 +33,7 @@ final class WatchStream extends Exchange {
         this.clients = clients;
     }
 
-    /** Complete once all watchers are there. */
+    /** Completes when all watchers are created. */
     CompletableFuture<Void> begin(Connection connection) {
         connection.loop().execute(() -> {
             connection.open(this);
@@ -100,7 +100,7 @@ final class WatchStream extends Exchange {
         }
     }
 
-    /** Values without a stamp are none of ours. */
+    /** Ignores values without a valid stamp: another program wrote them. */
     private void stamp(ByteBuf buffer, int from, int to, long nowNanos) {
         int number = to - from < Template.STAMP_BYTES ? -1 : buffer.getInt(from);
         if (number >= 0 && number < clients.size()) {

@@ -10,7 +10,7 @@ public interface Workload {
     /** What is counted, in the plural. */
     String unit();
 
-    /** Makes what the clients need, before they begin: watchers, leases. Called once, on the main thread. */
+    /** Creates the watchers or leases that the clients need. Called once, on the main thread, before they begin. */
     default void prepare(List<Connection> connections, List<Lane> lanes) throws BenchException, InterruptedException {}
 
     /** The client of this number, counted from 0. */

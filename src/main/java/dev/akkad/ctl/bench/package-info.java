@@ -1,13 +1,13 @@
 /**
- * {@code akkad bench}: a closed-loop load for any endpoint that speaks etcd v3.
+ * {@code akkad bench}: a closed-loop load generator for any etcd v3 endpoint. Start with
+ * {@link dev.akkad.ctl.bench.LoadRun}, which connects, warms up, measures and returns a
+ * {@link dev.akkad.ctl.bench.Report}. A {@link dev.akkad.ctl.bench.Workload} defines what a client does.
  *
- * <p>N clients share M connections; each sends its next request when the answer to the last one is there, so N requests
- * are in flight at any time and a slow server is asked less often. Each event loop has one {@link
- * dev.akkad.ctl.bench.Lane}: its clients, its random generator, its histogram; nothing is shared while a run lasts. A
- * {@link dev.akkad.ctl.bench.Workload} says what a client does; {@link dev.akkad.ctl.bench.LoadRun} connects, warms up,
- * measures and makes a {@link dev.akkad.ctl.bench.Report}.
+ * <p>N clients share M connections and each has one request in flight. Each event loop has its own
+ * {@link dev.akkad.ctl.bench.Lane} (clients, random generator, histogram), so nothing is shared during a run.
  *
- * <p>The servers must not be able to tell apart, or be told apart: nothing here asks what the other side is.
+ * <p>The generator shares CPUs with the servers, so it encodes each request once and decodes responses without
+ * allocating. It never checks which server it talks to: etcd and akkad get the same bytes.
  */
 @NullMarked
 package dev.akkad.ctl.bench;

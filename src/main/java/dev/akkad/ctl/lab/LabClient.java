@@ -13,7 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** One member's fault API. */
+/** A client of one member's fault API. */
 final class LabClient {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -24,7 +24,7 @@ final class LabClient {
             .connectTimeout(LIMIT)
             .build();
 
-    /** @param endpoint {@code host:port}, with {@code http://} before it or not */
+    /** @param endpoint {@code host:port}, optionally after {@code http://} */
     LabClient(String endpoint) {
         this.endpoint = endpoint.startsWith("http://") ? endpoint.substring("http://".length()) : endpoint;
     }
@@ -33,13 +33,13 @@ final class LabClient {
         return JSON.createObjectNode();
     }
 
-    /** Asks for a fault; returns what was done. */
+    /** Injects a fault; returns the member's description of it. */
     String post(String fault, ObjectNode request) throws LabException {
         JsonNode answer = json(send("POST", "/lab/" + fault, request.toString(), true));
         return answer.path("done").asText();
     }
 
-    /** What {@code /lab} and below it tells. */
+    /** Gets {@code /lab} or a path below it. */
     JsonNode get(String path) throws LabException {
         return json(send("GET", path, "", true));
     }
@@ -53,7 +53,7 @@ final class LabClient {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new LabException(endpoint + " is no lab: " + e.getOriginalMessage());
+            throw new LabException(endpoint + " did not answer like a lab: " + e.getOriginalMessage());
         }
     }
 
@@ -73,7 +73,7 @@ final class LabClient {
                     HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new LabException(
-                    "no answer from " + endpoint + ": " + Reasons.of(e) + "; is it where a member with --lab listens?");
+                    "no answer from " + endpoint + ": " + Reasons.of(e) + "; is this a member's --listen-lab-url?");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LabException("interrupted");

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** The commands of {@code akkad lab}. */
 public final class LabCommands {
-    private static final Flag ENDPOINT = Flag.text("endpoint", "", "where the member's lab listens");
+    private static final Flag ENDPOINT = Flag.text("endpoint", "", "the member's --listen-lab-url");
 
     public static final List<Command<Invocation>> ALL = List.of(
             Command.<Invocation>of(
@@ -31,13 +31,11 @@ public final class LabCommands {
             Command.<Invocation>of(
                             "pause",
                             "<actor>",
-                            "Holds an actor: its messages wait, then it takes them in their order",
+                            "Pauses an actor; its messages are delivered in order afterwards",
                             LabCommands::pause,
                             ENDPOINT,
                             Flag.text("for", "", "how long, such as 500ms; 10m at most"))
-                    .examples(
-                            "lab pause raft-member --for 500ms --endpoint 127.0.0.1:2390",
-                            "a leader that stands still"),
+                    .examples("lab pause raft-member --for 500ms --endpoint 127.0.0.1:2390", "a stalled leader"),
             Command.<Invocation>of(
                             "disk",
                             "",
@@ -48,30 +46,30 @@ public final class LabCommands {
                             Flag.integer(
                                     "fail-next",
                                     0,
-                                    "the next N writes fail; a member ends by the first, for its"
+                                    "fail the next N writes; the member exits at the first, because its"
                                             + " disk cannot be trusted"),
-                            Flag.text("slow", "", "each write takes so much longer, until 0 or heal"))
+                            Flag.text("slow", "", "delay each write by this much, until set to 0 or healed"))
                     .examples(
                             "lab disk --file journal --slow 200ms --endpoint 127.0.0.1:2390",
                             "a slow disk",
                             "lab disk --file store --fail-next 1 --endpoint 127.0.0.1:2390",
-                            "the member ends"),
+                            "the member exits"),
             Command.<Invocation>of(
                             "link",
                             "<cut|delay|drop|heal>",
-                            "Cuts, delays or heals a link of the member, in one direction or both, or loses some of it",
+                            "Cuts, delays, heals or drops messages on a link of the member, in one direction or both",
                             LabCommands::link,
                             ENDPOINT,
-                            Flag.list("to", "", "what this member sends to that one, or to all"),
-                            Flag.list("from", "", "what this member receives from that one, or from all"),
+                            Flag.list("to", "", "messages to this peer, or to all"),
+                            Flag.list("from", "", "messages from this peer, or from all"),
                             Flag.list("peer", "", "both directions"),
                             Flag.text("by", "", "for delay: how much later, such as 200ms; 1m at most"),
-                            Flag.integer("percent", 0, "for drop: how many of a hundred messages are lost"))
+                            Flag.integer("percent", 0, "for drop: the share of messages that are lost"))
                     .examples(
                             "lab link cut --peer m2 --endpoint 127.0.0.1:2390",
-                            "nothing to m2 and nothing from there",
+                            "both directions",
                             "lab link cut --to all --endpoint 127.0.0.1:2390",
-                            "it hears and is not heard",
+                            "it receives but cannot send",
                             "lab link delay --by 100ms --peer m2 --endpoint 127.0.0.1:2390",
                             "late, in order",
                             "lab link drop --percent 30 --from m3 --endpoint 127.0.0.1:2390",
@@ -79,7 +77,7 @@ public final class LabCommands {
             Command.<Invocation>of(
                             "clock",
                             "",
-                            "Sets the member's time of day forwards or back; what measures time goes on",
+                            "Shifts the member's wall clock; monotonic time is unaffected",
                             call -> ask(call, "clock", LabClient.request().put("jumpMillis", millis(call, "jump"))),
                             ENDPOINT,
                             Flag.text("jump", "", "such as 5s, or -1h"))
@@ -87,7 +85,7 @@ public final class LabCommands {
             Command.<Invocation>of(
                             "crash",
                             "",
-                            "Ends the process at once, or when it next comes by a named point",
+                            "Halts the process at once, or when it next reaches a named point",
                             LabCommands::crash,
                             ENDPOINT,
                             Flag.text("at", "", "a named point; akkad lab points shows all"))
@@ -95,7 +93,7 @@ public final class LabCommands {
                             "lab crash --endpoint 127.0.0.1:2390",
                             "at once",
                             "lab crash --at raftAfterSave --endpoint 127.0.0.1:2390",
-                            "when it next comes by there"),
+                            "after the next journal write"),
             Command.<Invocation>of(
                             "point",
                             "<point> <terms>",
@@ -115,17 +113,17 @@ public final class LabCommands {
             Command.<Invocation>of(
                             "status",
                             "",
-                            "Shows what is wrong at the moment, as JSON",
+                            "Shows the active faults as JSON",
                             call -> call.out().println(client(call).get("/lab").toPrettyString()),
                             ENDPOINT)
-                    .examples("lab status --endpoint 127.0.0.1:2390", "every fault there is"),
+                    .examples("lab status --endpoint 127.0.0.1:2390", "all active faults"),
             Command.<Invocation>of(
                             "heal",
                             "",
-                            "Ends every fault; what is on its way over a slow link still arrives late",
+                            "Clears all faults; messages that are already delayed still arrive late",
                             call -> ask(call, "heal", LabClient.request()),
                             ENDPOINT)
-                    .examples("lab heal --endpoint 127.0.0.1:2390", "nothing is wrong any more"));
+                    .examples("lab heal --endpoint 127.0.0.1:2390", "back to normal"));
 
     private LabCommands() {}
 
@@ -197,7 +195,7 @@ public final class LabCommands {
         client(call).get("/lab/points").properties().forEach(point -> {
             String terms = point.getValue().path("terms").asText();
             long count = point.getValue().path("count").asLong();
-            String set = terms.isEmpty() ? "" : ": " + terms + ", came into force " + count + " times";
+            String set = terms.isEmpty() ? "" : ": " + terms + ", triggered " + count + " times";
             call.out()
                     .printf(
                             "%-26s %s%s%n",
@@ -209,12 +207,12 @@ public final class LabCommands {
         return new LabClient(call.required("endpoint"));
     }
 
-    /** Asks for a fault and prints what was done. */
+    /** Injects a fault and prints the member's description of it. */
     private static void ask(Invocation call, String fault, ObjectNode request) throws Failure, LabException {
         call.out().println(client(call).post(fault, request));
     }
 
-    /** Whole milliseconds of such as {@code 1.5s}. */
+    /** Parses a duration flag such as {@code 1.5s}, which must be whole milliseconds. */
     private static long millis(Invocation call, String flag) throws Failure {
         String text = call.required(flag);
         try {

@@ -3,7 +3,7 @@ package dev.akkad.ctl.lab;
 import java.io.IOException;
 import java.io.Serial;
 
-/** It could not be done, in one line. */
+/** A failed lab request, with a one-line message for the user. */
 public final class LabException extends IOException {
     @Serial
     private static final long serialVersionUID = 1;

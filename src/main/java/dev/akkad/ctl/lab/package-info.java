@@ -1,5 +1,6 @@
 /**
- * {@code akkad lab}: asks members that were started with {@code --lab} for faults, over HTTP; knows them by that only.
+ * {@code akkad lab}: injects faults into members started with {@code --lab}. Start with
+ * {@link dev.akkad.ctl.lab.LabCommands}. It uses only their HTTP fault API, never the classes of {@code dev.akkad.lab}.
  */
 @NullMarked
 package dev.akkad.ctl.lab;

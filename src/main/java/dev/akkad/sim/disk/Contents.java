@@ -18,11 +18,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that a store holds at one applied index. Walks may go on while it changes. */
+/** The contents of a store at one applied index. Scans may run while it changes. */
 final class Contents {
     record Stored(boolean tombstone, Bytes encoded) {}
 
-    /** One change of it; applied to what is shown at once and to what is durable later. */
+    /** One change, applied at once to the visible contents and later to the durable ones. */
     @FunctionalInterface
     interface Change {
         void applyTo(Contents contents);
@@ -106,7 +106,7 @@ final class Contents {
         }
     }
 
-    /** As one run of bytes with a checksum at its end. */
+    /** Serializes the contents, with a trailing checksum. */
     byte[] encode() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (DataOutputStream data = new DataOutputStream(out)) {

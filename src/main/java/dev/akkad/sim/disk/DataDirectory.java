@@ -5,7 +5,7 @@ import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
 import java.util.Set;
 
-/** A disk as one process has it open. */
+/** One process's handle to a disk. */
 public final class DataDirectory {
     private final Disk disk;
     private final Object process;
@@ -19,7 +19,7 @@ public final class DataDirectory {
         return new SimJournal(disk, process);
     }
 
-    /** The store at its durable state; a former one from here is refused further writes. */
+    /** Opens the store at its durable state. Stores opened earlier can no longer write. */
     public CheckpointStore openStore() throws IOException {
         return disk.openStore(process);
     }

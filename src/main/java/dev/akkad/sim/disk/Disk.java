@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of one member: journal, store and received snapshots. A new process opens it again; whatever the
- * former one still tries to do with it is refused.
+ * The data directory of one member: journal, store and received snapshots. Once a new process opens it, the previous
+ * process's accesses fail.
  */
 public final class Disk {
     private final List<JournalLog.Record> records = new ArrayList<>();
@@ -38,9 +38,9 @@ public final class Disk {
     }
 
     /**
-     * Flips a bit of some record of the journal: whoever reads it will notice.
+     * Marks one journal record as corrupt, so that a replay fails its checksum.
      *
-     * @return whether there is one
+     * @return false if the journal is empty
      */
     public boolean rot(long where) {
         if (records.isEmpty()) {
@@ -50,12 +50,12 @@ public final class Disk {
         return true;
     }
 
-    /** Whether the journal is not what was written. */
+    /** Whether a journal record is corrupt. */
     public boolean isRotten() {
         return rotten > 0;
     }
 
-    /** Another disk is there, with nothing on it. */
+    /** Replaces the disk with an empty one. */
     public void wipe() {
         records.clear();
         received.clear();
@@ -64,12 +64,12 @@ public final class Disk {
         wiped = true;
     }
 
-    /** The store loses all records of one kind, and nothing in it tells. */
+    /** Silently removes all records of one bucket from the store. */
     public void lose(MachineStore.Bucket bucket) {
         List.copyOf(store.bucket(bucket).keySet()).forEach(key -> store.remove(bucket, key));
     }
 
-    /** Whether it has forgotten what its member promised. */
+    /** Whether it was ever wiped. */
     public boolean isWiped() {
         return wiped;
     }

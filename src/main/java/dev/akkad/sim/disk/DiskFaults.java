@@ -2,7 +2,7 @@ package dev.akkad.sim.disk;
 
 import java.io.IOException;
 
-/** What goes wrong with a disk. Asked before and after every write; the default is a disk on which nothing does. */
+/** Fault hooks, called before and after every write. The defaults inject nothing. */
 public interface DiskFaults {
     DiskFaults NONE = new DiskFaults() {};
 
@@ -11,21 +11,29 @@ public interface DiskFaults {
         JOURNAL,
         STORE,
         SNAPSHOT,
-        /** A received snapshot takes the store's place; that needs no room. */
+        /** A received snapshot replaces the store; that needs no free space. */
         ADOPTION
     }
 
-    /** A write begins. @throws NoSpaceException there is no room for it, and it leaves no trace */
+    /**
+     * Called before a write.
+     *
+     * @throws NoSpaceException if the disk is full; nothing is written
+     */
     default void begins(File file) throws IOException {}
 
-    /** A write has reached the disk, but its writer is not told yet. @throws IOException and is told that it failed */
+    /**
+     * Called after a write has reached the disk, before it returns.
+     *
+     * @throws IOException to report a failure although the write is durable
+     */
     default void ends(File file) throws IOException {}
 
-    /** Whether there is so little space left that nothing may grow. */
+    /** Whether free space is too low for the data to grow. */
     default boolean isLow() {
         return false;
     }
 
-    /** So many records of the journal are read in one go. */
+    /** A replay reads this many journal records at once. */
     default void replays(int records) {}
 }

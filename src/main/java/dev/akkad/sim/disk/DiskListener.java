@@ -5,7 +5,7 @@ import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalLog;
 import java.util.List;
 
-/** Sees what a member writes, at the moment when it becomes true. */
+/** Observes a member's writes at the moment they take effect. */
 public interface DiskListener {
     /** These records are durable in the journal. */
     default void journaled(List<JournalLog.Record> records) {}

@@ -5,7 +5,7 @@ import dev.akkad.store.CheckpointStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
-/** A snapshot on its way in. What is not complete is gone with the process. */
+/** A snapshot being received. An incomplete one is lost when the process dies. */
 final class SimIncoming implements CheckpointStore.Incoming {
     private final Disk disk;
     private final Object process;

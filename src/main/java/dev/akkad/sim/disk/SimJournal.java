@@ -5,7 +5,7 @@ import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.util.List;
 
-/** The journal of one process. A write that failed ends it: what of it reached the disk only a new process can tell. */
+/** The journal of one process. After a failed write it refuses all others: only a reopen shows what is durable. */
 final class SimJournal implements JournalLog {
     private final Disk disk;
     private final Object process;
@@ -36,7 +36,7 @@ final class SimJournal implements JournalLog {
             disk.faults().ends(DiskFaults.File.JOURNAL);
             written = true;
         } catch (NoSpaceException e) {
-            written = true; // refused whole: it may be tried again
+            written = true; // nothing was written, so a retry is safe
             throw e;
         } finally {
             failed = !written;

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** In memory: it would be gone with the process in any case. */
+/** Kept in memory, because the real overflow does not outlive its process either. */
 final class SimOverflow implements LogOverflow {
-    /** By the index before the first entry of each. */
+    /** Keyed by the index before each run's first entry. */
     private final TreeMap<Long, Part> runs = new TreeMap<>();
 
     @Override

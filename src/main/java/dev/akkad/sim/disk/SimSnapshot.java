@@ -5,7 +5,7 @@ import dev.akkad.store.CheckpointStore;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The durable state of one moment, in pieces. Clients get the same bytes: etcd's file format is not simulated. */
+/** The durable state at one moment, in chunks. Clients get the same bytes: etcd's format is not simulated. */
 final class SimSnapshot implements CheckpointStore.Snapshot, CheckpointStore.EtcdFile {
     private final long index;
     private final long term;

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The checkpoint as one life of KeyspaceActor has it open: what is staged is shown at once, and durable later. */
+/** The store of one incarnation of KeyspaceActor: staged changes are visible at once and durable later. */
 final class SimStore implements CheckpointStore {
     private record Batch(long number, long appliedIndex, long term, List<Contents.Change> changes, long bytes)
             implements Sealed {}
 
     private final Disk disk;
     private final Object process;
-    private final Contents shown;
+    private final Contents visible;
     private List<Contents.Change> staged = new ArrayList<>();
     private int appliedChanges;
     private long stagedBytes;
@@ -32,15 +32,15 @@ final class SimStore implements CheckpointStore {
     private long durable;
     private boolean failed;
 
-    SimStore(Disk disk, Object process, Contents shown) {
+    SimStore(Disk disk, Object process, Contents visible) {
         this.disk = disk;
         this.process = process;
-        this.shown = shown;
-        this.durable = shown.index();
+        this.visible = visible;
+        this.durable = visible.index();
     }
 
     private void stage(long bytes, Contents.Change change) {
-        change.applyTo(shown);
+        change.applyTo(visible);
         staged.add(change);
         stagedBytes += bytes;
         pendingBytes += bytes;
@@ -55,14 +55,14 @@ final class SimStore implements CheckpointStore {
 
     @Override
     public void deleteRevision(Revision revision, boolean tombstone) {
-        Contents.Stored stored = shown.revisions().get(revision);
+        Contents.Stored stored = visible.revisions().get(revision);
         check(stored != null && stored.tombstone() == tombstone, "nothing to delete at %s", revision);
         stage(1, contents -> contents.remove(revision));
     }
 
     @Override
     public @Nullable Bytes revision(Revision revision) {
-        Contents.Stored stored = shown.revisions().get(revision);
+        Contents.Stored stored = visible.revisions().get(revision);
         return stored == null || stored.tombstone() ? null : stored.encoded();
     }
 
@@ -72,7 +72,7 @@ final class SimStore implements CheckpointStore {
             return;
         }
         Map<Revision, Contents.Stored> range =
-                shown.revisions().subMap(new Revision(fromMain, 0), new Revision(toMain, 0));
+                visible.revisions().subMap(new Revision(fromMain, 0), new Revision(toMain, 0));
         for (Map.Entry<Revision, Contents.Stored> entry : range.entrySet()) {
             if (!visitor.visit(
                     entry.getKey(),
@@ -95,12 +95,12 @@ final class SimStore implements CheckpointStore {
 
     @Override
     public @Nullable Bytes get(Bucket bucket, Bytes key) {
-        return shown.bucket(bucket).get(key);
+        return visible.bucket(bucket).get(key);
     }
 
     @Override
     public void scan(Bucket bucket, Visitor visitor) {
-        for (Map.Entry<Bytes, Bytes> entry : shown.bucket(bucket).entrySet()) {
+        for (Map.Entry<Bytes, Bytes> entry : visible.bucket(bucket).entrySet()) {
             if (!visitor.visit(entry.getKey(), entry.getValue())) {
                 return;
             }
@@ -109,8 +109,8 @@ final class SimStore implements CheckpointStore {
 
     @Override
     public void applied(long index, long term) {
-        check(index >= shown.index(), "applied %d after %d", index, shown.index());
-        shown.applied(index, term);
+        check(index >= visible.index(), "applied %d after %d", index, visible.index());
+        visible.applied(index, term);
         appliedChanges = staged.size();
         appliedBytes = stagedBytes;
         appliedSinceSeal = true;
@@ -119,22 +119,22 @@ final class SimStore implements CheckpointStore {
 
     @Override
     public long appliedIndex() {
-        return shown.index();
+        return visible.index();
     }
 
     @Override
     public long appliedTerm() {
-        return shown.term();
+        return visible.term();
     }
 
     @Override
     public long sizeBytes() {
-        return Math.max(1, shown.bytes());
+        return Math.max(1, visible.bytes());
     }
 
     @Override
     public long sizeInUseBytes() {
-        return shown.bytes();
+        return visible.bytes();
     }
 
     @Override
@@ -144,7 +144,7 @@ final class SimStore implements CheckpointStore {
         }
         List<Contents.Change> batch = List.copyOf(staged.subList(0, appliedChanges));
         staged = new ArrayList<>(staged.subList(appliedChanges, staged.size()));
-        Batch next = new Batch(sealed, shown.index(), shown.term(), batch, appliedBytes);
+        Batch next = new Batch(sealed, visible.index(), visible.term(), batch, appliedBytes);
         stagedBytes -= appliedBytes;
         appliedBytes = 0;
         appliedChanges = 0;
@@ -171,7 +171,7 @@ final class SimStore implements CheckpointStore {
             disk.faults().ends(DiskFaults.File.STORE);
             done = true;
         } catch (NoSpaceException e) {
-            done = true; // refused whole: it may be tried again
+            done = true; // nothing was written, so a retry is safe
             throw e;
         } finally {
             failed = !done;

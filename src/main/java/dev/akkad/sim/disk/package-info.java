@@ -1,8 +1,10 @@
 /**
- * Simulated disks: what a member has written survives its process, in the shape that journal and store promise.
+ * Simulated disks: a member's journal, store and received snapshots, which survive its process. Start with
+ * {@link dev.akkad.sim.disk.Disk}.
  *
- * <p>A write is whole or it is not there; which of those under way survive a crash, the moment of the crash decides.
- * That the real journal and store keep this promise block by block is shown elsewhere, and both pass the same contract.
+ * <p>A write is atomic: a crash comes before or after it. LevelDB promises that for a synced batch, and
+ * {@code PowerLossTest} checks it on real files. The simulated and the real journal and store pass the same contract
+ * tests.
  */
 @NullMarked
 package dev.akkad.sim.disk;

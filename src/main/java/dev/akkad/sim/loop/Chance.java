@@ -5,14 +5,14 @@ import java.lang.reflect.Method;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Where chance comes from: one seed, and from it a stream for each purpose. */
+/** The source of all randomness: one seed, and an independent stream from it for each purpose. */
 public final class Chance {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
     private static final int PROBE = 0x61c88647;
 
     private Chance() {}
 
-    /** The stream of one purpose: a new draw in one place shifts no other. */
+    /** The stream for one purpose, so that an extra draw in one place shifts no other. */
     public static SplittableRandom stream(long seed, String purpose) {
         return new SplittableRandom(mix(seed, purpose));
     }
@@ -25,11 +25,11 @@ public final class Chance {
         return mixed ^ mixed >>> 31;
     }
 
-    /** Seeds what Akka draws from on this thread: names of actors' incarnations, and so the order of hash sets. */
+    /** Seeds this thread's ThreadLocalRandom, from which Akka draws actor UIDs and hence the order of hash sets. */
     public static void seedThisThread(long seed) {
-        ThreadLocalRandom.current().nextInt(); // or it is initialised later, from the machine
+        ThreadLocalRandom.current().nextInt(); // otherwise its first use would reseed it
         try {
-            // By reflection, for javac warns of the class by its name. There is no other way to this seed.
+            // Unsafe is the only way to set this seed. Reflection avoids javac's warning about the class.
             Class<?> unsafeClass = Class.forName("sun.misc.Unsafe");
             Field instance = unsafeClass.getDeclaredField("theUnsafe");
             instance.setAccessible(true);
@@ -49,7 +49,7 @@ public final class Chance {
                     offset.invoke(unsafe, Thread.class.getDeclaredField("threadLocalRandomProbe")),
                     PROBE);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM does not let its random generator be seeded", e);
+            throw new IllegalStateException("this JVM does not allow seeding ThreadLocalRandom", e);
         }
     }
 }

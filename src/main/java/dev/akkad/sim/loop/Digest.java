@@ -1,12 +1,11 @@
 package dev.akkad.sim.loop;
 
-/** Everything that happened, in one number: two runs with the same are taken for the same run. */
+/** A running hash of a run's events. Two runs with equal digests count as identical. */
 public final class Digest {
     private static final long PRIME = 0x9E3779B97F4A7C15L;
 
     private long value = PRIME;
 
-    /** Takes in one more fact. */
     public void add(long fact) {
         long mixed = (value ^ fact) * PRIME;
         value = mixed ^ mixed >>> 29;

@@ -33,7 +33,7 @@ public final class Host {
         return number;
     }
 
-    /** Whether it still runs: whatever a dead one does leaves no trace. */
+    /** Whether it still runs. Work of a dead host has no effect. */
     public boolean isAlive() {
         return alive;
     }
@@ -42,7 +42,7 @@ public final class Host {
         return paused;
     }
 
-    /** @param rate how fast its clock runs, 1 = as the world's */
+    /** @param rate the speed of its clock; 1 = the world's */
     public void clockRate(double rate) {
         clockRate = rate;
     }
@@ -51,17 +51,16 @@ public final class Host {
         return clockRate;
     }
 
-    /** @param nanos that every piece of work takes: a slow machine */
+    /** @param nanos the time that each task takes, to simulate a slow machine */
     public void costNanos(long nanos) {
         costNanos = nanos;
     }
 
-    /** As {@link #costNanos(long)} was told. */
     public long costNanos() {
         return costNanos;
     }
 
-    /** @param draw how long a disk access takes that begins at a time */
+    /** @param draw maps the start time of a disk access to its duration */
     public void diskNanos(LongUnaryOperator draw) {
         diskNanos = draw;
     }
@@ -79,12 +78,12 @@ public final class Host {
         return held;
     }
 
-    /** Whether work from when it was slow is still to be done. */
+    /** Whether tasks queued while it was slow are still pending. */
     public boolean isBusyAt(long now) {
         return busyUntil > now;
     }
 
-    /** When work that comes now is done by a machine with one processor. */
+    /** When a task submitted now finishes on a single processor. */
     long readyAt(long now) {
         if (costNanos == 0) {
             return now;
@@ -93,7 +92,7 @@ public final class Host {
         return busyUntil;
     }
 
-    /** When the disk thread {@code dispatcher} has done work that comes now; it does one after the other. */
+    /** When the disk thread {@code dispatcher} finishes a task submitted now; it runs one at a time. */
     long diskReadyAt(String dispatcher, long now) {
         long begins = freeAt(dispatcher, now);
         long at = begins + diskNanos.applyAsLong(begins);
@@ -101,17 +100,17 @@ public final class Host {
         return at;
     }
 
-    /** Whether some thread of it is held up beyond that time. */
+    /** Whether any of its threads is blocked beyond that time. */
     public boolean isHeldUpAt(long nanos) {
         return diskFreeAt.values().stream().anyMatch(at -> at > nanos);
     }
 
-    /** Something keeps the disk thread {@code dispatcher} busy for so much longer. */
+    /** Blocks the thread of {@code dispatcher} for this much longer. */
     public void holdUp(String dispatcher, long now, long nanos) {
         diskFreeAt.put(dispatcher, freeAt(dispatcher, now) + nanos);
     }
 
-    /** When a dispatcher whose thread is held up by the disk goes on; now, if it is not. */
+    /** When the dispatcher's thread is free again; {@code now} if it is not blocked. */
     public long freeAt(String dispatcher, long now) {
         return Math.max(diskFreeAt.getOrDefault(dispatcher, 0L), now);
     }

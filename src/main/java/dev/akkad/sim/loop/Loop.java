@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread of a simulated world: runs what is ready, one piece at a time, and moves time on when nothing is.
+ * The event loop of a simulated world: runs ready tasks one at a time, and advances time when none is ready.
  *
- * <p>Whoever calls it from another thread, or lets an instant never end, breaks the world: that is told to the listener
- * and ends the run.
+ * <p>A call from another thread, or a livelock in which time never advances, is an internal error: it is reported to
+ * the listener and ends the run.
  */
 public final class Loop implements AutoCloseable {
-    /** Pieces of work within one instant, beyond which nothing will ever come to rest. */
+    /** More tasks than this without time advancing count as a livelock. */
     private static final int STEPS_IN_AN_INSTANT_MAX = 500_000;
 
     private static final int LIFO_SHARE = 8;
@@ -42,7 +42,7 @@ public final class Loop implements AutoCloseable {
             this.work = work;
         }
 
-        /** @return whether it was still to come */
+        /** @return whether it was still pending */
         boolean cancel() {
             boolean inTime = !cancelled && !done;
             cancelled = true;
@@ -79,7 +79,7 @@ public final class Loop implements AutoCloseable {
     private int stepsInInstant;
     private @Nullable Host running;
 
-    /** @param broken told when the world itself does something that it must not */
+    /** @param broken receives internal errors of the simulation */
     public Loop(long seed, Policy policy, Consumer<String> broken) {
         this.random = new SplittableRandom(seed);
         this.policy = policy;
@@ -103,12 +103,12 @@ public final class Loop implements AutoCloseable {
         return new Host(name, ++hosts);
     }
 
-    /** Called after each piece of work with the host whose it was. */
-    public void afterStep(Consumer<Host> look) {
-        afterStep.add(look);
+    /** Registers a callback that runs after each task, with the task's host. */
+    public void afterStep(Consumer<Host> callback) {
+        afterStep.add(callback);
     }
 
-    /** Queues work of a host as ready; that of a dead one is dropped. */
+    /** Queues a task as ready. Tasks of a dead host are dropped. */
     public void submit(Host host, Runnable work) {
         guard("work");
         if (!host.isAlive()) {
@@ -126,7 +126,7 @@ public final class Loop implements AutoCloseable {
         }
     }
 
-    /** Queues work of a host's disk thread: it begins when the disk gets to it. */
+    /** Queues a task of a host's disk thread; it runs when the disk access completes. */
     void submitToDisk(Host host, String dispatcher, Runnable work) {
         guard("disk work");
         if (!host.isAlive()) {
@@ -135,7 +135,7 @@ public final class Loop implements AutoCloseable {
         submitAt(host, host.diskReadyAt(dispatcher, now), work);
     }
 
-    /** Queues work of a thread that the disk may hold up. */
+    /** Queues a task of a thread that may be blocked on the disk. */
     void submitBehindDisk(Host host, String dispatcher, Runnable work) {
         guard("work");
         if (host.isAlive()) {
@@ -151,12 +151,12 @@ public final class Loop implements AutoCloseable {
         }
     }
 
-    /** The disk holds up whoever has work for a dispatcher, as if what runs there now read from it. */
+    /** Blocks a dispatcher for one disk access, as if its current task read from the disk. */
     public void holdUp(Host host, String dispatcher) {
         long unused = host.diskReadyAt(dispatcher, now);
     }
 
-    /** Has work done by a host in a while, at once if that is past; among equals chance decides. */
+    /** Schedules a task after a delay. Tasks that are due at the same time run in random order. */
     public void later(Host host, long delayNanos, Runnable work) {
         schedule(host, delayNanos, work);
     }
@@ -174,10 +174,10 @@ public final class Loop implements AutoCloseable {
         }
     }
 
-    /** Runs until a time is reached or {@code stop} says so. */
+    /** Runs until {@code untilNanos} or until {@code stop} returns true. */
     public void run(long untilNanos, BooleanSupplier stop) {
         while (!stop.getAsBoolean() && step(untilNanos)) {
-            // what a step does is everything
+            // step does the work
         }
     }
 
@@ -224,7 +224,7 @@ public final class Loop implements AutoCloseable {
         };
     }
 
-    /** The first that belongs to the host in favour, else the first of all. */
+    /** The first task of the favoured host, or else the first of all. */
     private int favoured(int size) {
         if (random.nextInt(PRIORITY_CHANGE) == 0) {
             favourite = random.nextInt(hosts + 1);
@@ -259,24 +259,24 @@ public final class Loop implements AutoCloseable {
             work.run();
         } catch (PowerCut cut) {
             if (host.isAlive()) {
-                broken.accept("a power cut at a host that lives: " + host);
+                broken.accept("a power cut at a live host: " + host);
             }
         } catch (Throwable e) {
             broken.accept(host + " let " + e + " escape");
         } finally {
             running = before;
         }
-        for (Consumer<Host> look : afterStep) {
-            look.accept(host);
+        for (Consumer<Host> callback : afterStep) {
+            callback.accept(host);
         }
     }
 
-    /** Whose work runs now, null between two pieces. */
+    /** The host whose task is running; null between tasks. */
     public @Nullable Host running() {
         return running;
     }
 
-    /** Runs what is ready of one host, while it starts and waits for itself. */
+    /** Runs one host's ready tasks while its actor system blocks during startup. */
     void drain(Host host) {
         for (int i = 0; i < ready.size(); ) {
             if (ready.get(i).host == host) {
@@ -288,14 +288,14 @@ public final class Loop implements AutoCloseable {
         }
     }
 
-    /** The process is gone: whatever it had to do is never done, and nothing tells it to clean up. */
+    /** Kills the process: drops all its tasks and timers, without any clean-up. */
     public void crash(Host host) {
         host.die();
         ready.removeIf(task -> task.host == host);
         dues.removeIf(due -> due.host == host);
     }
 
-    /** The process stands still; what becomes due meanwhile waits. */
+    /** Suspends the process; tasks that become due are held. */
     public void pause(Host host) {
         host.paused(true);
         for (Iterator<Task> tasks = ready.iterator(); tasks.hasNext(); ) {
@@ -307,7 +307,7 @@ public final class Loop implements AutoCloseable {
         }
     }
 
-    /** The process goes on, with everything that has become due. */
+    /** Resumes the process and submits the held tasks. */
     public void resume(Host host) {
         host.paused(false);
         List<Runnable> waiting = List.copyOf(host.held());
@@ -315,7 +315,7 @@ public final class Loop implements AutoCloseable {
         waiting.forEach(work -> submit(host, work));
     }
 
-    /** Lets Akka's dispatchers and timers of an ActorSystem find {@code host}, until this is closed. */
+    /** Registers {@code host} for an ActorSystem's dispatchers and scheduler, until the loop is closed. */
     String place(Host host) {
         String place = Worlds.enter(new Worlds.Place(this, host));
         places.add(place);

@@ -1,13 +1,13 @@
 package dev.akkad.sim.loop;
 
-/** Who of those that are ready runs next. Each is an order that threads could produce; each finds other bugs. */
+/** How the loop picks among ready tasks. Real threads could produce each order; each finds different bugs. */
 public enum Policy {
-    /** Anyone. */
+    /** A random task. */
     UNIFORM,
-    /** Who has waited longest. */
+    /** The oldest task. */
     FIFO,
-    /** Mostly who came last: some wait very long. */
+    /** Usually the newest task, so some starve. */
     LIFO,
-    /** Hosts and moments have priorities, which change now and then: what has to wait waits for long. */
+    /** Tasks of one favoured host first; the favourite changes now and then, so the others wait long. */
     PRIORITY
 }

@@ -3,7 +3,7 @@ package dev.akkad.sim.loop;
 import dev.akkad.member.Clock;
 import java.util.concurrent.TimeUnit;
 
-/** A machine's clock: monotonic at its own rate, and a wall that can be set. It outlives the machine's processes. */
+/** A machine's monotonic clock, with drift, and its settable wall clock. It outlives the machine's processes. */
 public final class SimClock implements Clock {
     /** Some day in 2026. */
     private static final long EPOCH_MILLIS = 1_780_000_000_000L;
@@ -12,7 +12,7 @@ public final class SimClock implements Clock {
     private final double rate;
     private long wallOffsetMillis;
 
-    /** @param rate how fast it runs, 1 = as the world's time */
+    /** @param rate its speed; 1 = the world's */
     public SimClock(Loop loop, double rate) {
         this.loop = loop;
         this.rate = rate;
@@ -22,7 +22,7 @@ public final class SimClock implements Clock {
         return rate;
     }
 
-    /** Somebody sets the wall clock. */
+    /** Shifts the wall clock. */
     public void jump(long millis) {
         wallOffsetMillis += millis;
     }

@@ -11,9 +11,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** Gives Akka's dispatchers the loop for an executor. Made by its name. */
+/** Makes the loop the executor of Akka's dispatchers. Akka instantiates it by class name. */
 public final class SimExecutorConfigurator extends ExecutorServiceConfigurator {
-    /** Where members touch their disks: work there takes as long as the disk does. */
+    /** The dispatchers that do disk I/O: each task there takes one disk access. */
     private static final Set<String> DISK = Set.of("akkad.journal.dispatcher", "akkad.blocking-dispatcher");
 
     private final Worlds.Place place;

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
-/** Gives Akka the loop's time, at the pace of the host's own clock, until its system ends. Made by its name. */
+/** Akka's scheduler on virtual time, at the speed of the host's clock. Akka instantiates it by class name. */
 public final class SimScheduler extends AbstractScheduler implements Closeable {
     private static final double FREQUENCY_MAX = 1e6;
 
     private final Worlds.Place place;
     private boolean closed;
 
-    @SuppressWarnings("unused") // the form in which Akka creates schedulers by name
+    @SuppressWarnings("unused") // the signature that Akka calls by reflection
     public SimScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
         this.place = Worlds.of(config);
     }
@@ -47,7 +47,7 @@ public final class SimScheduler extends AbstractScheduler implements Closeable {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // for callers; Akka's own fixed rates come here
+    @SuppressWarnings("deprecation") // deprecated for callers; Akka's fixed-rate timers still use it
     public Cancellable schedule(
             FiniteDuration initialDelay, FiniteDuration interval, Runnable work, ExecutionContext executor) {
         Handle handle = new Handle();
@@ -74,7 +74,7 @@ public final class SimScheduler extends AbstractScheduler implements Closeable {
                 });
     }
 
-    /** What is due later is never done. */
+    /** Pending timers never fire after this. */
     @Override
     public void close() {
         closed = true;

@@ -11,11 +11,10 @@ import scala.Function0;
 import scala.concurrent.BlockContext;
 import scala.concurrent.CanAwait;
 
-/** Starts ActorSystems inside a loop, with a member's own configuration as far as it does not name threads. */
+/** Starts ActorSystems inside a loop, with a member's real configuration except for threads and logging. */
 public final class Systems {
     private static final String DISPATCHER = SimExecutorConfigurator.class.getName();
 
-    /** Messages an actor may take before the next one's turn. */
     private static final List<String> OURS = List.of(
             "akkad.raft-dispatcher",
             "akkad.selector-dispatcher",
@@ -43,7 +42,7 @@ public final class Systems {
         Map<String, Object> keys = new LinkedHashMap<>();
         keys.put("akka.actor.provider", "local");
         keys.put("akka.scheduler.implementation", SimScheduler.class.getName());
-        // Not an actor, unlike any other: nobody waits for it at the start.
+        // The only logger that is not an actor, so startup does not block on it.
         keys.put("akka.use-slf4j", "off");
         keys.put("akka.loggers", List.of("akka.event.Logging$StandardOutLogger"));
         keys.put("akka.logging-filter", "akka.event.DefaultLoggingFilter");
@@ -70,9 +69,9 @@ public final class Systems {
     }
 
     /**
-     * Starts one; what the start itself waits for is done before this returns.
+     * Starts an ActorSystem, running the tasks that its startup blocks on.
      *
-     * @param throughput messages an actor may take before the next one's turn
+     * @param throughput the messages that an actor may handle in one turn
      */
     public static <T> ActorSystem<T> start(Loop loop, Host host, Behavior<T> guardian, String name, int throughput) {
         Map<String, Object> keys = new LinkedHashMap<>();
@@ -81,7 +80,7 @@ public final class Systems {
         AKKAS.forEach(dispatcher -> keys.put(dispatcher + ".throughput", throughput));
         Config config = ConfigFactory.parseMap(keys).withFallback(BASE);
         long cost = host.costNanos();
-        host.costNanos(0); // what is waited for must be ready at once
+        host.costNanos(0); // tasks that startup blocks on must be ready at once
         try {
             return BlockContext.withBlockContext(
                     new Pump(loop, host), () -> ActorSystem.create(guardian, name, config));

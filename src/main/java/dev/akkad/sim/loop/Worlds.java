@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How the parts that Akka makes by class name find the loop and the host that they belong to. */
+/** A registry through which the classes that Akka instantiates by name find their loop and host. */
 final class Worlds {
     static final String KEY = "akkad-sim.place";
 
@@ -17,7 +17,7 @@ final class Worlds {
 
     private Worlds() {}
 
-    /** Keeps a place for as long as an ActorSystem is made there. @return under which name */
+    /** Registers a place until {@link #leave}, and returns its key. */
     static String enter(Place place) {
         String name = "place-" + NUMBERS.incrementAndGet();
         PLACES.put(name, place);

@@ -1,9 +1,10 @@
 /**
- * A real ActorSystem on one thread: {@link dev.akkad.sim.loop.Loop} decides what runs next and what time it is.
+ * A real ActorSystem on one thread. Start with {@link dev.akkad.sim.loop.Loop}, which decides what runs next and what
+ * time it is.
  *
- * <p>Akka is unchanged. Its dispatchers hand work to the loop ({@link dev.akkad.sim.loop.SimExecutorConfigurator}),
- * its scheduler is the loop's ({@link dev.akkad.sim.loop.SimScheduler}), and every order in which the loop runs what is
- * ready is one that a pool of threads could have made: an actor is ready once at most, and takes a message at a time.
+ * <p>Akka is unmodified. Its dispatchers submit to the loop ({@link dev.akkad.sim.loop.SimExecutorConfigurator}) and
+ * its scheduler uses the loop's time ({@link dev.akkad.sim.loop.SimScheduler}). A thread pool could produce every order
+ * that the loop chooses: an actor is queued at most once and handles one message at a time.
  */
 @NullMarked
 package dev.akkad.sim.loop;

@@ -28,16 +28,16 @@ final class Cluster {
     private static final String HOST = "127.0.0.1";
     private static final long READY_SECONDS_MAX = 120;
     private static final long STOP_SECONDS_MAX = 10;
-    private static final long LOOK_AGAIN_NANOS = 2_000_000;
+    private static final long POLL_NANOS = 2_000_000;
     private static final int DELETE_TRIES_MAX = 10;
 
-    /** All that is there, for the case that this program is told to end. */
+    /** All running processes and their directories, for the shutdown hook. */
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
     private static final Set<Path> DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(Cluster::leaveNothing));
+        Runtime.getRuntime().addShutdownHook(new Thread(Cluster::cleanUp));
     }
 
     private final Product product;
@@ -75,7 +75,7 @@ final class Cluster {
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(Redirect.appendTo(log(i).toFile()));
-            // The launcher has built before this program began, and nothing may be built while we measure.
+            // The launcher has already built akkad; a rebuild would disturb the measurement.
             builder.environment().put("AKKAD_NO_BUILD", "1");
             builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
             Process process = builder.start();
@@ -97,7 +97,7 @@ final class Cluster {
                 throw new BenchException(
                         product.name() + (late ? " is not ready" : " has ended") + ": " + lastLine(member));
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
@@ -124,7 +124,7 @@ final class Cluster {
 
     private String lastLine(int member) throws IOException {
         try (Stream<String> lines = Files.lines(log(member))) {
-            return lines.reduce((first, second) -> second).orElse("it said nothing");
+            return lines.reduce((first, second) -> second).orElse("its log is empty");
         }
     }
 
@@ -136,18 +136,18 @@ final class Cluster {
         return processes.stream().map(Process::pid).toList();
     }
 
-    /** From the latest start of the first process until all members had answered. */
+    /** The time from the most recent start of the first process until all members had answered. */
     double readySeconds() {
         return readySeconds;
     }
 
-    /** Ends the members and starts them again on what they have. */
+    /** Stops the members and starts them again on their data. */
     void restart() throws IOException, InterruptedException {
         stop();
         startAll();
     }
 
-    /** Ends the processes, gently at first, and keeps the directories. */
+    /** Stops the processes with SIGTERM, then SIGKILL, and keeps the directories. */
     void stop() throws InterruptedException {
         processes.forEach(Process::destroy);
         for (Process process : processes) {
@@ -166,8 +166,8 @@ final class Cluster {
         DIRECTORIES.remove(directory);
     }
 
-    /** The main thread may be removing the same while we do: what is gone is gone. */
-    private static void leaveNothing() {
+    /** The shutdown hook. The main thread may be deleting the same files concurrently. */
+    private static void cleanUp() {
         RUNNING.forEach(process -> process.destroyForcibly().onExit().join());
         for (Path directory : DIRECTORIES) {
             try {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code compare}: starts the servers itself and prints a table. */
 public final class CompareCommand {
-    /** The checkout, as the launcher tells it. */
+    /** The system property in which the launcher passes the checkout's path. */
     private static final String HOME_PROPERTY = "akkad.home";
     /** A measurement could not be made. */
     private static final int FAILED = 1;
@@ -32,9 +32,9 @@ public final class CompareCommand {
                             "rows",
                             "put1,put100,put1000,range1,range100,range1000,srange100,srange1000,txn100,txn1000,"
                                     + "watch1000,watchkeys1000,lease1000,restart1000000",
-                            "loads: put, range, srange (serializable), txn, lease or h2load"
-                                    + " and the requests in flight; watch"
-                                    + " and the watchers; watchkeys or restart and the keys"),
+                            "loads, each a name and a number: put, range, srange (serializable), txn, lease"
+                                    + " or h2load with the requests in flight; watch with the watchers;"
+                                    + " watchkeys, putlist or restart with the keys"),
                     Flag.text("members", "1,3", "sizes of the clusters"),
                     Flag.integer("rounds", 5, "measurements of each row and server"),
                     Flag.fraction("seconds", "10", "length of one measurement"),
@@ -67,17 +67,17 @@ public final class CompareCommand {
                             "keep",
                             "",
                             "keep measurements in FILE as JSON lines, and do not measure again what is there already:"
-                                    + " a long comparison goes on where it was ended"),
+                                    + " an interrupted comparison resumes"),
                     Flag.integer("key-size", 32, "length of a key"),
                     Flag.integer("value-size", 256, "length of a value"),
                     Flag.text("dir", "", "where the members' directories are made and removed (default: target/bench)"))
             .examples(
                     "bench compare",
-                    "all of it: hours",
+                    "the default rows: takes hours",
                     "bench compare --rows put1000,range1000 --members 3 --rounds 3 --seconds 5",
-                    "a look",
+                    "a quick look",
                     "bench compare --keep figures.jsonl",
-                    "go on where it was ended");
+                    "resumable");
 
     private final Invocation call;
 
@@ -176,7 +176,7 @@ public final class CompareCommand {
         return (size == 1 ? "one member, " : size + " members, ") + row.title();
     }
 
-    /** All rounds that are not kept already; false if a row of one failed, which is told and passed over. */
+    /** Measures the rounds that are not kept already. Returns false if a row failed; the others still run. */
     private boolean measure(
             Comparison comparison, List<Product> products, int size, List<Row> shared, KeptMeasurements kept)
             throws IOException, InterruptedException {
@@ -197,7 +197,7 @@ public final class CompareCommand {
         return complete;
     }
 
-    /** Keeps and tells what one product did in one round. */
+    /** Stores and prints one product's results of one round. */
     private final class Round implements Comparison.Results {
         private final KeptMeasurements kept;
         private final int size;
@@ -215,16 +215,16 @@ public final class CompareCommand {
         @Override
         public void measured(Row row, Measurement measurement) throws IOException {
             kept.add(title(size, row), product, measurement);
-            tell(row, measurement.line());
+            print(row, measurement.line());
         }
 
         @Override
         public void failed(Row row, BenchException cause) {
-            tell(row, "FAILED: " + cause.getMessage());
+            print(row, "FAILED: " + cause.getMessage());
             complete = false;
         }
 
-        private void tell(Row row, String what) {
+        private void print(Row row, String what) {
             progress(title(size, row) + ", round " + number + ", " + product + ": " + what);
         }
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Measures rows for one product: a new cluster, warm-up, load, figures. */
 final class Comparison {
     private static final int WARMUP_CLIENTS = 100;
-    /** How long the row's own load follows the warm-up that all rows share. */
+    /** The warm-up with a row's own load, as a share of the common warm-up. */
     private static final double OWN_WARMUP_SHARE = 1.0 / 3;
 
     private final Path directory;
@@ -29,7 +29,10 @@ final class Comparison {
     private final boolean spread;
     private final @Nullable Path h2load;
 
-    /** @param spread connections to all members, not the leader alone @param h2load the program, if it is there */
+    /**
+     * @param spread whether to connect to all members instead of only the leader
+     * @param h2load the path of h2load; null if it was not given
+     */
     Comparison(
             Path directory,
             KeySpace space,
@@ -122,7 +125,7 @@ final class Comparison {
         }
     }
 
-    /** Every key once, as fast as it goes. */
+    /** Puts every key once, as fast as possible. */
     private Report fill(List<Endpoint> targets, Row row, Probe probe) throws BenchException, InterruptedException {
         try (LoadRun run =
                 LoadRun.connect(new LoadSettings(targets, row.clients(), row.connections(), 1, row.number(), 0, 0))) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Ports that nothing listens on, below those that the kernel gives to outgoing connections: else the load, which tries
- * to connect before a member listens, could be given the member's port and talk to itself.
+ * Finds free ports below the ephemeral range. Otherwise the load generator, which connects before a member listens,
+ * could be assigned the member's port and connect to itself.
  */
 final class FreePorts {
     private static final Path RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
@@ -44,11 +44,11 @@ final class FreePorts {
         try {
             held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
         } catch (IOException e) {
-            // Taken: the next one, then.
+            // In use: the caller tries another.
         }
     }
 
-    /** Not by readString: it reads one byte first, and such a file yields nothing after its first read. */
+    /** Files.readString would not work: it reads one byte first, and this file returns nothing after the first read. */
     private static int firstOutgoing() throws IOException {
         return Files.isReadable(RANGE)
                 ? Integer.parseInt(Files.readAllLines(RANGE).get(0).trim().split("\\s+", 2)[0])

@@ -21,18 +21,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts made by h2load of nghttp2, a load generator that was made for neither server. It repeats one request and does
- * not look at gRPC's status; so the revision must have risen by what it says has succeeded.
+ * Runs puts with nghttp2's h2load, a load generator independent of both servers. It repeats one request and ignores the
+ * gRPC status, so the revision is checked to have risen by the number of successes that it reports.
  */
 final class H2load {
     private static final Pattern RATE = Pattern.compile("finished in [^,]+, ([0-9.]+) req/s");
     private static final Pattern REQUESTS =
             Pattern.compile("requests: \\d+ total, .* (\\d+) succeeded, (\\d+) failed, (\\d+) errored, (\\d+) timeout");
-    /** Least, greatest and mean. */
+    /** Minimum, maximum and mean. */
     private static final Pattern TIME =
             Pattern.compile("time for request: +([0-9.]+)(us|ms|s) +([0-9.]+)(us|ms|s) +([0-9.]+)(us|ms|s)");
 
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final Path program;
     private final Path directory;
@@ -52,7 +52,7 @@ final class H2load {
                 .start();
         probe.windowBegins();
         try {
-            if (!process.waitFor((long) seconds + PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor((long) seconds + TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new BenchException("h2load does not end");
             }
         } finally {
@@ -88,7 +88,7 @@ final class H2load {
                 "http://" + target + "/etcdserverpb.KV/Put");
     }
 
-    /** What its output says. */
+    /** Parses h2load's output. */
     static Report report(String output, Row row) throws BenchException {
         Matcher rate = RATE.matcher(output);
         Matcher requests = REQUESTS.matcher(output);
@@ -110,7 +110,7 @@ final class H2load {
                 succeeded,
                 succeeded / Double.parseDouble(rate.group(1)),
                 new Report.Latency(millis(time, 5), 0, 0, 0, millis(time, 3)),
-                failed == 0 ? Map.of() : Map.of(GrpcStatus.UNKNOWN, new ErrorCount(failed, "told by h2load")),
+                failed == 0 ? Map.of() : Map.of(GrpcStatus.UNKNOWN, new ErrorCount(failed, "reported by h2load")),
                 0,
                 0);
     }

@@ -11,10 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measurements in a file, one JSON object a line, so that a comparison of hours can be made in pieces: what is there is
- * not measured again. A last line that was cut off by the end of a process is dropped.
- */
+/** Measurements in a file of JSON lines, so that a long comparison can be resumed. A truncated last line is dropped. */
 final class KeptMeasurements {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -22,7 +19,7 @@ final class KeptMeasurements {
     private final Conditions conditions;
     private final List<Line> lines = new ArrayList<>();
 
-    /** What must be equal for two measurements to stand in one table. */
+    /** The parameters that must match for measurements to share a table. */
     record Conditions(
             int keys,
             int keySize,
@@ -39,7 +36,7 @@ final class KeptMeasurements {
         this.conditions = conditions;
     }
 
-    /** @param file null: kept nowhere */
+    /** @param file null = keep them only in memory */
     static KeptMeasurements open(@Nullable Path file, Conditions conditions) throws IOException {
         KeptMeasurements kept = new KeptMeasurements(file, conditions);
         if (file != null && Files.exists(file)) {

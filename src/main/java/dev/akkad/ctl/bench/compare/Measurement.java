@@ -13,7 +13,7 @@ import java.util.Locale;
  */
 record Measurement(
         Report report, double leaderMicros, double followerMicros, double residentMebibytes, double readySeconds) {
-    /** The figures that one wants to see while the others are still being measured. */
+    /** A one-line summary for the progress output. */
     String line() {
         return String.format(
                 Locale.ROOT,

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What Linux knows of a process. */
+/** Reads a process's CPU time and memory from {@code /proc}. */
 final class ProcessFigures {
-    /** Linux counts in hundredths of a second towards programs, whatever its own clock does. */
+    /** USER_HZ: /proc counts in hundredths of a second, whatever the kernel's tick rate. */
     private static final double TICKS_PER_SECOND = 100;
 
     private static final int USER_TICKS_FIELD = 11;
@@ -27,7 +27,7 @@ final class ProcessFigures {
         return ticks / TICKS_PER_SECOND;
     }
 
-    /** Memory that is in use now, in MiB. */
+    /** The resident set size in MiB. */
     static double residentMebibytes(long pid) throws IOException {
         return residentMebibytes(Files.readString(Path.of("/proc", Long.toString(pid), "status"), ISO_8859_1));
     }

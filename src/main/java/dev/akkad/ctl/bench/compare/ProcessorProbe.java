@@ -35,7 +35,7 @@ final class ProcessorProbe implements Probe {
         }
     }
 
-    /** Of the process at this place. */
+    /** CPU seconds of the process at this index. */
     double seconds(int place) {
         return seconds[place];
     }

@@ -84,12 +84,12 @@ record Row(Kind kind, int number) {
         return kind == Kind.RANGE || kind == Kind.SRANGE || kind == Kind.PUTLIST;
     }
 
-    /** It starts its members again, so that no other row can share them. */
+    /** Whether it restarts the members, in which case it needs a cluster of its own. */
     boolean restarts() {
         return kind == Kind.RESTART;
     }
 
-    /** The keys that the row puts and reads, where it does not bring its own. */
+    /** The row's key space: {@code space}, unless the row sets the number of keys. */
     KeySpace space(KeySpace space) {
         return kind == Kind.PUTLIST ? ofKeys(space, number) : space;
     }
@@ -108,7 +108,10 @@ record Row(Kind kind, int number) {
         return LoadOptions.connectionsFor(kind == Kind.WATCH ? number : clients());
     }
 
-    /** @param space of the rows that do not bring their own @param target of what goes to one member */
+    /**
+     * @param space the default key space
+     * @param target the endpoint for requests that go to a single member
+     */
     Workload workload(KeySpace space, int valueLength, Endpoint target) {
         return switch (kind) {
             case PUT -> UnaryLoad.put(space, valueLength);

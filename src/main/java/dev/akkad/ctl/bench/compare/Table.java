@@ -96,7 +96,7 @@ final class Table {
                         .mapToDouble(name -> value(figure, measured.getOrDefault(name, List.of())))
                         .toArray();
                 if (!figure.name().startsWith("errors") && Arrays.stream(values).allMatch(v -> v == 0)) {
-                    // There are no followers, or h2load does not tell.
+                    // There are no followers, or h2load does not report this figure.
                     continue;
                 }
                 text.append(line(shown, figure, values));
@@ -124,7 +124,7 @@ final class Table {
         return line.append(" |\n").toString();
     }
 
-    /** The middle one, or the mean of the two in the middle; 0 of none. */
+    /** The median; 0 if there are no values. */
     static double median(double... values) {
         if (values.length == 0) {
             return 0;

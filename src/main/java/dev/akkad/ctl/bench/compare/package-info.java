@@ -1,8 +1,9 @@
 /**
- * {@code akkad bench compare}: the real etcd and akkad in turn, on this machine, under the same loads.
+ * {@code akkad bench compare}: runs etcd and akkad in turn on this machine, under the same loads. Start with
+ * {@code CompareCommand}; {@code Comparison} makes one measurement.
  *
- * <p>Each measurement gets a new cluster on empty directories: start, the same warm-up for both, one row's load,
- * memory, end. Rounds alternate between the two, so that whatever else the machine does meets both; the table shows
+ * <p>Each measurement starts a new cluster on empty directories (with {@code --together}, each round does), and both
+ * servers get the same warm-up. Rounds alternate between the two, so background noise affects both; the table shows
  * medians.
  */
 @NullMarked
