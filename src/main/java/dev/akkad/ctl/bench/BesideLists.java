@@ -5,6 +5,7 @@ import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.Exchange;
 import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Loops;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class BesideLists implements Workload {
 
         @Override
         protected String path() {
-            return Methods.RANGE;
+            return KvCalls.RANGE.path();
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.akkad.ctl.bench;
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
 import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.collection.LongObjectHashMap;
 import java.util.ArrayDeque;
@@ -70,7 +71,7 @@ final class KeepAliveStream extends Exchange {
 
     @Override
     protected String path() {
-        return Methods.LEASE_KEEP_ALIVE;
+        return LeaseCalls.KEEP_ALIVE.path();
     }
 
     @Override

@@ -1,7 +1,8 @@
 package dev.akkad.ctl.bench;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.ctl.client.Connection;
+import dev.akkad.ctl.client.OneCall;
+import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import java.util.ArrayDeque;
@@ -39,17 +40,12 @@ public final class LeaseLoad implements Workload {
     public void prepare(List<Connection> connections, List<Lane> lanes) throws BenchException, InterruptedException {
         LeaseGrantRequest grant =
                 LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build();
-        List<CompletableFuture<byte[]>> answers = new ArrayList<>();
+        List<CompletableFuture<LeaseGrantResponse>> answers = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
-            answers.add(OneCall.make(connections.get(i % connections.size()), Methods.LEASE_GRANT, grant));
+            answers.add(OneCall.make(connections.get(i % connections.size()), LeaseCalls.GRANT, grant));
         }
-        for (CompletableFuture<byte[]> answer : answers) {
-            try {
-                leases.add(LeaseGrantResponse.parseFrom(Patience.await(answer, TIMEOUT_SECONDS, "grant a lease"))
-                        .getID());
-            } catch (InvalidProtocolBufferException e) {
-                throw new BenchException("the server grants no lease", e);
-            }
+        for (CompletableFuture<LeaseGrantResponse> answer : answers) {
+            leases.add(Patience.await(answer, TIMEOUT_SECONDS, "grant a lease").getID());
         }
     }
 

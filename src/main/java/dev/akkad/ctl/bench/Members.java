@@ -1,10 +1,12 @@
 package dev.akkad.ctl.bench;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.Loops;
+import dev.akkad.ctl.client.OneCall;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
@@ -40,13 +42,10 @@ public final class Members {
     private static StatusResponse status(Loops loops, Endpoint endpoint) throws BenchException, InterruptedException {
         Connection connection = connect(loops, endpoint);
         try {
-            byte[] answer = Patience.await(
-                    OneCall.make(connection, Methods.STATUS, StatusRequest.getDefaultInstance()),
+            return Patience.await(
+                    OneCall.make(connection, MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance()),
                     TIMEOUT_SECONDS,
                     "ask " + endpoint + " for its status");
-            return StatusResponse.parseFrom(answer);
-        } catch (InvalidProtocolBufferException e) {
-            throw new BenchException(endpoint + " answers no status", e);
         } finally {
             connection.close();
         }
@@ -65,7 +64,7 @@ public final class Members {
                 RangeRequest range = RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("ready?"))
                         .build();
-                Patience.await(OneCall.make(connection, Methods.RANGE, range), secondsMax, "read from " + endpoint);
+                Patience.await(OneCall.make(connection, KvCalls.RANGE, range), secondsMax, "read from " + endpoint);
                 return true;
             } finally {
                 connection.close();

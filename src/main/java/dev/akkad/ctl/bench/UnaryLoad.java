@@ -2,6 +2,7 @@ package dev.akkad.ctl.bench;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.ctl.client.Connection;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -45,14 +46,14 @@ public final class UnaryLoad implements Workload {
 
     public static UnaryLoad put(KeySpace space, int valueLength) {
         return new UnaryLoad(
-                "put", Methods.PUT, space, Values.of(valueLength), putTemplate(space, valueLength), false, null);
+                "put", KvCalls.PUT.path(), space, Values.of(valueLength), putTemplate(space, valueLength), false, null);
     }
 
     /** Puts each key once, in order. */
     public static UnaryLoad fill(KeySpace space, int valueLength) {
         return new UnaryLoad(
                 "fill",
-                Methods.PUT,
+                KvCalls.PUT.path(),
                 space,
                 Values.of(valueLength),
                 putTemplate(space, valueLength),
@@ -82,7 +83,7 @@ public final class UnaryLoad implements Workload {
                     ? range.build()
                     : range.setRangeEnd(pastAllKeys(space)).setLimit(limit).build();
         });
-        return new UnaryLoad("range", Methods.RANGE, space, Values.of(0), template, true, null);
+        return new UnaryLoad("range", KvCalls.RANGE.path(), space, Values.of(0), template, true, null);
     }
 
     static ByteString pastAllKeys(KeySpace space) {
@@ -106,7 +107,7 @@ public final class UnaryLoad implements Workload {
                         .addFailure(RequestOp.newBuilder()
                                 .setRequestRange(RangeRequest.newBuilder().setKey(key)))
                         .build());
-        return new UnaryLoad("txn", Methods.TXN, space, Values.of(valueLength), template, true, null);
+        return new UnaryLoad("txn", KvCalls.TXN.path(), space, Values.of(valueLength), template, true, null);
     }
 
     @Override

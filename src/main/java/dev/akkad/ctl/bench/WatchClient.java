@@ -3,6 +3,7 @@ package dev.akkad.ctl.bench;
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
 import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
 import io.netty.buffer.ByteBuf;
 
 /** Puts a key and waits for the answer and for one event from each watcher. */
@@ -56,7 +57,7 @@ final class WatchClient extends Exchange implements Client {
 
     @Override
     protected String path() {
-        return Methods.PUT;
+        return KvCalls.PUT.path();
     }
 
     @Override

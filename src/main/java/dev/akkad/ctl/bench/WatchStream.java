@@ -3,6 +3,7 @@ package dev.akkad.ctl.bench;
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
 import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.ctl.client.Rpcs.WatchCalls;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,7 @@ final class WatchStream extends Exchange {
 
     @Override
     protected String path() {
-        return Methods.WATCH;
+        return WatchCalls.WATCH.path();
     }
 
     @Override
