@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 
-/** The benchmark program after it has run. */
+/** The result of running one of the programs of {@code akkad}. */
 record Ran(int exitCode, String out, String err) {
     static Ran bench(List<String> arguments) {
         StringWriter out = new StringWriter();

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.cli;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public record Command<C>(
     /** What a command does. */
     @FunctionalInterface
     public interface Action<C> {
-        void run(C context) throws Failure, InterruptedException, java.io.IOException;
+        void run(C context) throws Failure, InterruptedException, IOException;
     }
 
     public Command {

@@ -5,6 +5,7 @@ import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoParse;
 import dev.akkad.input.TypedPaths;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ public final class Values {
         return TypedPaths.of(text(name));
     }
 
-    public java.time.Duration duration(String name) {
+    public Duration duration(String name) {
         return GoDuration.parse(text(name));
     }
 

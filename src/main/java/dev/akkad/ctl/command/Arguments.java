@@ -24,9 +24,13 @@ final class Arguments {
      * @param end empty for a single key
      */
     record Keys(ByteString key, ByteString end) {
+        static Keys withPrefix(ByteString prefix) {
+            return prefix.isEmpty() ? new Keys(Prefixes.ALL, Prefixes.ALL) : new Keys(prefix, Prefixes.end(prefix));
+        }
+
         static Keys of(ByteString key, ByteString end, boolean isPrefix, boolean isFromKey) {
             if (isPrefix) {
-                return key.isEmpty() ? new Keys(Prefixes.ALL, Prefixes.ALL) : new Keys(key, Prefixes.end(key));
+                return withPrefix(key);
             }
             if (isFromKey) {
                 return new Keys(key.isEmpty() ? Prefixes.ALL : key, Prefixes.ALL);

@@ -1,14 +1,9 @@
 package dev.akkad.ctl.command;
 
-import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.client.Address;
-import dev.akkad.ctl.client.Client;
-import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.Rpc;
-import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.GoText;
@@ -26,7 +21,7 @@ import java.util.Locale;
 
 /** check perf, datascale: loads of given sizes, and whether the cluster is up to them. */
 final class CheckCommands {
-    private static final Duration CLEANUP = Duration.ofSeconds(30);
+
     private static final double ENOUGH = 0.9;
     private static final double SLOWEST_SECONDS_MAX = 0.5;
     private static final double DEVIATION_SECONDS_MAX = 0.1;
@@ -174,7 +169,7 @@ final class CheckCommands {
 
     private static void requireEmpty(Session session) throws Failure, InterruptedException {
         String prefix = session.flags().text("prefix");
-        Arguments.Keys keys = Arguments.Keys.of(Arguments.bytes(prefix), ByteString.EMPTY, true, false);
+        Arguments.Keys keys = Arguments.Keys.withPrefix(Arguments.bytes(prefix));
         RangeResponse found = session.call(
                 KvCalls.RANGE,
                 RangeRequest.newBuilder()
@@ -192,8 +187,8 @@ final class CheckCommands {
 
     private static void cleanUp(Session session) throws Failure, InterruptedException {
         Arguments.Keys keys =
-                Arguments.Keys.of(Arguments.bytes(session.flags().text("prefix")), ByteString.EMPTY, true, false);
-        DeleteRangeResponse deleted = patiently(
+                Arguments.Keys.withPrefix(Arguments.bytes(session.flags().text("prefix")));
+        DeleteRangeResponse deleted = Session.slowCall(
                 session.client(),
                 KvCalls.DELETE,
                 DeleteRangeRequest.newBuilder()
@@ -204,7 +199,7 @@ final class CheckCommands {
         if (session.flags().isSet("auto-compact")) {
             long revision = deleted.getHeader().getRevision();
             out.println("Compacting with revision " + revision);
-            patiently(
+            Session.slowCall(
                     session.client(),
                     KvCalls.COMPACT,
                     CompactionRequest.newBuilder()
@@ -216,18 +211,10 @@ final class CheckCommands {
         if (session.flags().isSet("auto-defrag")) {
             for (Address address : session.client().settings().addresses()) {
                 out.println("Defragmenting " + GoText.quote(address.text()));
-                patiently(session.at(address), MaintenanceCalls.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
+                Session.slowCall(
+                        session.at(address), MaintenanceCalls.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
                 out.println("Defragmented " + GoText.quote(address.text()));
             }
-        }
-    }
-
-    private static <A extends com.google.protobuf.MessageLite> A patiently(
-            Client client, Rpc<A> rpc, com.google.protobuf.MessageLite request) throws Failure, InterruptedException {
-        try {
-            return client.call(rpc, request, Deadline.after(CLEANUP));
-        } catch (RpcException e) {
-            throw Session.failure(Failure.ERROR, e);
         }
     }
 }

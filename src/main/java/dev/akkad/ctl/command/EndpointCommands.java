@@ -174,7 +174,7 @@ final class EndpointCommands {
 
     private static void tried(Session session, RpcException e) {
         if (!e.tried().isEmpty()) {
-            session.io().err().println("akkadctl: no connection: " + e.tried());
+            session.warn("no connection: " + e.tried());
         }
     }
 }

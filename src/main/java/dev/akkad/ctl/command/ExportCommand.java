@@ -7,6 +7,7 @@ import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.PrivateFile;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.input.TypedPaths;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -65,10 +66,11 @@ final class ExportCommand {
         try (FileChannel channel =
                         exists ? FileChannel.open(file, StandardOpenOption.APPEND) : PrivateFile.create(file);
                 Writer out = Channels.newWriter(channel.truncate(whole), UTF_8)) {
-            long read = Pages.after(session, prefix, last, revision, false, (keyValue, page) -> {
-                begin(out, page.getHeader().getRevision());
+            Pages.Source source = request -> session.call(KvCalls.RANGE, request);
+            long read = Pages.after(source, prefix, last, revision, (keyValue, scan) -> {
+                begin(out, scan.revision());
                 out.write(ExportLine.key(keyValue));
-                progress.at(++keys - before, page.getCount());
+                progress.at(++keys - before, scan.keys());
             });
             begin(out, read);
             out.write(ExportLine.count(keys));
@@ -79,10 +81,10 @@ final class ExportCommand {
         }
     }
 
-    private void begin(Writer out, long current) throws IOException {
+    private void begin(Writer out, long readAt) throws IOException {
         if (!hasHead) {
             hasHead = true;
-            out.write(ExportLine.head(revision == 0 ? current : revision, prefix));
+            out.write(ExportLine.head(readAt, prefix));
         }
     }
 

@@ -122,7 +122,7 @@ public final class GlobalFlags {
         }
     }
 
-    private static @Nullable Path path(String text) {
+    static @Nullable Path path(String text) {
         return text.isEmpty() ? null : TypedPaths.of(text);
     }
 }

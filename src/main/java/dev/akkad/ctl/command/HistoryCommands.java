@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** history, diff: how keys came to be what they are, as far back as compaction has left it. */
 final class HistoryCommands {
@@ -112,7 +113,7 @@ final class HistoryCommands {
     }
 
     /** Absent when compaction has taken it. */
-    private static @org.jspecify.annotations.Nullable RangeResponse at(Session session, ByteString key, long revision)
+    private static @Nullable RangeResponse at(Session session, ByteString key, long revision)
             throws Failure, InterruptedException {
         try {
             RangeRequest request =
@@ -127,11 +128,7 @@ final class HistoryCommands {
     }
 
     private static void change(
-            PrintStream out,
-            Paint paint,
-            KeyValue now,
-            @org.jspecify.annotations.Nullable KeyValue before,
-            boolean isCompacted) {
+            PrintStream out, Paint paint, KeyValue now, @Nullable KeyValue before, boolean isCompacted) {
         String lease = now.getLease() == 0 ? "" : ", lease " + Long.toHexString(now.getLease());
         out.println(paint.bold("revision " + now.getModRevision()) + " (version " + now.getVersion() + lease + ")"
                 + (isCompacted ? ", what was before is compacted" : before == null ? ", created" : ""));
@@ -178,7 +175,6 @@ final class HistoryCommands {
                 session,
                 session.bytes(0),
                 revision,
-                false,
                 (keyValue, unused) -> found.put(Arguments.text(keyValue.getKey()), keyValue));
         return found;
     }

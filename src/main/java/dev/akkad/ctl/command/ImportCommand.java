@@ -87,10 +87,10 @@ final class ImportCommand {
         }
         session.io().out().println("imported " + imported + " keys from " + file);
         if (leftOut > 0) {
-            remark(leftOut + " keys of leases were left out (--with-leased-keys puts them, for ever)");
+            session.warn(leftOut + " keys of leases were left out (--with-leased-keys puts them, for ever)");
         }
         if (!isCounted) {
-            remark(file + " does not end with the number of its keys: it may not be whole");
+            session.warn(file + " does not end with the number of its keys: it may not be whole");
         }
     }
 
@@ -202,11 +202,7 @@ final class ImportCommand {
             }
         } catch (IOException e) {
             keepsNote = false;
-            remark("this import cannot be resumed: " + FileText.of(e));
+            session.warn("this import cannot be resumed: " + FileText.of(e));
         }
-    }
-
-    private void remark(String text) {
-        session.io().err().println("akkadctl: " + text);
     }
 }

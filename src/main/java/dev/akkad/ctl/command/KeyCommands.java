@@ -19,6 +19,7 @@ import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** get, put, del, compaction. */
@@ -114,7 +115,7 @@ final class KeyCommands {
     private static RangeResponse stream(Session session, RangeRequest request) throws Failure, InterruptedException {
         RangeResponse.Builder whole = RangeResponse.newBuilder();
         AtomicReference<RpcException> failure = new AtomicReference<>();
-        java.util.concurrent.CountDownLatch ended = new java.util.concurrent.CountDownLatch(1);
+        CountDownLatch ended = new CountDownLatch(1);
         try {
             session.client()
                     .open(

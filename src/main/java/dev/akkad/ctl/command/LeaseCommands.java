@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import com.google.protobuf.MessageLite;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
@@ -10,11 +11,9 @@ import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.input.GoParse;
 import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import java.time.Duration;
 import java.util.List;
@@ -61,27 +60,15 @@ final class LeaseCommands {
             throw Failure.arguments("bad TTL (" + e.getMessage() + ")");
         }
         LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(ttl).build();
-        try {
-            LeaseGrantResponse granted = session.client().call(LeaseCalls.GRANT, request, session.deadline());
-            session.printer().grant(granted);
-        } catch (RpcException e) {
-            throw Session.failure(Failure.ERROR, "failed to grant lease (" + e.getMessage() + ")", e);
-        }
+        session.printer().grant(call(session, LeaseCalls.GRANT, request, Failure.ERROR, "failed to grant lease (%s)"));
     }
 
     private static void revoke(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "lease revoke command needs 1 argument");
         long id = session.lease(0);
-        try {
-            LeaseRevokeResponse revoked = session.client()
-                    .call(
-                            LeaseCalls.REVOKE,
-                            LeaseRevokeRequest.newBuilder().setID(id).build(),
-                            session.deadline());
-            session.printer().revoke(id, revoked);
-        } catch (RpcException e) {
-            throw Session.failure(Failure.ERROR, "failed to revoke lease (" + e.getMessage() + ")", e);
-        }
+        LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
+        var revoked = call(session, LeaseCalls.REVOKE, request, Failure.ERROR, "failed to revoke lease (%s)");
+        session.printer().done("lease " + GoText.hex16(id) + " revoked", revoked);
     }
 
     private static void timeToLive(Session session) throws Failure, InterruptedException {
@@ -91,20 +78,23 @@ final class LeaseCommands {
                 .setID(session.lease(0))
                 .setKeys(showsKeys)
                 .build();
-        session.printer().timeToLive(showsKeys, ask(session, LeaseCalls.TIME_TO_LIVE, request));
+        var response = call(session, LeaseCalls.TIME_TO_LIVE, request, Failure.BAD_CONNECTION, "%s");
+        session.printer().timeToLive(showsKeys, response);
     }
 
     private static void list(Session session) throws Failure, InterruptedException {
-        session.printer().leases(ask(session, LeaseCalls.LEASES, LeaseLeasesRequest.getDefaultInstance()));
+        LeaseLeasesRequest request = LeaseLeasesRequest.getDefaultInstance();
+        session.printer().leases(call(session, LeaseCalls.LEASES, request, Failure.BAD_CONNECTION, "%s"));
     }
 
-    /** A failure of these counts as one of the connection. */
-    private static <A extends com.google.protobuf.MessageLite> A ask(
-            Session session, Rpc<A> rpc, com.google.protobuf.MessageLite request) throws Failure, InterruptedException {
+    /** etcdctl has its own exit code and wording for each lease command; {@code %s} stands for the cause. */
+    private static <A extends MessageLite> A call(
+            Session session, Rpc<A> rpc, MessageLite request, int exitCode, String wording)
+            throws Failure, InterruptedException {
         try {
             return session.client().call(rpc, request, session.deadline());
         } catch (RpcException e) {
-            throw Session.failure(Failure.BAD_CONNECTION, e);
+            throw Session.failure(exitCode, wording.replace("%s", String.valueOf(e.getMessage())), e);
         }
     }
 

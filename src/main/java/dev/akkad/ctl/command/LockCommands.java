@@ -108,7 +108,7 @@ final class LockCommands {
         } catch (InterruptedException e) {
             return; // the command has ended
         }
-        session.io().err().println("akkadctl: the lock may be lost; the command " + (stops ? "is stopped" : "goes on"));
+        session.warn("the lock may be lost; the command " + (stops ? "is stopped" : "goes on"));
         if (stops) {
             List<ProcessHandle> all = Stream.concat(Stream.of(command.toHandle()), command.descendants())
                     .toList();
@@ -168,7 +168,7 @@ final class LockCommands {
                     }
                 },
                 changes::add,
-                warning -> session.io().err().println("akkadctl: " + warning))) {
+                session::warn)) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(prefix)
                     .setRangeEnd(Prefixes.end(prefix))

@@ -134,11 +134,10 @@ final class MaintenanceCommands {
                 if (status.getLeader() == status.getHeader().getMemberId()) {
                     MoveLeaderRequest request =
                             MoveLeaderRequest.newBuilder().setTargetID(target).build();
+                    String text = "Leadership transferred from " + GoText.hex(status.getLeader()) + " to "
+                            + GoText.hex(target);
                     session.printer()
-                            .moveLeader(
-                                    status.getLeader(),
-                                    target,
-                                    client.call(MaintenanceCalls.MOVE_LEADER, request, deadline));
+                            .clusterChanged(text, client.call(MaintenanceCalls.MOVE_LEADER, request, deadline));
                     return;
                 }
             }
@@ -164,6 +163,8 @@ final class MaintenanceCommands {
                 .setVersion(isCancel ? "" : session.word(0))
                 .build();
         String name = session.line().command().name();
-        session.printer().downgrade(name, session.call(MaintenanceCalls.DOWNGRADE, request));
+        var response = session.call(MaintenanceCalls.DOWNGRADE, request);
+        String text = "Downgrade " + name + " success, cluster version " + response.getVersion();
+        session.printer().clusterChanged(text, response);
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import com.google.protobuf.Message;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
@@ -14,6 +15,7 @@ import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;
 import dev.akkad.wire.pb.etcdserverpb.MemberPromoteRequest;
 import dev.akkad.wire.pb.etcdserverpb.MemberRemoveRequest;
 import dev.akkad.wire.pb.etcdserverpb.MemberUpdateRequest;
+import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +84,8 @@ final class MemberCommands {
                 .setIsLearner(session.flags().isSet("learner"))
                 .build();
         MemberAddResponse added = session.call(ClusterCalls.ADD, request);
-        session.printer().memberAdd(added);
+        String change = added.getMember().getIsLearner() ? "added as learner to" : "added to";
+        print(session, added.getMember().getID(), change, added.getHeader(), added);
         if (session.printer() instanceof SimplePrinter) {
             explain(session, words.get(0), added);
         }
@@ -141,12 +144,9 @@ final class MemberCommands {
     private static void remove(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "member ID is not provided");
         long id = session.member(0);
-        session.printer()
-                .memberRemove(
-                        id,
-                        session.call(
-                                ClusterCalls.REMOVE,
-                                MemberRemoveRequest.newBuilder().setID(id).build()));
+        var removed = session.call(
+                ClusterCalls.REMOVE, MemberRemoveRequest.newBuilder().setID(id).build());
+        print(session, id, "removed from", removed.getHeader(), removed);
     }
 
     private static void update(Session session) throws Failure, InterruptedException {
@@ -156,18 +156,24 @@ final class MemberCommands {
                 .setID(id)
                 .addAllPeerURLs(peerUrls(session))
                 .build();
-        session.printer().memberUpdate(id, session.call(ClusterCalls.UPDATE, request));
+        var updated = session.call(ClusterCalls.UPDATE, request);
+        print(session, id, "updated in", updated.getHeader(), updated);
     }
 
     private static void promote(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "member ID is not provided");
         long id = session.member(0);
-        session.printer()
-                .memberPromote(
-                        id,
-                        session.call(
-                                ClusterCalls.PROMOTE,
-                                MemberPromoteRequest.newBuilder().setID(id).build()));
+        var promoted = session.call(
+                ClusterCalls.PROMOTE,
+                MemberPromoteRequest.newBuilder().setID(id).build());
+        print(session, id, "promoted in", promoted.getHeader(), promoted);
+    }
+
+    private static void print(Session session, long id, String change, ResponseHeader header, Message response)
+            throws Failure {
+        String text =
+                "Member " + GoText.padded16(id) + " " + change + " cluster " + GoText.padded16(header.getClusterId());
+        session.printer().clusterChanged(text, response);
     }
 
     private static void list(Session session) throws Failure, InterruptedException {

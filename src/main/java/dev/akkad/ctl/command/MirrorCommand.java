@@ -8,27 +8,19 @@ import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.ClientSettings;
-import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.WatchStream;
-import dev.akkad.ctl.print.Prefixes;
-import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -38,9 +30,9 @@ import javax.net.ssl.SSLContext;
 
 /** make-mirror: copies what is there, then follows; what the source changes in one revision changes in one there. */
 final class MirrorCommand {
-    private static final int PAGE_KEYS = 1000;
+
     private static final long REPORT_SECONDS = 30;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
     static final Command<Session> MAKE_MIRROR = Command.<Session>of(
@@ -108,9 +100,9 @@ final class MirrorCommand {
                     || !(flags.text("dest-cert") + flags.text("dest-cacert")).isEmpty();
             SSLContext tls = isSecure
                     ? ClientTls.context(
-                            path(flags.text("dest-cacert")),
-                            path(flags.text("dest-cert")),
-                            path(flags.text("dest-key")),
+                            GlobalFlags.path(flags.text("dest-cacert")),
+                            GlobalFlags.path(flags.text("dest-cert")),
+                            GlobalFlags.path(flags.text("dest-key")),
                             flags.isSet("insecure-skip-tls-verify"))
                     : null;
             return new ClientSettings(
@@ -129,10 +121,6 @@ final class MirrorCommand {
         }
     }
 
-    private static @org.jspecify.annotations.Nullable Path path(String text) {
-        return text.isEmpty() ? null : TypedPaths.of(text);
-    }
-
     private void run() throws Failure, InterruptedException {
         long from = session.flags().number("rev");
         if (from <= 0) {
@@ -143,43 +131,21 @@ final class MirrorCommand {
 
     /** Everything as it is at one revision, which is returned. */
     private long copy() throws Failure, InterruptedException {
-        Arguments.Keys all = Arguments.Keys.of(Arguments.bytes(prefix), ByteString.EMPTY, true, false);
-        ByteString next = all.key();
-        long revision = 0;
         Progress progress = new Progress(session.io(), "mirroring");
-        while (true) {
-            RangeResponse page = call(
-                    session.client(),
-                    KvCalls.RANGE,
-                    RangeRequest.newBuilder()
-                            .setKey(next)
-                            .setRangeEnd(all.end())
-                            .setRevision(revision)
-                            .setLimit(PAGE_KEYS)
-                            .build());
-            revision = revision == 0 ? page.getHeader().getRevision() : revision;
-            for (KeyValue keyValue : page.getKvsList()) {
-                call(target, KvCalls.PUT, put(keyValue));
-                total++;
-                report();
-            }
-            progress.at(total, total + page.getCount() - page.getKvsCount());
-            if (!page.getMore()) {
-                progress.end();
-                return revision;
-            }
-            next = page.getKvs(page.getKvsCount() - 1).getKey().concat(Prefixes.ALL);
-        }
+        Pages.Source source = request -> Session.slowCall(session.client(), KvCalls.RANGE, request);
+        long revision = Pages.after(source, Arguments.bytes(prefix), ByteString.EMPTY, 0, (keyValue, scan) -> {
+            Session.slowCall(target, KvCalls.PUT, put(keyValue));
+            progress.at(++total, scan.keys());
+            report();
+        });
+        progress.end();
+        return revision;
     }
 
     private void follow(long from) throws Failure, InterruptedException {
-        Arguments.Keys all = Arguments.Keys.of(Arguments.bytes(prefix), ByteString.EMPTY, true, false);
+        Arguments.Keys all = Arguments.Keys.withPrefix(Arguments.bytes(prefix));
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>(1);
-        try (WatchStream watch = WatchStream.open(
-                session.client(),
-                response -> put(heard, response),
-                failure -> put(heard, failure),
-                warning -> session.io().err().println("akkadctl: " + warning))) {
+        try (WatchStream watch = session.watchInto(heard)) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(all.key())
                     .setRangeEnd(all.end())
@@ -202,14 +168,6 @@ final class MirrorCommand {
         }
     }
 
-    private static void put(BlockingQueue<Object> heard, Object what) {
-        try {
-            heard.put(what);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     private void apply(List<Event> events) throws Failure, InterruptedException {
         List<RequestOp> operations = new ArrayList<>();
         long revision = 0;
@@ -227,7 +185,7 @@ final class MirrorCommand {
 
     private void commit(List<RequestOp> operations) throws Failure, InterruptedException {
         if (!operations.isEmpty()) {
-            call(
+            Session.slowCall(
                     target,
                     KvCalls.TXN,
                     TxnRequest.newBuilder().addAllSuccess(operations).build());
@@ -263,15 +221,6 @@ final class MirrorCommand {
             reportedNanos = now;
             session.io().out().println(total);
             session.io().out().flush();
-        }
-    }
-
-    private static <A extends com.google.protobuf.MessageLite> A call(
-            Client client, Rpc<A> rpc, com.google.protobuf.MessageLite request) throws Failure, InterruptedException {
-        try {
-            return client.call(rpc, request, Deadline.after(PATIENCE));
-        } catch (RpcException e) {
-            throw Session.failure(Failure.ERROR, e);
         }
     }
 }

@@ -16,42 +16,46 @@ final class Pages {
 
     private Pages() {}
 
-    /** Takes one key at a time. */
+    /** Makes one Range call. */
     @FunctionalInterface
-    interface Taker {
-        /** @param page that it came with: header, count */
-        void take(KeyValue keyValue, RangeResponse page) throws IOException;
+    interface Source {
+        RangeResponse range(RangeRequest request) throws Failure, InterruptedException;
     }
 
-    /**
-     * @param revision 0 = the current one
-     * @return the revision that was read
-     */
-    static long each(Session session, ByteString prefix, long revision, boolean keysOnly, Taker taker)
-            throws Failure, InterruptedException {
-        return after(session, prefix, ByteString.EMPTY, revision, keysOnly, taker);
+    @FunctionalInterface
+    interface KeyConsumer {
+        void accept(KeyValue keyValue, Scan scan) throws Failure, InterruptedException, IOException;
     }
 
-    /** The same for the keys after {@code last}, which may be empty. */
-    static long after(Session session, ByteString prefix, ByteString last, long revision, boolean keysOnly, Taker taker)
+    /** The revision being read, and the number of keys in all pages together. */
+    record Scan(long revision, long keys) {}
+
+    /** Reads all keys with a prefix, at the current revision if {@code revision} is 0; returns the revision read. */
+    static long each(Session session, ByteString prefix, long revision, KeyConsumer consumer)
             throws Failure, InterruptedException {
-        Arguments.Keys all = Arguments.Keys.of(prefix, ByteString.EMPTY, true, false);
+        return after(request -> session.call(KvCalls.RANGE, request), prefix, ByteString.EMPTY, revision, consumer);
+    }
+
+    /** Like {@link #each}, but starts after the key {@code last} unless that is empty. */
+    static long after(Source source, ByteString prefix, ByteString last, long revision, KeyConsumer consumer)
+            throws Failure, InterruptedException {
+        Arguments.Keys all = Arguments.Keys.withPrefix(prefix);
         ByteString next = last.isEmpty() ? all.key() : last.concat(Prefixes.ALL);
         long at = revision;
+        long keys = 0;
         while (true) {
-            RangeResponse page = session.call(
-                    KvCalls.RANGE,
-                    RangeRequest.newBuilder()
-                            .setKey(next)
-                            .setRangeEnd(all.end())
-                            .setRevision(at)
-                            .setLimit(PAGE_KEYS)
-                            .setKeysOnly(keysOnly)
-                            .build());
+            RangeResponse page = source.range(RangeRequest.newBuilder()
+                    .setKey(next)
+                    .setRangeEnd(all.end())
+                    .setRevision(at)
+                    .setLimit(PAGE_KEYS)
+                    .build());
             at = at == 0 ? page.getHeader().getRevision() : at;
+            keys = Math.max(keys, page.getCount()); // a page counts the keys from its own start
+            Scan scan = new Scan(at, keys);
             try {
                 for (KeyValue keyValue : page.getKvsList()) {
-                    taker.take(keyValue, page);
+                    consumer.accept(keyValue, scan);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

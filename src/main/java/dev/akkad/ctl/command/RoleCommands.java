@@ -57,14 +57,14 @@ final class RoleCommands {
         session.requireWords(1, "role add command requires role name as its argument");
         AuthRoleAddRequest request =
                 AuthRoleAddRequest.newBuilder().setName(session.word(0)).build();
-        session.printer().roleAdd(session.word(0), session.call(AuthCalls.ROLE_ADD, request));
+        session.printer().done("Role " + session.word(0) + " created", session.call(AuthCalls.ROLE_ADD, request));
     }
 
     private static void delete(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "role delete command requires role name as its argument");
         AuthRoleDeleteRequest request =
                 AuthRoleDeleteRequest.newBuilder().setRole(session.word(0)).build();
-        session.printer().roleDelete(session.word(0), session.call(AuthCalls.ROLE_DELETE, request));
+        session.printer().done("Role " + session.word(0) + " deleted", session.call(AuthCalls.ROLE_DELETE, request));
     }
 
     private static void get(Session session) throws Failure, InterruptedException {
@@ -99,7 +99,8 @@ final class RoleCommands {
                         .setKey(keys.key())
                         .setRangeEnd(keys.end()))
                 .build();
-        session.printer().roleGrantPermission(session.word(0), session.call(AuthCalls.ROLE_GRANT_PERMISSION, request));
+        session.printer()
+                .done("Role " + session.word(0) + " updated", session.call(AuthCalls.ROLE_GRANT_PERMISSION, request));
     }
 
     private static void revoke(Session session) throws Failure, InterruptedException {
@@ -114,12 +115,11 @@ final class RoleCommands {
                 .setKey(keys.key())
                 .setRangeEnd(keys.end())
                 .build();
-        session.printer()
-                .roleRevokePermission(
-                        session.word(0),
-                        Arguments.text(keys.key()),
-                        Arguments.text(keys.end()),
-                        session.call(AuthCalls.ROLE_REVOKE_PERMISSION, request));
+        String key = Arguments.text(keys.key());
+        String end = keys.end().equals(Prefixes.ALL) ? "<open ended>" : Arguments.text(keys.end()) + ")";
+        String range = keys.end().isEmpty() ? "key " + key : "range [" + key + ", " + end;
+        String text = "Permission of " + range + " is revoked from role " + session.word(0);
+        session.printer().done(text, session.call(AuthCalls.ROLE_REVOKE_PERMISSION, request));
     }
 
     private static Arguments.Keys keys(Session session, List<String> words) throws Failure {

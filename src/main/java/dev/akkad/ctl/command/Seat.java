@@ -174,9 +174,7 @@ final class Seat implements AutoCloseable {
                     Deadline.after(PATIENCE));
         } catch (RpcException e) {
             if (e.code() != GrpcStatus.NOT_FOUND) {
-                session.io()
-                        .err()
-                        .println("akkadctl: " + key.toStringUtf8() + " stays until its lease ends: " + e.getMessage());
+                session.warn(key.toStringUtf8() + " stays until its lease ends: " + e.getMessage());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

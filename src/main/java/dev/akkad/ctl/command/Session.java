@@ -12,17 +12,21 @@ import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.client.WatchStream;
 import dev.akkad.ctl.print.Printer;
 import dev.akkad.input.GoParse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** One run of one command: what it was given, and what it needs to do its work, made when it is first asked for. */
 public final class Session implements AutoCloseable {
     private static final int REQUEST_BYTES_MAX = 2 << 20;
+    private static final Duration SLOW_CALL_TIMEOUT = Duration.ofSeconds(30);
 
     private final Io io;
     private final Map<String, String> environment;
@@ -100,7 +104,7 @@ public final class Session implements AutoCloseable {
         if (!environmentIsRead) {
             environmentIsRead = true;
             Environment.apply(environment, GlobalFlags.VARIABLES, GlobalFlags.ALL, GlobalFlags.OTHER_VARIABLES, flags())
-                    .forEach(warning -> io.err().println("akkadctl: " + warning));
+                    .forEach(this::warn);
         }
     }
 
@@ -131,14 +135,43 @@ public final class Session implements AutoCloseable {
         Client ready = client();
         long sent = flags().number("max-request-bytes");
         requireAtMost("trying to send", request, sent == 0 ? REQUEST_BYTES_MAX : sent);
+        A response = call(ready, rpc, request, deadline());
+        long received = flags().number("max-recv-bytes");
+        requireAtMost("grpc: received", response, received == 0 ? Integer.MAX_VALUE : received);
+        return response;
+    }
+
+    /** A call of a long-running command, to which {@code --command-timeout} does not apply. */
+    static <A extends MessageLite> A slowCall(Client client, Rpc<A> rpc, MessageLite request)
+            throws Failure, InterruptedException {
+        return call(client, rpc, request, Deadline.after(SLOW_CALL_TIMEOUT));
+    }
+
+    private static <A extends MessageLite> A call(Client client, Rpc<A> rpc, MessageLite request, Deadline deadline)
+            throws Failure, InterruptedException {
         try {
-            A answer = ready.call(rpc, request, deadline());
-            long received = flags().number("max-recv-bytes");
-            requireAtMost("grpc: received", answer, received == 0 ? Integer.MAX_VALUE : received);
-            return answer;
+            return client.call(rpc, request, deadline);
         } catch (RpcException e) {
             throw failure(Failure.ERROR, e);
         }
+    }
+
+    /** Opens a watch stream that puts each response, and its final error, into the queue; a full queue blocks it. */
+    WatchStream watchInto(BlockingQueue<Object> queue) throws Failure {
+        return WatchStream.open(
+                client(), response -> enqueue(queue, response), error -> enqueue(queue, error), this::warn);
+    }
+
+    static void enqueue(BlockingQueue<Object> queue, Object item) {
+        try {
+            queue.put(item);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void warn(String text) {
+        io.err().println("akkadctl: " + text);
     }
 
     /** For a command that goes on for ever: see {@link Client#insist}. */
@@ -161,7 +194,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Why something that was waited for has failed. */
-    static String reason(java.util.concurrent.ExecutionException e) {
+    static String reason(ExecutionException e) {
         Throwable cause = e.getCause();
         return String.valueOf(cause == null ? e.getMessage() : cause.getMessage());
     }

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** top: members, prefixes, leases and watchers, shown again and again. */
 final class TopCommand {
@@ -87,7 +88,6 @@ final class TopCommand {
                 session,
                 ByteString.EMPTY,
                 0,
-                false,
                 (keyValue, unused) -> put(
                         keyValue.getKey(),
                         keyValue.getKey().size() + keyValue.getValue().size(),
@@ -227,7 +227,7 @@ final class TopCommand {
         prefixes.values().forEach(prefix -> prefix.changes = 0);
     }
 
-    private List<Map.Entry<String, Prefix>> top(Comparator<Prefix> order, java.util.function.Predicate<Prefix> wanted) {
+    private List<Map.Entry<String, Prefix>> top(Comparator<Prefix> order, Predicate<Prefix> wanted) {
         return prefixes.entrySet().stream()
                 .filter(entry -> wanted.test(entry.getValue()))
                 .sorted(Map.Entry.<String, Prefix>comparingByValue(order)

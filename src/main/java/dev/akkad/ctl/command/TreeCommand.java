@@ -45,7 +45,7 @@ final class TreeCommand {
         long depth = session.flags().number("depth");
         long revision = session.flags().number("rev");
         Node root = new Node();
-        Pages.each(session, Arguments.bytes(prefix), revision, false, (keyValue, unused) -> {
+        Pages.each(session, Arguments.bytes(prefix), revision, (keyValue, unused) -> {
             String rest = Arguments.text(
                     keyValue.getKey().substring(Arguments.bytes(prefix).size()));
             long size = (long) keyValue.getKey().size() + keyValue.getValue().size();

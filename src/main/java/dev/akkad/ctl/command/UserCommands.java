@@ -89,7 +89,7 @@ final class UserCommands {
                 .setPassword(hasNone ? "" : password)
                 .setOptions(UserAddOptions.newBuilder().setNoPassword(hasNone))
                 .build();
-        session.printer().userAdd(user, session.call(AuthCalls.USER_ADD, request));
+        session.printer().done("User " + user + " created", session.call(AuthCalls.USER_ADD, request));
     }
 
     private static String askPassword(Session session, String user) throws Failure {
@@ -102,7 +102,7 @@ final class UserCommands {
         session.requireWords(1, "user delete command requires user name as its argument");
         AuthUserDeleteRequest request =
                 AuthUserDeleteRequest.newBuilder().setName(session.word(0)).build();
-        session.printer().userDelete(session.word(0), session.call(AuthCalls.USER_DELETE, request));
+        session.printer().done("User " + session.word(0) + " deleted", session.call(AuthCalls.USER_DELETE, request));
     }
 
     private static void get(Session session) throws Failure, InterruptedException {
@@ -135,7 +135,7 @@ final class UserCommands {
                 .setName(session.word(0))
                 .setPassword(askPassword(session, session.word(0)))
                 .build();
-        session.printer().userChangePassword(session.call(AuthCalls.USER_CHANGE_PASSWORD, request));
+        session.printer().done("Password updated", session.call(AuthCalls.USER_CHANGE_PASSWORD, request));
     }
 
     private static void grant(Session session) throws Failure, InterruptedException {
@@ -144,8 +144,8 @@ final class UserCommands {
                 .setUser(session.word(0))
                 .setRole(session.word(1))
                 .build();
-        session.printer()
-                .userGrantRole(session.word(0), session.word(1), session.call(AuthCalls.USER_GRANT_ROLE, request));
+        String text = "Role " + request.getRole() + " is granted to user " + request.getUser();
+        session.printer().done(text, session.call(AuthCalls.USER_GRANT_ROLE, request));
     }
 
     private static void revoke(Session session) throws Failure, InterruptedException {
@@ -154,7 +154,7 @@ final class UserCommands {
                 .setName(session.word(0))
                 .setRole(session.word(1))
                 .build();
-        session.printer()
-                .userRevokeRole(session.word(0), session.word(1), session.call(AuthCalls.USER_REVOKE_ROLE, request));
+        String text = "Role " + request.getRole() + " is revoked from user " + request.getName();
+        session.printer().done(text, session.call(AuthCalls.USER_REVOKE_ROLE, request));
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import dev.akkad.base.EtcdVersion;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Help;
 
@@ -7,8 +8,8 @@ import dev.akkad.ctl.cli.Help;
 final class VersionCommand {
     static final Command<Session> VERSION = Command.<Session>of(
                     "version", "", "Prints the version of etcdctl", session -> {
-                        session.io().out().println("etcdctl version: " + Versions.ETCD);
-                        session.io().out().println("API version: " + Versions.API);
+                        session.io().out().println("etcdctl version: " + EtcdVersion.RELEASE);
+                        session.io().out().println("API version: " + EtcdVersion.MINOR);
                     })
             .examples("version", "that of etcd's tool which this one takes the place of");
 

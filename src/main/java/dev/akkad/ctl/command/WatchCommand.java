@@ -64,45 +64,22 @@ final class WatchCommand {
         }
         Wanted wanted = wanted(session.line(), session.environment());
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>(1);
-        WatchStream stream = stream(session, heard);
+        WatchStream stream = session.watchInto(heard);
         stream.create(wanted.request());
-        try {
-            while (show(session, heard.take(), List.of(wanted))) {
-                // Until the server ends it.
+        try (stream) {
+            while (true) {
+                show(session, heard.take(), List.of(wanted));
             }
-        } finally {
-            stream.close();
         }
     }
 
-    private static WatchStream stream(Session session, BlockingQueue<Object> heard)
-            throws Failure, InterruptedException {
-        return WatchStream.open(session.client(), response -> put(heard, response), end -> put(heard, end), warning -> {
-            session.io().err().println("akkadctl: " + warning);
-        });
-    }
-
-    /** Holds the stream up until what came before is shown: the queue has room for one. */
-    private static void put(BlockingQueue<Object> heard, Object what) {
-        try {
-            heard.put(what);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** @return whether the watches go on */
-    private static boolean show(Session session, Object heard, List<Wanted> watches)
+    /** Prints a response and runs its watch's command; throws if the watch has ended. */
+    private static void show(Session session, Object heard, List<Wanted> watches)
             throws Failure, InterruptedException, IOException {
         if (heard instanceof RpcException failure) {
             canceled(session, String.valueOf(failure.getMessage()));
         }
-        if (heard instanceof Wanted) {
-            return true;
-        }
-        if (!(heard instanceof WatchResponse response)) {
-            return false;
-        }
+        WatchResponse response = (WatchResponse) heard;
         if (response.getCanceled()) {
             String reason = response.getCompactRevision() != 0
                     ? "etcdserver: mvcc: required revision has been compacted"
@@ -118,7 +95,6 @@ final class WatchCommand {
                 execute(session, command, response, event);
             }
         }
-        return true;
     }
 
     private static void canceled(Session session, String reason) throws Failure {
@@ -190,12 +166,12 @@ final class WatchCommand {
     private static void interactive(Session session) throws Failure, InterruptedException, IOException {
         // Of the client's making, so that what is wrong with it is said at once.
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>(1);
-        WatchStream stream = stream(session, heard);
+        WatchStream stream = session.watchInto(heard);
         List<Wanted> watches = new ArrayList<>();
         Thread reader = new Thread(() -> read(session, heard), "stdin");
         reader.setDaemon(true);
         reader.start();
-        try {
+        try (stream) {
             while (true) {
                 Object next = heard.take();
                 if (next instanceof Wanted wanted) {
@@ -210,8 +186,6 @@ final class WatchCommand {
                     show(session, next, watches);
                 }
             }
-        } finally {
-            stream.close();
         }
     }
 
@@ -225,12 +199,12 @@ final class WatchCommand {
         } catch (IOException e) {
             session.io().err().println("Error: " + e.getMessage());
         }
-        put(heard, "");
+        Session.enqueue(heard, "");
     }
 
     private static void order(Session session, String line, BlockingQueue<Object> heard) {
         if (line.equals("progress")) {
-            put(heard, line);
+            Session.enqueue(heard, line);
             return;
         }
         try {
@@ -249,7 +223,7 @@ final class WatchCommand {
             }
             Command<Session> program = Command.group("", "", List.of(WATCH));
             Parsed<Session> parsed = new Parser<>(program, List.of()).parse(words);
-            put(heard, wanted(parsed, session.environment()));
+            Session.enqueue(heard, wanted(parsed, session.environment()));
         } catch (Failure e) {
             session.io().err().println("Invalid command " + line + " (" + e.text() + ")");
         }

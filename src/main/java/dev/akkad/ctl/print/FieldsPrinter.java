@@ -7,23 +7,13 @@ import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleDeleteResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleGrantPermissionResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleRevokePermissionResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserAddResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserDeleteResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserGrantRoleResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserRevokeRoleResponse;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesResponse;
-import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseStatus;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import dev.akkad.wire.pb.etcdserverpb.Member;
@@ -90,6 +80,12 @@ final class FieldsPrinter extends Printer {
     }
 
     @Override
+    public void done(String text, Message response) {
+        header((ResponseHeader)
+                response.getField(response.getDescriptorForType().findFieldByName("header")));
+    }
+
+    @Override
     public void get(RangeResponse response) {
         header(response.getHeader());
         response.getKvsList().forEach(keyValue -> keyValue("", keyValue));
@@ -144,11 +140,6 @@ final class FieldsPrinter extends Printer {
         header(response.getHeader());
         field("ID", hex ? GoText.hex(response.getID()) : response.getID());
         field("TTL", response.getTTL());
-    }
-
-    @Override
-    public void revoke(long id, LeaseRevokeResponse response) {
-        header(response.getHeader());
     }
 
     @Override
@@ -247,11 +238,6 @@ final class FieldsPrinter extends Printer {
     }
 
     @Override
-    public void roleAdd(String role, AuthRoleAddResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
     public void roleGet(String role, AuthRoleGetResponse response) {
         header(response.getHeader());
         for (Permission permission : response.getPermList()) {
@@ -262,11 +248,6 @@ final class FieldsPrinter extends Printer {
     }
 
     @Override
-    public void roleDelete(String role, AuthRoleDeleteResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
     public void roleList(AuthRoleListResponse response) {
         header(response.getHeader());
         out.print("\"Roles\" :");
@@ -274,40 +255,5 @@ final class FieldsPrinter extends Printer {
             out.print(" " + GoText.quote(role));
         }
         out.println();
-    }
-
-    @Override
-    public void roleGrantPermission(String role, AuthRoleGrantPermissionResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
-    public void roleRevokePermission(String role, String key, String end, AuthRoleRevokePermissionResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
-    public void userAdd(String user, AuthUserAddResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
-    public void userChangePassword(AuthUserChangePasswordResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
-    public void userGrantRole(String user, String role, AuthUserGrantRoleResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
-    public void userRevokeRole(String user, String role, AuthUserRevokeRoleResponse response) {
-        header(response.getHeader());
-    }
-
-    @Override
-    public void userDelete(String user, AuthUserDeleteResponse response) {
-        header(response.getHeader());
     }
 }

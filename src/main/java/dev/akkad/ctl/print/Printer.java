@@ -3,34 +3,18 @@ package dev.akkad.ctl.print;
 import com.google.protobuf.Message;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleDeleteResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleGrantPermissionResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleRevokePermissionResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserAddResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserDeleteResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGetResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserGrantRoleResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserListResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserRevokeRoleResponse;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.DowngradeResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesResponse;
-import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberAddResponse;
 import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberPromoteResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberRemoveResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberUpdateResponse;
-import dev.akkad.wire.pb.etcdserverpb.MoveLeaderResponse;
 import dev.akkad.wire.pb.etcdserverpb.PutResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
@@ -78,6 +62,16 @@ public abstract class Printer {
 
     public abstract void hashKv(List<At<HashKVResponse>> members) throws Failure;
 
+    /** A response that only confirms a change: {@code simple} prints the text, {@code fields} the header. */
+    public void done(String text, Message response) throws Failure {
+        message(response);
+    }
+
+    /** Like {@link #done}, for changes to the cluster: etcdctl has no {@code fields} output for those. */
+    public void clusterChanged(String text, Message response) throws Failure {
+        message(response);
+    }
+
     public void get(RangeResponse response) throws Failure {
         message(response);
     }
@@ -102,10 +96,6 @@ public abstract class Printer {
         message(response);
     }
 
-    public void revoke(long id, LeaseRevokeResponse response) throws Failure {
-        message(response);
-    }
-
     public void keepAlive(LeaseKeepAliveResponse response) throws Failure {
         message(response);
     }
@@ -118,31 +108,7 @@ public abstract class Printer {
         message(response);
     }
 
-    public void memberAdd(MemberAddResponse response) throws Failure {
-        message(response);
-    }
-
-    public void memberRemove(long id, MemberRemoveResponse response) throws Failure {
-        message(response);
-    }
-
-    public void memberUpdate(long id, MemberUpdateResponse response) throws Failure {
-        message(response);
-    }
-
-    public void memberPromote(long id, MemberPromoteResponse response) throws Failure {
-        message(response);
-    }
-
     public void memberList(MemberListResponse response) throws Failure {
-        message(response);
-    }
-
-    public void moveLeader(long from, long to, MoveLeaderResponse response) throws Failure {
-        message(response);
-    }
-
-    public void downgrade(String action, DowngradeResponse response) throws Failure {
         message(response);
     }
 
@@ -154,15 +120,7 @@ public abstract class Printer {
         message(response);
     }
 
-    public void roleAdd(String role, AuthRoleAddResponse response) throws Failure {
-        message(response);
-    }
-
     public void roleGet(String role, AuthRoleGetResponse response) throws Failure {
-        message(response);
-    }
-
-    public void roleDelete(String role, AuthRoleDeleteResponse response) throws Failure {
         message(response);
     }
 
@@ -170,36 +128,7 @@ public abstract class Printer {
         message(response);
     }
 
-    public void roleGrantPermission(String role, AuthRoleGrantPermissionResponse response) throws Failure {
-        message(response);
-    }
-
-    public void roleRevokePermission(String role, String key, String end, AuthRoleRevokePermissionResponse response)
-            throws Failure {
-        message(response);
-    }
-
-    public void userAdd(String user, AuthUserAddResponse response) throws Failure {
-        message(response);
-    }
-
     public void userGet(String user, AuthUserGetResponse response) throws Failure {
-        message(response);
-    }
-
-    public void userChangePassword(AuthUserChangePasswordResponse response) throws Failure {
-        message(response);
-    }
-
-    public void userGrantRole(String user, String role, AuthUserGrantRoleResponse response) throws Failure {
-        message(response);
-    }
-
-    public void userRevokeRole(String user, String role, AuthUserRevokeRoleResponse response) throws Failure {
-        message(response);
-    }
-
-    public void userDelete(String user, AuthUserDeleteResponse response) throws Failure {
         message(response);
     }
 

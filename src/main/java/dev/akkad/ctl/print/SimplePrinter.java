@@ -8,37 +8,20 @@ import dev.akkad.input.Typed;
 import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleDeleteResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleGrantPermissionResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthRoleRevokePermissionResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserAddResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserDeleteResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGetResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserGrantRoleResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserListResponse;
-import dev.akkad.wire.pb.etcdserverpb.AuthUserRevokeRoleResponse;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.DowngradeResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesResponse;
-import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberAddResponse;
 import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberPromoteResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberRemoveResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberUpdateResponse;
-import dev.akkad.wire.pb.etcdserverpb.MoveLeaderResponse;
 import dev.akkad.wire.pb.etcdserverpb.PutResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.etcdserverpb.ResponseOp;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
@@ -86,6 +69,16 @@ public final class SimplePrinter extends Printer {
             bytes(keyValue.getKey());
         }
         bytes(keyValue.getValue());
+    }
+
+    @Override
+    public void done(String text, Message response) {
+        out.println(text);
+    }
+
+    @Override
+    public void clusterChanged(String text, Message response) {
+        out.println(text);
     }
 
     @Override
@@ -146,11 +139,6 @@ public final class SimplePrinter extends Printer {
     }
 
     @Override
-    public void revoke(long id, LeaseRevokeResponse response) {
-        out.println("lease " + GoText.hex16(id) + " revoked");
-    }
-
-    @Override
     public void keepAlive(LeaseKeepAliveResponse response) {
         out.println("lease " + GoText.hex16(response.getID()) + " keepalived with TTL(" + response.getTTL() + ")");
     }
@@ -173,32 +161,6 @@ public final class SimplePrinter extends Printer {
     public void leases(LeaseLeasesResponse response) {
         out.println("found " + response.getLeasesCount() + " leases");
         response.getLeasesList().forEach(lease -> out.println(GoText.hex16(lease.getID())));
-    }
-
-    private void changed(long id, String what, ResponseHeader header) {
-        out.println(
-                "Member " + GoText.padded16(id) + " " + what + " cluster " + GoText.padded16(header.getClusterId()));
-    }
-
-    @Override
-    public void memberAdd(MemberAddResponse response) {
-        boolean isLearner = response.getMember().getIsLearner();
-        changed(response.getMember().getID(), isLearner ? "added as learner to" : "added to", response.getHeader());
-    }
-
-    @Override
-    public void memberRemove(long id, MemberRemoveResponse response) {
-        changed(id, "removed from", response.getHeader());
-    }
-
-    @Override
-    public void memberUpdate(long id, MemberUpdateResponse response) {
-        changed(id, "updated in", response.getHeader());
-    }
-
-    @Override
-    public void memberPromote(long id, MemberPromoteResponse response) {
-        changed(id, "promoted in", response.getHeader());
     }
 
     @Override
@@ -229,16 +191,6 @@ public final class SimplePrinter extends Printer {
     }
 
     @Override
-    public void moveLeader(long from, long to, MoveLeaderResponse response) {
-        out.println("Leadership transferred from " + GoText.hex(from) + " to " + GoText.hex(to));
-    }
-
-    @Override
-    public void downgrade(String action, DowngradeResponse response) {
-        out.println("Downgrade " + action + " success, cluster version " + response.getVersion());
-    }
-
-    @Override
     public void alarm(AlarmResponse response) {
         for (AlarmMember alarm : response.getAlarmsList()) {
             String member = alarm.getMemberID() == 0 ? "" : "memberID:" + Long.toUnsignedString(alarm.getMemberID());
@@ -250,11 +202,6 @@ public final class SimplePrinter extends Printer {
     public void authStatus(AuthStatusResponse response) {
         out.println("Authentication Status: " + response.getEnabled());
         out.println("AuthRevision: " + Long.toUnsignedString(response.getAuthRevision()));
-    }
-
-    @Override
-    public void roleAdd(String role, AuthRoleAddResponse response) {
-        out.println("Role " + role + " created");
     }
 
     @Override
@@ -292,31 +239,8 @@ public final class SimplePrinter extends Printer {
     }
 
     @Override
-    public void roleDelete(String role, AuthRoleDeleteResponse response) {
-        out.println("Role " + role + " deleted");
-    }
-
-    @Override
     public void roleList(AuthRoleListResponse response) {
         response.getRolesList().forEach(out::println);
-    }
-
-    @Override
-    public void roleGrantPermission(String role, AuthRoleGrantPermissionResponse response) {
-        out.println("Role " + role + " updated");
-    }
-
-    @Override
-    public void roleRevokePermission(String role, String key, String end, AuthRoleRevokePermissionResponse response) {
-        String what = end.isEmpty()
-                ? "key " + key
-                : "range [" + key + (end.equals("\0") ? ", <open ended>" : ", " + end + ")");
-        out.println("Permission of " + what + " is revoked from role " + role);
-    }
-
-    @Override
-    public void userAdd(String user, AuthUserAddResponse response) {
-        out.println("User " + user + " created");
     }
 
     @Override
@@ -324,26 +248,6 @@ public final class SimplePrinter extends Printer {
         out.println("User: " + user);
         out.println("Roles:"
                 + response.getRolesList().stream().map(role -> " " + role).collect(Collectors.joining()));
-    }
-
-    @Override
-    public void userChangePassword(AuthUserChangePasswordResponse response) {
-        out.println("Password updated");
-    }
-
-    @Override
-    public void userGrantRole(String user, String role, AuthUserGrantRoleResponse response) {
-        out.println("Role " + role + " is granted to user " + user);
-    }
-
-    @Override
-    public void userRevokeRole(String user, String role, AuthUserRevokeRoleResponse response) {
-        out.println("Role " + role + " is revoked from user " + user);
-    }
-
-    @Override
-    public void userDelete(String user, AuthUserDeleteResponse response) {
-        out.println("User " + user + " deleted");
     }
 
     @Override

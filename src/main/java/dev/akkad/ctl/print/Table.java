@@ -37,6 +37,11 @@ public final class Table {
         return text.toString();
     }
 
+    /** Redraws a table with ASCII characters, as etcd did before 3.7. */
+    public static String inAscii(String table) {
+        return table.replace('\u2500', '-').replace('\u2502', '|').replaceAll("[\u250c-\u253c]", "+");
+    }
+
     private static int width(String text) {
         return text.codePointCount(0, text.length());
     }

@@ -3,7 +3,6 @@ package dev.akkad.ctl.utl;
 import dev.akkad.base.Bytes;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.input.GoText;
-import dev.akkad.input.TypedPaths;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.EventCodec;
 import dev.akkad.raft.ConfigChange;
@@ -42,10 +41,7 @@ final class LogDump {
     }
 
     static void dump(Job job) throws Failure, IOException {
-        if (job.words().size() != 1) {
-            throw Failure.arguments("log dump requires exactly one argument");
-        }
-        Path path = TypedPaths.of(job.words().get(0));
+        Path path = job.onlyFile("log dump");
         SnapshotFiles.requireDataDir(path);
         try (DataDir directory = job.whenUnlocked(() -> DataDir.open(path));
                 LevelJournal journal = directory.openJournal()) {

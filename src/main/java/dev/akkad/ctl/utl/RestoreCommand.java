@@ -10,47 +10,42 @@ import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.Restore;
 import dev.akkad.server.RestoredMember;
+import dev.akkad.store.DataDir;
 import dev.akkad.store.Ownership;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
 
-/** {@code snapshot restore}: makes the data directory of one member of a new cluster. */
+/** {@code snapshot restore} of both akkad and akkadutl: creates the data directory of one member of a new cluster. */
 public final class RestoreCommand {
+    static final List<Flag> FLAGS = List.of(
+            Flag.text("data-dir", "", "data directory to create; must be new or empty (default NAME.etcd)"),
+            Flag.text("name", "default", "human-readable name for this member"),
+            Flag.text("initial-cluster", "default=http://localhost:2380", "all members, as comma-separated NAME=URL"),
+            Flag.text("initial-cluster-token", "etcd-cluster", "token of the new cluster; use a new one"),
+            Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "list of this member's peer URLs"),
+            Flag.bool("skip-hash-check", "accept a missing or wrong hash, as in a file copied from a data directory"),
+            Flag.integer("bump-revision", 0, "add this to the revision, to get ahead of any that clients have seen"),
+            Flag.bool("mark-compacted", "mark the bumped revision as compacted, which cancels older watches"),
+            Flag.text("wal-dir", "", "ignored: a member started with --wal-dir moves its journal there"),
+            Flag.integer("initial-memory-map-size", 0, "ignored"));
+
     public static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "restore",
                     "<file>",
-                    "Makes the data directory of one member of a new cluster from a snapshot of etcd or akkad",
-                    RestoreCommand::restore,
-                    Flag.text("data-dir", "", "the directory to make, which must be new or empty (default NAME.etcd)"),
-                    Flag.text("name", "default", "the member's name"),
-                    Flag.text(
-                            "initial-cluster",
-                            "default=http://localhost:2380",
-                            "all members, as NAME=URL between commas"),
-                    Flag.text(
-                            "initial-cluster-token",
-                            "etcd-cluster",
-                            "the token of the new cluster: a fresh one keeps it apart"),
-                    Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "the member's peer URL"),
-                    Flag.bool(
-                            "skip-hash-check",
-                            "take a file without a hash, such as the database of a member, or with a wrong one"),
-                    Flag.integer(
-                            "bump-revision",
-                            0,
-                            "add this to the revision, so that it is ahead of all that clients have seen"),
-                    Flag.bool(
-                            "mark-compacted",
-                            "mark the new revision as compacted, so that watches from older"
-                                    + " ones end; with a bump only"),
-                    Flag.text("wal-dir", "", "without effect"),
-                    Flag.integer("initial-memory-map-size", 0, "without effect"))
+                    "Creates the data directory of one member of a new cluster from an etcd or akkad snapshot",
+                    call -> {
+                        Io io = new Io(System.in, System.out, System.err, Boolean.getBoolean("akkad.terminal"));
+                        restore(call.words().get(0), call.flags(), io, call.err()::println);
+                    })
+            .with(FLAGS)
             .examples("snapshot restore backup.db --data-dir new.etcd", "a member of a new cluster");
 
     private RestoreCommand() {}
 
-    private static void restore(Invocation call) throws Failure, IOException {
-        Values flags = call.flags();
+    /** Draws progress bars on {@code io} and passes the closing messages to {@code report}. */
+    static void restore(String file, Values flags, Io io, Consumer<String> report) throws Failure, IOException {
         long bump = flags.number("bump-revision");
         if (bump < 0) {
             throw Failure.arguments("--bump-revision=" + bump + " (expected: not negative)");
@@ -61,9 +56,7 @@ public final class RestoreCommand {
                             ? "--mark-compacted disallowed unless --bump-revision > 0"
                             : "--mark-compacted required if --bump-revision > 0");
         }
-        Path file = TypedPaths.of(call.words().get(0));
         String name = flags.text("name");
-        Io io = new Io(System.in, System.out, System.err, Boolean.getBoolean("akkad.terminal"));
         Path directory =
                 TypedPaths.directory(flags.text("data-dir").isEmpty() ? name + ".etcd" : flags.text("data-dir"));
         RestoredMember member;
@@ -74,13 +67,17 @@ public final class RestoreCommand {
                     flags.text("initial-cluster"),
                     flags.text("initial-cluster-token"),
                     flags.text("initial-advertise-peer-urls"));
-            revision = new Restore(file, flags.isSet("skip-hash-check"), bump).into(directory, member, bars);
+            Path source = TypedPaths.of(file);
+            if (DataDir.isFounded(source)) {
+                throw new Failure(Failure.ERROR, "read " + file + ": is a directory")
+                        .withHint("Save it as a file first: akkadutl snapshot save " + file + " backup.db");
+            }
+            revision = new Restore(source, flags.isSet("skip-hash-check"), bump).into(directory, member, bars);
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.ERROR, FileText.of(e));
         }
-        call.err()
-                .println("restored " + file + " at revision " + revision + " into " + directory + " for "
-                        + member.identity());
-        Ownership.advice(directory).ifPresent(call.err()::println);
+        report.accept(
+                "restored " + file + " at revision " + revision + " into " + directory + " for " + member.identity());
+        Ownership.advice(directory).ifPresent(report);
     }
 }

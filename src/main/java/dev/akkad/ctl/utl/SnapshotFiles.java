@@ -1,11 +1,10 @@
 package dev.akkad.ctl.utl;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.EtcdVersion;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.PrivateFile;
-import dev.akkad.ctl.command.Io;
 import dev.akkad.ctl.command.Progress;
-import dev.akkad.ctl.command.Versions;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.ctl.print.Table;
 import dev.akkad.input.TypedPaths;
@@ -13,13 +12,10 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
-import dev.akkad.server.Restore;
-import dev.akkad.server.RestoredMember;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelStore;
 import dev.akkad.store.OfflineStore;
-import dev.akkad.store.Ownership;
 import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,74 +35,17 @@ final class SnapshotFiles {
         if (!Files.exists(file)) {
             throw new Failure(Failure.ERROR, "stat " + file + ": no such file or directory");
         }
-        SnapshotFile.Status status;
-        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
-            status = snapshot.status();
-        }
-        String hash = Integer.toUnsignedString(status.hash());
-        List<String> cells = List.of(
-                Integer.toHexString(status.hash()),
-                Long.toString(status.revision()),
-                Long.toString(status.totalKeys()),
-                Sizes.text(status.totalBytes()),
-                status.version());
-        List<String> names = List.of("hash", "revision", "total keys", "total size", "version");
-        switch (job.format()) {
-            case "simple" -> job.io().out().println(String.join(", ", cells));
-            case "table" -> job.io().out().print(Table.text(names, List.of(cells)));
-            case "json" ->
-                job.io()
-                        .out()
-                        .println("{\"hash\":" + hash + ",\"revision\":" + status.revision() + ",\"totalKey\":"
-                                + status.totalKeys() + ",\"totalSize\":" + status.totalBytes() + ",\"version\":\""
-                                + status.version() + "\"}");
-            case "fields" -> {
-                job.io().out().println("\"Hash\" : " + hash);
-                job.io().out().println("\"Revision\" : " + status.revision());
-                job.io().out().println("\"Keys\" : " + status.totalKeys());
-                job.io().out().println("\"Size\" : " + status.totalBytes());
-                job.io().out().println("\"Version\" : " + status.version());
-            }
-            default -> throw new Failure(Failure.BAD_FEATURE, "protobuf not supported as output format");
-        }
+        job.io()
+                .out()
+                .print(StatusCommand.text(file, job.format())
+                        .orElseThrow(
+                                () -> new Failure(Failure.BAD_FEATURE, "protobuf not supported as output format")));
     }
 
     static void restore(Job job) throws Failure, IOException {
-        if (job.words().size() != 1) {
-            throw Failure.arguments("snapshot restore requires exactly one argument");
-        }
-        String name = job.flags().text("name");
-        long bump = job.flags().number("bump-revision");
-        boolean marks = job.flags().isSet("mark-compacted");
-        if (bump < 0) {
-            throw Failure.arguments("--bump-revision=" + bump + " (expected: not negative)");
-        }
-        if (bump > 0 != marks) {
-            throw Failure.arguments(
-                    marks
-                            ? "--mark-compacted disallowed unless --bump-revision > 0"
-                            : "--mark-compacted required if --bump-revision > 0");
-        }
-        String directory = job.flags().text("data-dir");
-        Path target = TypedPaths.directory(directory.isEmpty() ? name + ".etcd" : directory);
-        RestoredMember member = RestoredMember.of(
-                name,
-                job.flags().text("initial-cluster"),
-                job.flags().text("initial-cluster-token"),
-                job.flags().text("initial-advertise-peer-urls"));
-        if (DataDir.isFounded(TypedPaths.of(job.words().get(0)))) {
-            throw new Failure(Failure.ERROR, "read " + job.words().get(0) + ": is a directory")
-                    .withHint("Make a file of it first: akkadutl snapshot save "
-                            + job.words().get(0) + " backup.db");
-        }
-        Restore restore =
-                new Restore(TypedPaths.of(job.words().get(0)), job.flags().isSet("skip-hash-check"), bump);
-        long revision = restored(restore, target, member, job.io());
-        job.io()
-                .err()
-                .println("restored " + job.words().get(0) + " at revision " + revision + " into " + target + " for "
-                        + member.identity());
-        Ownership.advice(target).ifPresent(job.io().err()::println);
+        job.onlyFile("snapshot restore");
+        RestoreCommand.restore(
+                job.words().get(0), job.flags(), job.io(), job.io().err()::println);
     }
 
     static void save(Job job) throws Failure, IOException {
@@ -150,12 +89,6 @@ final class SnapshotFiles {
             progress.end();
         }
         to.write(ByteBuffer.wrap(sha.digest()));
-    }
-
-    private static long restored(Restore restore, Path target, RestoredMember member, Io io) throws IOException {
-        try (RestoreBars bars = new RestoreBars(io, System::nanoTime)) {
-            return restore.into(target, member, bars);
-        }
     }
 
     /** Of a data directory as it is, or of a snapshot file: the hash is that of a running member. */
@@ -237,8 +170,8 @@ final class SnapshotFiles {
     }
 
     static void version(Job job) {
-        job.io().out().println("etcdutl version: " + Versions.ETCD);
-        job.io().out().println("API version: " + Versions.API);
+        job.io().out().println("etcdutl version: " + EtcdVersion.RELEASE);
+        job.io().out().println("API version: " + EtcdVersion.MINOR);
     }
 
     /** The form of akkad's directories is its own, and the same for all versions of etcd it speaks for. */

@@ -5,14 +5,16 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.ctl.print.Sizes;
+import dev.akkad.ctl.print.Table;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 
-/** {@code snapshot status}: checks a file and says what is in it. */
+/** {@code snapshot status} of both akkad and akkadutl: verifies a file and prints a summary. */
 public final class StatusCommand {
     public static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "status",
@@ -26,32 +28,43 @@ public final class StatusCommand {
     private StatusCommand() {}
 
     private static void status(Invocation call) throws Failure, IOException {
-        try (SnapshotFile snapshot =
-                SnapshotFile.open(TypedPaths.of(call.words().get(0)))) {
-            call.out().print(text(snapshot.status(), call.flags().text("write-out")));
+        String format = call.flags().text("write-out");
+        try {
+            String text = text(TypedPaths.of(call.words().get(0)), format)
+                    .orElseThrow(() -> new Failure(
+                            Failure.ERROR,
+                            "unsupported output format: " + format + " (expected: fields, json, simple or table)"));
+            call.out().print(format.equals("table") ? Table.inAscii(text) : text);
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.ERROR, FileText.of(e));
         }
     }
 
-    static String text(SnapshotFile.Status status, String format) {
-        return switch (format) {
-            case "simple" -> String.join(", ", cells(status)) + "\n";
-            case "table" -> table(List.of("hash", "revision", "total keys", "total size", "version"), cells(status));
-            case "json" ->
-                "{\"hash\":" + Integer.toUnsignedString(status.hash()) + ",\"revision\":" + status.revision()
-                        + ",\"totalKey\":" + status.totalKeys() + ",\"totalSize\":" + status.totalBytes()
-                        + ",\"version\":\""
-                        + status.version() + "\"}\n";
-            case "fields" ->
-                "\"Hash\" : " + Integer.toUnsignedString(status.hash()) + "\n\"Revision\" : "
-                        + status.revision() + "\n\"Keys\" : " + status.totalKeys() + "\n\"Size\" : "
-                        + status.totalBytes()
-                        + "\n\"Version\" : " + status.version() + "\n";
-            default ->
-                throw new IllegalArgumentException(
-                        "unsupported output format: " + format + " (expected: fields, json, simple or table)");
-        };
+    /** Empty for an unknown format, which the two programs report differently. */
+    static Optional<String> text(Path file, String format) throws IOException {
+        SnapshotFile.Status status;
+        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
+            status = snapshot.status();
+        }
+        return Optional.ofNullable(
+                switch (format) {
+                    case "simple" -> String.join(", ", cells(status)) + "\n";
+                    case "table" ->
+                        Table.text(
+                                List.of("hash", "revision", "total keys", "total size", "version"),
+                                List.of(cells(status)));
+                    case "json" ->
+                        "{\"hash\":" + Integer.toUnsignedString(status.hash()) + ",\"revision\":" + status.revision()
+                                + ",\"totalKey\":" + status.totalKeys() + ",\"totalSize\":" + status.totalBytes()
+                                + ",\"version\":\""
+                                + status.version() + "\"}\n";
+                    case "fields" ->
+                        "\"Hash\" : " + Integer.toUnsignedString(status.hash()) + "\n\"Revision\" : "
+                                + status.revision() + "\n\"Keys\" : " + status.totalKeys() + "\n\"Size\" : "
+                                + status.totalBytes()
+                                + "\n\"Version\" : " + status.version() + "\n";
+                    default -> null;
+                });
     }
 
     private static List<String> cells(SnapshotFile.Status status) {
@@ -61,22 +74,5 @@ public final class StatusCommand {
                 Long.toString(status.totalKeys()),
                 Sizes.text(status.totalBytes()),
                 status.version());
-    }
-
-    private static String table(List<String> names, List<String> cells) {
-        StringBuilder rule = new StringBuilder("+");
-        StringBuilder head = new StringBuilder("|");
-        StringBuilder row = new StringBuilder("|");
-        for (int i = 0; i < names.size(); i++) {
-            int width = Math.max(names.get(i).length(), cells.get(i).length());
-            rule.append("-".repeat(width + 2)).append('+');
-            int before = (width - names.get(i).length()) / 2;
-            head.append(" ".repeat(before + 1)).append(names.get(i).toUpperCase(Locale.ROOT));
-            head.append(" ".repeat(width - before - names.get(i).length() + 1)).append('|');
-            row.append(" ".repeat(width - cells.get(i).length() + 1))
-                    .append(cells.get(i))
-                    .append(" |");
-        }
-        return rule + "\n" + head + "\n" + rule + "\n" + row + "\n" + rule + "\n";
     }
 }

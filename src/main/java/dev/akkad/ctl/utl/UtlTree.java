@@ -94,23 +94,8 @@ public final class UtlTree {
                                         "restore",
                                         "<filename> [options]",
                                         "Restores an etcd member snapshot to an etcd directory",
-                                        SnapshotFiles::restore,
-                                        Flag.text("data-dir", "", "path to the output data directory (NAME.etcd)"),
-                                        Flag.text("wal-dir", "", "not needed: the member moves its journal"),
-                                        Flag.text("name", "default", "human-readable name for this member"),
-                                        Flag.text(
-                                                "initial-cluster",
-                                                "default=http://localhost:2380",
-                                                "initial cluster configuration for restore bootstrap"),
-                                        Flag.text("initial-cluster-token", "etcd-cluster", "token of the new cluster"),
-                                        Flag.text(
-                                                "initial-advertise-peer-urls",
-                                                "http://localhost:2380",
-                                                "list of this member's peer URLs"),
-                                        Flag.bool("skip-hash-check", "ignore snapshot integrity hash value"),
-                                        Flag.integer("initial-memory-map-size", 0, "without effect"),
-                                        Flag.integer("bump-revision", 0, "how much to increase the latest revision"),
-                                        Flag.bool("mark-compacted", "mark the latest revision as compacted"))
+                                        SnapshotFiles::restore)
+                                .with(RestoreCommand.FLAGS)
                                 .examples(
                                         "snapshot restore backup.db --data-dir new.etcd", "a member of a new cluster"),
                         Command.<Job>of(

@@ -1,11 +1,10 @@
-package dev.akkad.ctl.snapshot;
+package dev.akkad.ctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
@@ -44,8 +43,6 @@ final class SnapshotProgramTest {
 
     @TempDir
     Path root;
-
-    private record Ran(int exitCode, String out, String err) {}
 
     private static Ran run(String... arguments) {
         StringWriter out = new StringWriter();
