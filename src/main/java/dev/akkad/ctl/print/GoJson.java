@@ -5,18 +5,33 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import dev.akkad.input.GoText;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 
 /**
  * JSON as Go's encoder makes it of etcd's messages, which is not that of the gateway: numbers are numbers, enums too,
  * names are those of the schema, and what a message says of one of several is inside an object of its own.
  */
 final class GoJson {
+    private static final Set<String> IDS = Set.of("cluster_id", "member_id", "ID");
+
     private final StringBuilder text = new StringBuilder();
 
+    private final boolean hexIds;
+
+    private GoJson(boolean hexIds) {
+        this.hexIds = hexIds;
+    }
+
     static String of(Message message) {
-        GoJson json = new GoJson();
+        return of(message, false);
+    }
+
+    /** @param hexIds whether cluster and member ids are written as hexadecimal strings */
+    static String of(Message message, boolean hexIds) {
+        GoJson json = new GoJson(hexIds);
         json.message(message);
         return json.text.toString();
     }
@@ -49,14 +64,14 @@ final class GoJson {
 
     private void message(Message message) {
         text.append('{');
-        String inside = text.toString();
+        int start = text.length();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             OneofDescriptor oneof = field.getRealContainingOneof();
             boolean isSet = field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : isSet(message, field);
             if (!isSet) {
                 continue;
             }
-            if (text.length() > inside.length()) {
+            if (text.length() > start) {
                 text.append(',');
             }
             if (oneof != null) {
@@ -102,6 +117,8 @@ final class GoJson {
             text.append(string(string));
         } else if (value instanceof EnumValueDescriptor constant) {
             text.append(constant.getNumber());
+        } else if (hexIds && IDS.contains(field.getName())) {
+            text.append(string(GoText.hex((Long) value)));
         } else {
             switch (field.getType()) {
                 case UINT64, FIXED64 -> text.append(Long.toUnsignedString((Long) value));

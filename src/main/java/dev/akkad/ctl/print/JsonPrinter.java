@@ -2,16 +2,12 @@ package dev.akkad.ctl.print;
 
 import static java.util.stream.Collectors.joining;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
-import dev.akkad.wire.pb.etcdserverpb.Member;
-import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
@@ -29,7 +25,9 @@ final class JsonPrinter extends Printer {
 
     @Override
     protected void message(Message response) {
-        out.println(GoJson.of(response));
+        // etcdctl applies --hex to the responses of the member commands only.
+        boolean hexIds = hex && response.getDescriptorForType().getName().startsWith("Member");
+        out.println(GoJson.of(response, hexIds));
     }
 
     @Override
@@ -75,30 +73,6 @@ final class JsonPrinter extends Printer {
                 .map(lease -> "{\"id\":" + lease.getID() + "}")
                 .collect(joining(",", "[", "]"));
         out.println("{" + flat(response.getHeader()) + "\"leases\":" + leases + "}");
-    }
-
-    @Override
-    public void memberList(MemberListResponse response) {
-        if (!hex) {
-            message(response);
-            return;
-        }
-        ResponseHeader header = response.getHeader();
-        String members =
-                response.getMembersList().stream().map(JsonPrinter::inHex).collect(joining(","));
-        out.println("{\"header\":{\"cluster_id\":\"" + GoText.hex(header.getClusterId()) + "\",\"member_id\":\""
-                + GoText.hex(header.getMemberId()) + "\",\"raft_term\":" + header.getRaftTerm() + "},\"members\":["
-                + members + "]}");
-    }
-
-    private static String inHex(Member member) {
-        return "{\"ID\":\"" + GoText.hex(member.getID()) + "\",\"name\":\"" + member.getName() + "\",\"peerURLs\":"
-                + texts(member.getPeerURLsList().asByteStringList()) + ",\"clientURLS\":"
-                + texts(member.getClientURLsList().asByteStringList()) + "}";
-    }
-
-    private static String texts(List<ByteString> texts) {
-        return texts.stream().map(text -> GoJson.string(text.toStringUtf8())).collect(joining(",", "[", "]"));
     }
 
     @Override
