@@ -65,7 +65,7 @@ public record Address(String text, Security security, String host, int port, Str
     }
 
     /** What a request names as its server. */
-    String authority() {
+    public String authority() {
         String name = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
         return path.isEmpty() ? name + ":" + port : host;
     }

@@ -28,6 +28,11 @@ public record ClientSettings(
         addresses = List.copyOf(addresses);
     }
 
+    public boolean usesTls(Address address) {
+        return address.security() == Address.Security.ALWAYS
+                || address.security() == Address.Security.IF_CONFIGURED && tls != null;
+    }
+
     /** The same for some addresses only. */
     public ClientSettings at(List<Address> others) {
         return new ClientSettings(others, tls, user, password, token, dialTimeout, keepAliveTime, keepAliveTimeout);

@@ -22,6 +22,9 @@ final class Dialer {
     /** How long an endpoint is waited for before the next one is tried beside it. */
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
+    /** What gRPC for Go uses when the dial or keep-alive timeout is 0. */
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+
     private record Attempt(int index, CompletableFuture<Connection> connection) {}
 
     private final ClientSettings settings;
@@ -55,14 +58,14 @@ final class Dialer {
     private @Nullable Connection race(List<Attempt> pending, Deadline deadline) throws InterruptedException {
         BlockingQueue<Attempt> finished = new LinkedBlockingQueue<>();
         int count = settings.addresses().size();
-        long millis = deadline.atMost(settings.dialTimeout().toMillis());
+        long millis = deadline.atMost(orDefault(settings.dialTimeout()).toMillis());
         Deadline end = deadline;
         for (int begun = 0; !end.isOver() && (begun < count || !pending.isEmpty()); begun++) {
             if (begun < count) {
                 Attempt attempt = dial((current + begun) % count, millis);
                 var unused = attempt.connection().whenComplete((fresh, failure) -> finished.add(attempt));
                 pending.add(attempt);
-                end = begun + 1 < count ? deadline : deadline.within(settings.dialTimeout());
+                end = begun + 1 < count ? deadline : deadline.within(orDefault(settings.dialTimeout()));
             }
             Attempt done = finished.poll(
                     end.atMost(begun + 1 < count ? HEAD_START.toMillis() : millis), TimeUnit.MILLISECONDS);
@@ -71,10 +74,14 @@ final class Dialer {
             }
         }
         // Where the deadline cut it short, what an earlier attempt met says more.
-        boolean isWhole = millis >= settings.dialTimeout().toMillis();
+        boolean isWhole = millis >= orDefault(settings.dialTimeout()).toMillis();
         pending.forEach(silent -> failures.merge(
                 name(silent), "no answer within " + Deadline.text(millis), (before, now) -> isWhole ? now : before));
         return null;
+    }
+
+    private static Duration orDefault(Duration timeout) {
+        return timeout.isZero() ? DEFAULT_TIMEOUT : timeout;
     }
 
     private Attempt dial(int index, long millis) {
@@ -108,9 +115,7 @@ final class Dialer {
     }
 
     private @Nullable SSLEngine engine(Address address) {
-        boolean isSecure = address.security() == Address.Security.ALWAYS
-                || address.security() == Address.Security.IF_CONFIGURED && settings.tls() != null;
-        if (!isSecure) {
+        if (!settings.usesTls(address)) {
             return null;
         }
         if (settings.tls() == null) {
@@ -156,7 +161,10 @@ final class Dialer {
             return;
         }
         asked.ping();
-        schedule(() -> judge(asked), asked, settings.keepAliveTimeout().toMillis());
+        schedule(
+                () -> judge(asked),
+                asked,
+                orDefault(settings.keepAliveTimeout()).toMillis());
     }
 
     private void judge(Connection asked) {

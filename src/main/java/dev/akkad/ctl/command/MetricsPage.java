@@ -20,12 +20,9 @@ final class MetricsPage {
     private MetricsPage() {}
 
     static MetricsPage of(Address address, ClientSettings settings) throws IOException {
-        boolean isSecure = address.security() == Address.Security.ALWAYS
-                || address.security() == Address.Security.IF_CONFIGURED && settings.tls() != null;
-        URLConnection connection = URI.create(
-                        (isSecure ? "https://" : "http://") + address.host() + ":" + address.port() + "/metrics")
-                .toURL()
-                .openConnection();
+        String scheme = settings.usesTls(address) ? "https://" : "http://";
+        URLConnection connection =
+                URI.create(scheme + address.authority() + "/metrics").toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure && settings.tls() != null) {
             secure.setSSLSocketFactory(settings.tls().getSocketFactory());
         }
