@@ -34,6 +34,8 @@ says 'not valid UTF-8' "$server" --name "$odd"
 at 0 del größe
 says $'deleted\nrevision 2 (version 1), created\n+ ü' c history größe
 says 'no key' c history never
+(exec 3>&1; echo 'watch k'; eventually sh -c 'echo progress >&3; grep -q notify watched') | c watch -i >watched || true
+grep -q 'progress notify: ' watched
 says 'speaks no TLS' "$ctl" --endpoints "HTTPS://127.0.0.1:${port[0]}" --command-timeout 3s get k
 
 # At a terminal

@@ -3,6 +3,7 @@ package dev.akkad.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.ctl.command.Io;
+import dev.akkad.store.DataDir;
 import dev.akkad.store.bolt.RealFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,8 +12,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +129,22 @@ final class AkkadutlTest {
         assertThat(ended.err().lines().findFirst()).contains("Error: " + text);
         assertThat(ended.exit()).isEqualTo(exit);
         assertThat(ended.out()).isEmpty();
+    }
+
+    @Test
+    @Timeout(60)
+    void aLockedDirectoryIsWaitedForUntilTheTimeout() throws IOException, InterruptedException {
+        String directory = restored(RealFiles.ETCD_3_5_30);
+        try (DataDir held = DataDir.open(Path.of(directory))) {
+            assertThat(held.identity()).isPresent();
+            long began = System.nanoTime();
+
+            Ended ended = run("defrag", "--data-dir", directory, "--timeout=500ms");
+
+            assertThat(ended.err()).contains("is in use");
+            assertThat(Duration.ofNanos(System.nanoTime() - began))
+                    .isBetween(Duration.ofMillis(500), Duration.ofSeconds(9));
+        }
     }
 
     @Test

@@ -5,7 +5,6 @@ import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.ClientSettings;
-import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
@@ -61,9 +60,7 @@ public final class GlobalFlags {
             password = colon < 0 ? passwords.ask("Password: ") : user.substring(colon + 1);
             user = colon < 0 ? user : user.substring(0, colon);
         }
-        if (!Typed.isText(user + password)) {
-            throw Failure.arguments("names and passwords must be valid UTF-8");
-        }
+        Passwords.requireText(user + password);
         return new ClientSettings(
                 addresses,
                 tls != null || addresses.stream().noneMatch(GlobalFlags::needsTls)

@@ -2,11 +2,11 @@ package dev.akkad.ctl.command;
 
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Ticker;
+import dev.akkad.input.Typed;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 
 /** Asks for passwords: without an echo where there is a terminal, by lines of the input where there is none. */
 final class Passwords {
@@ -50,6 +50,15 @@ final class Passwords {
         } catch (IOException e) {
             throw new Failure(Failure.IO, String.valueOf(e.getMessage()));
         }
-        return line.toString(StandardCharsets.UTF_8);
+        String password = Typed.text(line.toByteArray());
+        requireText(password);
+        return password;
+    }
+
+    /** Names and passwords are protobuf strings: all bytes that are not UTF-8 would be sent as the same character. */
+    static void requireText(String text) throws Failure {
+        if (!Typed.isText(text)) {
+            throw Failure.arguments("names and passwords must be valid UTF-8");
+        }
     }
 }

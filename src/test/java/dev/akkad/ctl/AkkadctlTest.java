@@ -1,0 +1,44 @@
+package dev.akkad.ctl;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.ctl.command.Io;
+import dev.akkad.input.Typed;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(30)
+final class AkkadctlTest {
+    /** Otherwise different passwords would be sent as the same one. Standard input holds the byte 0xff. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "user add u --interactive=false",
+                "user passwd u",
+                "get k --user=u",
+                "make-mirror SERVER --dest-user=u:\u00ff"
+            })
+    void aPasswordThatIsNotUtf8IsRefused(String line) throws IOException, InterruptedException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, UTF_8);
+        Io io = new Io(new ByteArrayInputStream("\u00ff\n\u00ff\n".getBytes(ISO_8859_1)), out, out, false);
+        try (TrainingServer server = TrainingServer.start()) {
+            String endpoint = "127.0.0.1:" + server.port();
+            String typed = Typed.ofLatin1(line.replace("SERVER", endpoint) + " --endpoints=" + endpoint);
+
+            int exitCode = Akkadctl.run("akkadctl", List.of(typed.split(" ", -1)), Map.of(), io);
+
+            assertThat(output.toString(UTF_8)).endsWith("Error: names and passwords must be valid UTF-8\n");
+            assertThat(exitCode).isEqualTo(128);
+        }
+    }
+}
