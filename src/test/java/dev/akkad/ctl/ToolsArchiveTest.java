@@ -11,19 +11,21 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How often the launcher makes the archive of the command line; its Java only writes down how it was called. */
+/** How often the launcher creates akkadctl's class-data archive. A fake {@code java} records its arguments. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 final class ToolsArchiveTest {
     private static final String JAVA = """
             #!/bin/sh
             echo "$*" >>"$CALLS"
             case "$*" in *dev.akkad.ctl.Training*) ;; *) exit 0 ;; esac
-            [ -z "$GATE" ] || read line <"$GATE"
+            # The gate is in the test's temporary directory, so this ends with the test at the latest.
+            while [ -e "$GATE" ]; do sleep 0.1; done
             for argument; do
               case $argument in -XX:ArchiveClassesAtExit=*) echo made >"${argument#*=}" ;; esac
             done
@@ -54,17 +56,30 @@ final class ToolsArchiveTest {
         archive = root.resolve("cache/archive/edition-ctl-17.0.1.jsa");
     }
 
-    private Process start(String program, String gate, String... arguments) throws IOException {
+    /** Returns the exit code. */
+    private int run(String program, String gate, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
                 List.of(root.resolve("akkad/bin").resolve(program).toString()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(root.resolve("output").toFile()));
         builder.environment().put("JAVA_HOME", root.resolve("jdk").toString());
         builder.environment().put("AKKAD_CACHE_DIR", root.resolve("cache").toString());
         builder.environment().put("CALLS", calls.toString());
         builder.environment().put("GATE", gate);
         builder.environment().remove("AKKAD_NO_BUILD");
-        return builder.start();
+        Process process = builder.start();
+        try {
+            boolean hasEnded = process.waitFor(30, TimeUnit.SECONDS);
+            assertThat(hasEnded)
+                    .as("ends; output: %s", Files.readString(root.resolve("output")))
+                    .isTrue();
+            return process.exitValue();
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     private long trainings() throws IOException {
@@ -74,28 +89,27 @@ final class ToolsArchiveTest {
     }
 
     @Test
-    void whoIsAskedForTheArchiveMakesItAndNothingElse() throws IOException, InterruptedException {
-        assertThat(start("akkad", "", "--make-tools-archive").waitFor()).isZero();
+    void theArchiveFlagOnlyMakesTheArchive() throws IOException, InterruptedException {
+        assertThat(run("akkad", "", "--make-tools-archive")).isZero();
 
         assertThat(archive).exists();
         assertThat(Files.readAllLines(calls)).singleElement().asString().contains("dev.akkad.ctl.Training");
     }
 
-    /** The one that makes it waits at a gate while all the others come and go. */
+    /** The first training blocks while the gate file exists, so that all other commands run during it. */
     @Test
     void manyCommandsAtOnceMakeOneArchive() throws IOException, InterruptedException {
-        Path gate = root.resolve("gate");
-        assertThat(new ProcessBuilder("mkfifo", gate.toString()).start().waitFor())
-                .isZero();
+        Path gate = Files.createFile(root.resolve("gate"));
         for (int i = 0; i < 20; i++) {
-            assertThat(start("akkadctl", gate.toString(), "version").waitFor()).isZero();
+            assertThat(run("akkadctl", gate.toString(), "version")).isZero();
         }
-        // Opened for writing only once somebody reads.
-        Files.writeString(gate, "go on\n");
-        while (!Files.exists(archive)) {
-            Thread.onSpinWait();
+        Files.delete(gate);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (!Files.exists(archive) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
         }
-        assertThat(start("akkadctl", gate.toString(), "version").waitFor()).isZero();
+        assertThat(archive).exists();
+        assertThat(run("akkadctl", gate.toString(), "version")).isZero();
 
         assertThat(trainings()).isEqualTo(1);
         assertThat(Files.readAllLines(calls))
