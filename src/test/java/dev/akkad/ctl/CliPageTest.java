@@ -2,32 +2,73 @@ package dev.akkad.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.ctl.cli.Manual;
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Parsed;
+import dev.akkad.ctl.cli.Parser;
 import dev.akkad.ctl.command.GlobalFlags;
 import dev.akkad.ctl.command.Tree;
 import dev.akkad.ctl.utl.UtlTree;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/CLI.md} says what the programs have; {@code -Dakkad.docs.write=true} writes it anew. */
+/** The commands, flags and exit codes on {@code docs/CLI.md} are those of the programs. */
 final class CliPageTest {
-    private static final Path PAGE = Path.of("docs/CLI.md");
-    private static final String MARK = "<!-- Made from the commands; CliPageTest writes what follows. -->\n";
+    private static List<String> onThePage(String regex) throws IOException {
+        String page = Files.readString(Path.of("docs/CLI.md"));
+        return Pattern.compile(regex, Pattern.MULTILINE)
+                .matcher(page)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
 
     @Test
-    void thePageIsMadeFromTheCommands() throws IOException {
-        String made = Manual.markdown(Tree.of("akkadctl"), GlobalFlags.ALL)
-                + "\n"
-                + Manual.markdown(UtlTree.of("akkadutl"), UtlTree.GLOBALS);
-        String page = Files.readString(PAGE);
-        int mark = page.indexOf(MARK);
-        assertThat(mark).as("the mark in " + PAGE).isPositive();
-        String expected = page.substring(0, mark) + MARK + "\n" + made;
-        if (Boolean.getBoolean("akkad.docs.write")) {
-            Files.writeString(PAGE, expected);
+    void everyExampleParses() throws IOException, Failure {
+        List<String> examples = onThePage("^bin/(akkad[cu]tl [^#\\n]*)");
+
+        assertThat(examples).isNotEmpty();
+        for (String example : examples) {
+            List<String> words = List.of(example.strip().split(" +", -1));
+            Parser<?> parser = words.get(0).equals("akkadctl")
+                    ? new Parser<>(Tree.of("akkadctl"), GlobalFlags.ALL)
+                    : new Parser<>(UtlTree.of("akkadutl"), UtlTree.GLOBALS);
+            Parsed<?> line = parser.parse(words.subList(1, words.size()));
+            assertThat(line.command().children()).as(example).isEmpty();
         }
-        assertThat(Files.readString(PAGE)).isEqualTo(expected);
+    }
+
+    @Test
+    void everyFlagExists() throws IOException {
+        List<String> flags = Stream.of(
+                        Tree.of("").with(GlobalFlags.ALL), UtlTree.of("").with(UtlTree.GLOBALS), GuideProgram.tree())
+                .flatMap(CliPageTest::flags)
+                .map(Flag::name)
+                .toList();
+
+        assertThat(onThePage("--(?!help)([a-z][a-z-]*)")).isNotEmpty().isSubsetOf(flags);
+    }
+
+    private static Stream<Flag> flags(Command<?> command) {
+        return Stream.concat(
+                command.flags().stream(), command.children().stream().flatMap(CliPageTest::flags));
+    }
+
+    @Test
+    void everyExitCodeIsListed() throws IOException, IllegalAccessException {
+        List<String> codes = new ArrayList<>(List.of("0"));
+        for (Field constant : Failure.class.getFields()) {
+            codes.add(String.valueOf(constant.get(null)));
+        }
+
+        assertThat(onThePage("^\\| (\\d+) \\|")).containsExactlyInAnyOrderElementsOf(codes);
     }
 }
