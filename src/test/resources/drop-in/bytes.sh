@@ -36,7 +36,7 @@ says $'deleted\nrevision 2 (version 1), created\n+ ü' c history größe
 says 'no key' c history never
 (exec 3>&1; echo 'watch k'; eventually sh -c 'echo progress >&3; grep -q notify watched') | c watch -i >watched || true
 grep -q 'progress notify: ' watched
-says 'speaks no TLS' "$ctl" --endpoints "HTTPS://127.0.0.1:${port[0]}" --command-timeout 3s get k
+says 'does not use TLS' "$ctl" --endpoints "HTTPS://127.0.0.1:${port[0]}" --command-timeout 3s get k
 
 # At a terminal
 for i in $(seq 30); do at 0 put "dir$i/k" v; done

@@ -12,16 +12,16 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.util.List;
 import java.util.Map;
 
-/** {@code akkadctl}: what {@code etcdctl} does, and more. */
+/** {@code akkadctl}: a replacement for {@code etcdctl}, with additional commands. */
 public final class Akkadctl {
     private Akkadctl() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        // Before any class of Netty looks for a logging framework, which would take longer than all the rest.
+        // Set first: Netty's search for a logging framework would take longer than the command itself.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         Io io = Runner.standardIo();
         int exitCode = run("akkadctl", Typed.arguments(arguments), Typed.environment(), io);
-        // What is still open is closed by the kernel, and faster.
+        // No orderly shutdown: the kernel closes what is still open, and does it faster.
         Runtime.getRuntime().halt(exitCode);
     }
 
@@ -36,7 +36,7 @@ public final class Akkadctl {
         });
     }
 
-    /** Users, roles, members and passwords are text on the wire, where other bytes would all become the same. */
+    /** Names and passwords are protobuf strings, which cannot carry bytes that are not UTF-8. */
     private static void requireNames(Parsed<Session> line) throws Failure {
         int names = switch (line.path().get(1).name()) {
             case "user", "member" -> line.words().size();

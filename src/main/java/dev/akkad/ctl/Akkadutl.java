@@ -6,7 +6,7 @@ import dev.akkad.ctl.utl.UtlTree;
 import dev.akkad.input.Typed;
 import java.util.List;
 
-/** {@code akkadutl}: what {@code etcdutl} does, on akkad's data directories and on etcd's snapshot files. */
+/** {@code akkadutl}: a replacement for {@code etcdutl}, for akkad's data directories and etcd's snapshot files. */
 public final class Akkadutl {
     private Akkadutl() {}
 

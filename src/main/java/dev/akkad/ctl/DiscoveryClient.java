@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member's side of the {@link dev.akkad.server.config.DiscoveryService}: the first to register are the cluster. */
+/** Client of the {@link dev.akkad.server.config.DiscoveryService}: the first members to register form the cluster. */
 public final class DiscoveryClient {
     private static final Logger LOG = LoggerFactory.getLogger(DiscoveryClient.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -53,13 +53,13 @@ public final class DiscoveryClient {
             DiscoveryClient discovery = new DiscoveryClient(client, flags);
             while (true) {
                 try {
-                    Optional<String> members = discovery.look(memberId, entry);
+                    Optional<String> members = discovery.poll(memberId, entry);
                     if (members.isPresent()) {
                         return members.get();
                     }
                 } catch (RpcException e) {
                     LOG.warn("retry connecting to discovery service: {} {}", e.getMessage(), e.tried());
-                    client.moveOn(Deadline.NEVER);
+                    client.failOver(Deadline.NEVER);
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
@@ -97,8 +97,8 @@ public final class DiscoveryClient {
         return text.isEmpty() ? null : TypedPaths.of(text);
     }
 
-    /** Registers if there is room. @return the members, once all are there */
-    private Optional<String> look(long memberId, String entry) throws RpcException, InterruptedException {
+    /** Registers this member if there is room; returns the member list once it is complete. */
+    private Optional<String> poll(long memberId, String entry) throws RpcException, InterruptedException {
         int size = size();
         ByteString own = key("members/" + Long.toHexString(memberId));
         Map<ByteString, String> first = new LinkedHashMap<>();

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code akkad help} and {@code akkad completion}: about everything that {@code bin/akkad} can do. */
+/** {@code akkad help} and {@code akkad completion}, which cover every program of {@code bin/akkad}. */
 public final class GuideProgram {
-    /** Of the tree, without making it: a member looks here at each start. */
+    /** The top-level names of {@link #tree}, listed here so that starting a member need not build the tree. */
     static final List<String> NAMES = List.of("local", "bench", "snapshot", "sim", "lab", "completion");
 
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish", "powershell");
     private static final List<Flag> LOCAL = List.of(
             Flag.integer("members", 3, "members of the cluster, 1 to 7"),
-            Flag.integer("base-port", 0, "clients of the first member use this port, of the next 10 more each"),
-            Flag.text("data-dir", "akkad.local", "where the data of all members is"),
+            Flag.integer("base-port", 0, "client port of the first member; each further member adds 10"),
+            Flag.text("data-dir", "akkad.local", "parent directory of the members' data"),
             Flag.bool("ephemeral", "keep the data in a temporary directory and delete it at the end"));
 
     private GuideProgram() {}
@@ -29,18 +29,18 @@ public final class GuideProgram {
         return Runner.run(tree(), List.of(), arguments, io, (action, line) -> action.run(io));
     }
 
-    /** As the process's own. */
+    /** Runs with the standard streams of the process. */
     public static int run(List<String> arguments) throws InterruptedException {
         return run(arguments, Runner.standardIo());
     }
 
-    /** Whether a first word, of no known program, looks as if one was meant. */
+    /** Whether an unknown first argument looks like a misspelled program name. */
     public static boolean isMistyped(String word) {
         boolean isCommand = !word.isEmpty() && !word.startsWith("-") && !NAMES.contains(word);
         return isCommand && !Suggestions.of(word, NAMES).isEmpty();
     }
 
-    /** All commands. Those that other programs run have no action here. */
+    /** All commands, for help and completion; those implemented by other programs have no action here. */
     static Command<Io> tree() {
         List<Flag> member = FlagText.all().stream().map(GuideProgram::flag).toList();
         List<String> own = LOCAL.stream().map(Flag::name).toList();
@@ -55,7 +55,7 @@ public final class GuideProgram {
                         List.of(),
                         List.of(),
                         null)
-                .examples("local --members 1 --ephemeral", "for a test, with nothing left behind"));
+                .examples("local --members 1 --ephemeral", "for tests; leaves nothing behind"));
         for (Command<?> program :
                 List.of(BenchProgram.COMMAND, SnapshotProgram.COMMAND, SimProgram.COMMAND, LabProgram.COMMAND)) {
             children.add(program.with(Subprogram.GLOBALS).described());
@@ -65,10 +65,7 @@ public final class GuideProgram {
                 "Prints a script that completes command lines in a shell",
                 SHELLS.stream().map(GuideProgram::completion).toList()));
         return Command.group(
-                "akkad",
-                "A member of a cluster that speaks etcd v3, and what belongs to it.",
-                children,
-                member.toArray(Flag[]::new));
+                "akkad", "An etcd v3 compatible server and its tools.", children, member.toArray(Flag[]::new));
     }
 
     private static Command<Io> completion(String shell) {

@@ -20,21 +20,21 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** From a command line to an exit code, for both programs. */
+/** Parses a command line, runs the command and returns its exit code, for akkadctl and akkadutl. */
 final class Runner {
     private static final int OUTPUT_BYTES = 1 << 16;
-    private static final Set<String> SILENTLY_LONG = Set.of(
+    private static final Set<String> SHOWS_ELAPSED_TIME = Set.of(
             "get", "del", "compaction", "defrag", "hashkv", "status", "health", "history", "diff", "tree", "top");
 
     private Runner() {}
 
-    /** Does what a command is for. */
+    /** Builds a command's context and runs its action. */
     @FunctionalInterface
     interface Work<C> {
         void run(Command.Action<C> action, Parsed<C> line) throws Failure, InterruptedException, IOException;
     }
 
-    /** The process's own. What is printed goes out when the program ends, or when a command wants it to. */
+    /** The standard streams. Output is buffered until the program ends or a command flushes it. */
     static Io standardIo() {
         PrintStream out =
                 new PrintStream(
@@ -44,7 +44,7 @@ final class Runner {
                         writeBytes(Typed.bytes(String.valueOf(text)));
                     }
                 };
-        // Programs that a command runs write to the same place.
+        // Child processes inherit stdout only if the command's output is System.out.
         System.setOut(out);
         return new Io(System.in, out, System.err, Boolean.getBoolean("akkad.terminal"));
     }
@@ -57,7 +57,7 @@ final class Runner {
             if (action == null || line.values().isSet("help")) {
                 io.out().print(Help.of(line.path(), globals));
             } else {
-                if (SILENTLY_LONG.contains(line.command().name())) {
+                if (SHOWS_ELAPSED_TIME.contains(line.command().name())) {
                     Ticker.start(line.command().name());
                 }
                 try {
@@ -69,11 +69,11 @@ final class Runner {
             return 0;
         } catch (Failure e) {
             io.out().flush();
-            complain(io, e.text(), e.hint());
+            printError(io, e.text(), e.hint());
             return e.exitCode();
         } catch (IOException | RuntimeException e) {
             io.out().flush();
-            complain(io, FileText.of(e).replaceAll("\\R+", " "), "");
+            printError(io, FileText.of(e).replaceAll("\\R+", " "), "");
             if (arguments.contains("--debug")) {
                 e.printStackTrace(io.err());
             }
@@ -83,7 +83,7 @@ final class Runner {
         }
     }
 
-    private static void complain(Io io, String text, String hint) {
+    private static void printError(Io io, String text, String hint) {
         if (!text.isEmpty()) {
             io.err().println("Error: " + text);
         }

@@ -8,16 +8,16 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code akkad snapshot}: status and restore of snapshot files, as {@code etcdutl snapshot} has them. */
+/** {@code akkad snapshot}: the status and restore commands of {@code akkadutl snapshot}. */
 public final class SnapshotProgram {
-    /** It could not be done; nothing is left of it. */
+    /** The command failed and left nothing behind. */
     public static final int FAILED = 1;
-    /** The command line makes no sense. */
+    /** The command line is invalid. */
     public static final int USAGE = 128;
 
     static final Command<Invocation> COMMAND = Command.group(
             "snapshot",
-            "Looks into snapshot files of etcd or akkad, and makes data directories of them",
+            "Inspects and restores etcd and akkad snapshot files",
             List.of(StatusCommand.COMMAND, RestoreCommand.COMMAND));
 
     private SnapshotProgram() {}

@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A program below {@code akkad} with exit codes of its own. What goes wrong is one line, perhaps with one of advice,
- * and no stack trace unless {@code --debug} asks for it.
+ * A subcommand of {@code akkad} with its own exit codes. An error is printed as one line, perhaps followed by a hint;
+ * {@code --debug} adds the stack trace.
  *
- * @param usage exit code for a command line that makes no sense
- * @param failed exit code for what goes wrong later
- * @param exitCodes the end of its help
+ * @param usage exit code for an invalid command line
+ * @param failed exit code for any later failure
+ * @param exitCodes text appended to the help
  */
 record Subprogram(Command<Invocation> root, int usage, int failed, String exitCodes) {
     static final List<Flag> GLOBALS = List.of(Flag.bool("debug", "show where something went wrong"));
@@ -36,7 +36,7 @@ record Subprogram(Command<Invocation> root, int usage, int failed, String exitCo
         try {
             line = new Parser<>(Command.group("akkad", "", List.of(root)), GLOBALS).parse(all);
         } catch (Failure e) {
-            return complain(err, e.text(), e.hint(), usage);
+            return printError(err, e.text(), e.hint(), usage);
         }
         String advice = "Run '" + line.title() + " --help' for usage.";
         try {
@@ -49,13 +49,16 @@ record Subprogram(Command<Invocation> root, int usage, int failed, String exitCo
             return 0;
         } catch (Failure e) {
             return e.exitCode() == Failure.BAD_ARGUMENTS
-                    ? complain(err, e.text(), e.hint() + advice, usage)
-                    : complain(err, e.text(), e.hint(), e.exitCode());
+                    ? printError(err, e.text(), e.hint() + advice, usage)
+                    : printError(err, e.text(), e.hint(), e.exitCode());
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             boolean isUsage = e instanceof IllegalArgumentException;
-            boolean isSaid = isUsage || e instanceof IOException || e instanceof UncheckedIOException;
-            int code = complain(
-                    err, isSaid ? FileText.of(e) : e.toString(), isUsage ? advice : "", isUsage ? usage : failed);
+            boolean hasPlainMessage = isUsage || e instanceof IOException || e instanceof UncheckedIOException;
+            int code = printError(
+                    err,
+                    hasPlainMessage ? FileText.of(e) : e.toString(),
+                    isUsage ? advice : "",
+                    isUsage ? usage : failed);
             if (line.values().isSet("debug")) {
                 e.printStackTrace(err);
             }
@@ -66,7 +69,7 @@ record Subprogram(Command<Invocation> root, int usage, int failed, String exitCo
         }
     }
 
-    /** A command takes as many words as its synopsis names. */
+    /** Returns the action, after checking that there is one argument for each {@code <name>} in the synopsis. */
     private static Command.Action<Invocation> action(Parsed<Invocation> line) throws Failure {
         Command<Invocation> command = line.command();
         List<String> words = line.words();
@@ -90,7 +93,7 @@ record Subprogram(Command<Invocation> root, int usage, int failed, String exitCo
         return command.action();
     }
 
-    private static int complain(PrintWriter err, String text, String advice, int exitCode) {
+    private static int printError(PrintWriter err, String text, String advice, int exitCode) {
         Ticker.stop();
         if (!text.isEmpty()) {
             err.println("Error: " + text.replaceAll("\\R+", " "));

@@ -11,7 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the commands that are used most against a server of its own: an archive of their classes is made of that. */
+/**
+ * Runs the most common commands against {@link TrainingServer}. The launcher records the loaded classes in a class-data
+ * archive, which shortens akkadctl's start.
+ */
 public final class Training {
     private static final List<List<String>> LINES = List.of(
             List.of("get", "a"),
@@ -42,7 +45,7 @@ public final class Training {
                         Akkadctl.run("akkadctl", line, Map.of("ETCDCTL_ENDPOINTS", "127.0.0.1:" + server.port()), io);
             }
         }
-        // Not halted: the archive is made when the virtual machine shuts down.
+        // Exit rather than halt: the JVM writes the archive during shutdown.
         System.exit(0);
     }
 }

@@ -14,7 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Answers every call with the same range, in frames put together by hand: enough to take a client through all. */
+/** A minimal HTTP/2 server that answers every call with the same range response, for {@link Training}. */
 final class TrainingServer implements AutoCloseable {
     private static final int PREFACE_BYTES = 24;
     private static final int DATA = 0;
@@ -54,7 +54,7 @@ final class TrainingServer implements AutoCloseable {
                 daemon(() -> serve(client));
             }
         } catch (IOException e) {
-            // Closed: the training is over.
+            // The socket was closed: training is over.
         }
     }
 
@@ -79,7 +79,7 @@ final class TrainingServer implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // The client has what it wanted.
+            // The client has disconnected.
         }
     }
 
@@ -116,7 +116,7 @@ final class TrainingServer implements AutoCloseable {
         return framed.toByteArray();
     }
 
-    /** {@code grpc-status: 0}, spelled out. */
+    /** {@code grpc-status: 0} as a literal HPACK field. */
     private static byte[] trailers() {
         byte[] name = "grpc-status".getBytes(US_ASCII);
         byte[] block = new byte[name.length + 4];

@@ -1,9 +1,14 @@
 /**
- * Programs for the command line beside the member itself: {@code akkad bench}, put together in {@link
- * dev.akkad.ctl.BenchProgram}, which knows a member by its wire only, and {@code akkad snapshot} ({@link
- * dev.akkad.ctl.SnapshotProgram}), which works on files while no member runs on them; {@code akkad lab} ({@link
- * dev.akkad.ctl.LabProgram}), which injects faults. {@link dev.akkad.ctl.Subprogram}
- * gives them the look of akkadctl, and {@link dev.akkad.ctl.GuideProgram} knows them.
+ * The entry points of every program other than the member itself.
+ *
+ * <p>Start with {@link dev.akkad.ctl.Akkadctl} or {@link dev.akkad.ctl.Akkadutl}; {@link dev.akkad.ctl.Runner} turns
+ * their command lines into exit codes. {@link dev.akkad.ctl.Subprogram} does the same for {@code akkad bench}, {@code
+ * lab}, {@code sim} and {@code snapshot}, and {@link dev.akkad.ctl.GuideProgram} provides help and completion for all
+ * of them.
+ *
+ * <p>akkadctl starts in about a third of a second because it loads little: its own flag parser and HTTP/2 client, no
+ * logging framework, a short class path (set in {@code bin/akkad}), and a class-data archive recorded by {@link
+ * dev.akkad.ctl.Training}. A new dependency of akkadctl must be added to that class path and slows every command.
  */
 @NullMarked
 package dev.akkad.ctl;

@@ -86,7 +86,7 @@ final class AkkadutlTest {
         assertThat(run("snapshot", "status", directory).err())
                 .isEqualTo("Error: read " + directory + ": is a directory\n");
         assertThat(run("hashkv", root.toString()).err())
-                .isEqualTo("Error: " + root + " is no data directory of akkad\n");
+                .isEqualTo("Error: " + root + " is not an akkad data directory\n");
     }
 
     @Test
@@ -117,10 +117,10 @@ final class AkkadutlTest {
                 "snapshot restore x --bump-revision=-5|128|--bump-revision=-5 (expected: not negative)",
                 "hashkv|128|hashkv requires exactly one argument",
                 "defrag|1|required flag(s) \"data-dir\" not set",
-                "defrag --data-dir=/nonexistent|1|/nonexistent is no data directory of akkad",
+                "defrag --data-dir=/nonexistent|1|/nonexistent is not an akkad data directory",
                 "migrate --data-dir=x|1|required flag(s) \"target-version\" not set",
                 "log dump|128|log dump requires exactly one argument",
-                "log dump /nonexistent|1|/nonexistent is no data directory of akkad",
+                "log dump /nonexistent|1|/nonexistent is not an akkad data directory",
                 "snapshto|1|unknown command \"snapshto\" for \"akkadutl\""
             })
     void badInputIsOneClearLine(String line, int exit, String text) throws InterruptedException {

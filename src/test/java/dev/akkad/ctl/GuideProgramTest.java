@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Help, examples, advice and completion of what {@code bin/akkad} has beside the member. */
+/** Help, examples, hints and completion for the programs of {@code bin/akkad}. */
 final class GuideProgramTest {
     @TempDir
     Path directory;
@@ -80,7 +80,7 @@ final class GuideProgramTest {
         assertThat(ran.exitCode()).isZero();
     }
 
-    /** The programs say of themselves what the guide says of them. */
+    /** A program's own help equals the guide's help for it. */
     @Test
     void helpIsTheSameByEitherWay() throws InterruptedException {
         String own = Ran.bench(List.of("put", "--help")).out();

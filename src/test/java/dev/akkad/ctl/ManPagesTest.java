@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The manual pages say what the programs have; {@code -Dakkad.docs.write=true} writes them anew. */
+/** The manual pages match the commands; {@code -Dakkad.docs.write=true} regenerates them. */
 final class ManPagesTest {
     private static final String MARK = ".\\\" Made from the commands; ManPagesTest writes what follows.\n";
     private static final String END = ".\\\" Here it ends.\n";

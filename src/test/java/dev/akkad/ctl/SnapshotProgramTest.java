@@ -91,7 +91,7 @@ final class SnapshotProgramTest {
         }
     }
 
-    /** Cluster and member ids are etcd's for these words. */
+    /** Cluster and member ids are etcd's for these flags. */
     @Test
     void theMembersAreTheNewOnesWithEtcdsIds() throws IOException {
         Path file = RealFiles.ETCD_3_5_30.copyTo(root);
@@ -210,7 +210,7 @@ final class SnapshotProgramTest {
         assertThat(data().resolve("restoring")).doesNotExist();
     }
 
-    /** A revision of bucket {@code key} that is whole for itself, but whose predecessor says otherwise. */
+    /** A revision of bucket {@code key} that is valid by itself but contradicts its predecessor. */
     @Test
     void aHistoryThatDoesNotFitTogetherIsRefusedBeforeAMemberStopsOnIt() throws IOException {
         Path file = RealFiles.ETCD_3_5_30.copyTo(root);

@@ -133,7 +133,7 @@ final class LockCommandIT {
         try (Etcdctl.Running holder = hold("d", "--stop-on-loss")) {
             etcdctl.run("del", "--prefix", "d/").ok();
             assertThat(exit(holder)).isEqualTo(143);
-            assertThat(holder.output()).contains("the lock may be lost; the command is stopped");
+            assertThat(holder.output()).contains("the lock may be lost; stopping the command");
         }
     }
 

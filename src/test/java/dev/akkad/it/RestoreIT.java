@@ -209,9 +209,9 @@ final class RestoreIT {
         Path cut =
                 Files.write(directory.resolve("cut"), Files.readAllLines(file).subList(0, 4));
 
-        assertThat(akkadctl.run("import", cut.toString()).stderr()).contains("is not whole");
+        assertThat(akkadctl.run("import", cut.toString()).stderr()).contains("is incomplete");
         assertThat(count("a")).isZero();
-        assertThat(akkadctl.run("import", file.toString()).stderr()).contains("1 keys of leases were left out");
+        assertThat(akkadctl.run("import", file.toString()).stderr()).contains("1 leased keys were skipped");
         assertThat(count("a")).isEqualTo(3);
         akkadctl.run("import", "--with-leased-keys", file.toString()).ok();
         assertThat(count("a")).isEqualTo(4);
@@ -233,13 +233,13 @@ final class RestoreIT {
     @Test
     void anImportIsResumedWithItsOwnFileAndClusterOnly() throws IOException {
         assertThat(akkadctl.run("import", fileOf("b", 1_600_000)).stderr()).contains("request is too large");
-        assertThat(akkadctl.run("import", "--resume", fileOf("c", 1)).stderr()).contains("with another file");
+        assertThat(akkadctl.run("import", "--resume", fileOf("c", 1)).stderr()).contains("with a different file");
         source.etcdctl().run("del", "b/1").ok();
-        assertThat(akkadctl.run("import", "--resume", fileOf("b", 1)).stderr()).contains("with another cluster");
+        assertThat(akkadctl.run("import", "--resume", fileOf("b", 1)).stderr()).contains("with a different cluster");
         source.etcdctl().run("put", "b/1", "back").ok();
         Shell.Result resumed = akkadctl.run("import", "--resume", fileOf("b", 1));
         assertThat(resumed.ok()).startsWith("imported 1 keys");
-        assertThat(resumed.stderr()).contains("may not be whole");
+        assertThat(resumed.stderr()).contains("may be incomplete");
     }
 
     @Test

@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command, or a group of them.
+ * A command, or a group of commands.
  *
- * @param name last word of how it is called
+ * @param name the last word of the command's path
  * @param synopsis what follows the name, such as {@code <key> [range_end]}
- * @param about one line
- * @param flags its own; those of its groups are accepted too
- * @param examples each a whole command line and what it does, in turn
- * @param children of a group
- * @param action of a command; a group shows its help
+ * @param about a one-line description
+ * @param flags its own flags; those of its parent groups are accepted too
+ * @param examples alternating command lines and their explanations
+ * @param children the subcommands of a group
+ * @param action null for a group, which prints its help instead
  */
 public record Command<C>(
         String name,
@@ -46,12 +46,12 @@ public record Command<C>(
         return new Command<>(name, "<subcommand>", about, List.of(flags), List.of(), children, null);
     }
 
-    /** The same with examples, each a command line and what it does, in turn. */
+    /** Returns a copy with examples: alternating command lines and their explanations. */
     public Command<C> examples(String... more) {
         return new Command<>(name, synopsis, about, flags, List.of(more), children, action);
     }
 
-    /** The same with more flags. */
+    /** Returns a copy with additional flags. */
     public Command<C> with(List<Flag> more) {
         return new Command<>(
                 name,
@@ -63,7 +63,7 @@ public record Command<C>(
                 action);
     }
 
-    /** The same without actions, for help and completion in another program's tree. */
+    /** Returns a copy without actions, for help and completion in another program's tree. */
     public <D> Command<D> described() {
         return new Command<>(
                 name,
@@ -75,7 +75,7 @@ public record Command<C>(
                 null);
     }
 
-    /** A child by its name, or by the beginning of it if that is the beginning of one only. */
+    /** Finds a subcommand by its name or by an unambiguous prefix of it. */
     Optional<Command<C>> child(String word) {
         List<Command<C>> found = new ArrayList<>();
         for (Command<C> child : children) {

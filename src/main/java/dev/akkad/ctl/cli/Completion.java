@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Scripts that complete commands and flags in shells. They hold all words, so that no program runs on each key. */
+/** Shell completion scripts. They contain every command and flag, so completing never starts a JVM. */
 public final class Completion {
     private Completion() {}
 
-    /** One place in the tree: the words that lead there, and those that may follow. */
+    /** A position in the command tree: the words that lead to it, and those that may follow. */
     private record Place(String words, List<String> next) {}
 
     /** @param shell bash, zsh, fish or powershell */
@@ -36,7 +36,7 @@ public final class Completion {
         globals.forEach(flag -> next.add("--" + flag.name()));
         next.add("--help");
         places.add(new Place(words, next));
-        // The program's own flags are for those who name no command.
+        // The root's own flags apply only when no subcommand is given.
         List<Flag> handedDown = words.isEmpty() ? List.of() : flags;
         for (Command<C> child : command.children()) {
             collect(child, words.isEmpty() ? child.name() : words + " " + child.name(), handedDown, globals, places);

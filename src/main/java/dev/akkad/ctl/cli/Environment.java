@@ -7,17 +7,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Flags that variables of the environment give: {@code ETCDCTL_DIAL_TIMEOUT} for {@code --dial-timeout}. */
+/** Reads flags from environment variables: {@code ETCDCTL_DIAL_TIMEOUT} for {@code --dial-timeout}. */
 public final class Environment {
     private Environment() {}
 
     /**
-     * Sets flags that the command line has not given.
+     * Sets the flags that have a variable.
      *
      * @param prefix such as {@code ETCDCTL_}
-     * @param others variables that are known otherwise
-     * @return one line for each variable that nobody knows, or whose value is none
-     * @throws Failure when a flag is given twice
+     * @param others variables with the prefix that are valid but are not flags
+     * @return a warning for each unknown variable and each invalid value
+     * @throws Failure if a flag is given both on the command line and as a variable
      */
     public static List<String> apply(
             Map<String, String> environment, String prefix, List<Flag> flags, List<String> others, Values values)

@@ -1,6 +1,6 @@
 package dev.akkad.ctl.cli;
 
-/** A command's end before its time: what is said about it, and the exit code. */
+/** Ends a command with an error message and an exit code. The codes are etcdctl's. */
 public final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class Failure extends Exception {
     private final int exitCode;
     private final String hint;
 
-    /** @param text follows {@code Error: }; empty if all has been said */
+    /** @param text printed after {@code Error: }; empty if the command has already reported the error */
     public Failure(int exitCode, String text) {
         this(exitCode, text, "");
     }
@@ -27,7 +27,7 @@ public final class Failure extends Exception {
         this.hint = hint;
     }
 
-    /** Everything is said already. */
+    /** A failure that the command has already reported. */
     public static Failure silent(int exitCode) {
         return new Failure(exitCode, "");
     }
@@ -36,7 +36,7 @@ public final class Failure extends Exception {
         return new Failure(BAD_ARGUMENTS, text);
     }
 
-    /** The same with a line of advice below. */
+    /** Returns a copy with a hint, which is printed on the next line. */
     public Failure withHint(String advice) {
         return new Failure(exitCode, text(), advice);
     }

@@ -3,12 +3,12 @@ package dev.akkad.ctl.cli;
 /**
  * A flag of a command.
  *
- * @param letter for the short form, 0 if there is none
- * @param initial its value when it is not given
- * @param help one line
+ * @param letter the short form, or 0
+ * @param initial the default value
+ * @param help a one-line description
  */
 public record Flag(String name, char letter, Kind kind, String initial, String help) {
-    /** What a value must be. */
+    /** The type of a flag's value. */
     public enum Kind {
         TEXT("string"),
         BOOL("bool"),
@@ -23,7 +23,7 @@ public record Flag(String name, char letter, Kind kind, String initial, String h
             this.word = word;
         }
 
-        /** In help texts. */
+        /** The type's name in help texts. */
         public String word() {
             return word;
         }
@@ -57,12 +57,12 @@ public record Flag(String name, char letter, Kind kind, String initial, String h
         return new Flag(name, (char) 0, Kind.LIST, initial, help);
     }
 
-    /** The same with a short form. */
+    /** Returns a copy with a short form. */
     public Flag or(char short_) {
         return new Flag(name, short_, kind, initial, help);
     }
 
-    /** As errors name it. */
+    /** The flag's name in error messages. */
     String title() {
         return letter == 0 ? "--" + name : "-" + letter + ", --" + name;
     }

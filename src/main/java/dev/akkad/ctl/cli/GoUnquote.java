@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import dev.akkad.base.Checks;
 import dev.akkad.input.Typed;
 
-/** Reads strings as Go writes them: {@code "a\\tb\\x00"} or with back quotes. */
+/** Parses Go string literals, like {@code strconv.Unquote}: {@code "a\\tb\\x00"}, or raw in back quotes. */
 public final class GoUnquote {
     private GoUnquote() {}
 
-    /** @throws IllegalArgumentException for what is no such string */
+    /** @throws IllegalArgumentException if it is not a valid literal */
     public static ByteString bytes(String quoted) {
         if (quoted.length() >= 2 && quoted.startsWith("`") && quoted.endsWith("`")) {
             return ByteString.copyFrom(Typed.bytes(quoted.substring(1, quoted.length() - 1)));
@@ -32,7 +32,7 @@ public final class GoUnquote {
         return out.toByteString();
     }
 
-    /** @return where the text goes on */
+    /** Decodes one escape sequence; returns the index after it. */
     private static int escape(String text, int at, int end, ByteString.Output out) {
         if (at >= end) {
             throw new IllegalArgumentException("invalid syntax");

@@ -3,13 +3,13 @@ package dev.akkad.ctl.cli;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Help texts, made from the tables of commands and flags. */
+/** Help texts, generated from the command tree. */
 public final class Help {
     private static final int COLUMN_MAX = 34;
 
     private Help() {}
 
-    /** Of the last command of a path; its groups' flags and the program's stand below its own. */
+    /** Help for the last command of {@code path}, including the flags of its groups and the global flags. */
     public static <C> String of(List<Command<C>> path, List<Flag> globals) {
         Command<C> command = path.get(path.size() - 1);
         StringBuilder title = new StringBuilder();
@@ -37,7 +37,7 @@ public final class Help {
         return text.toString();
     }
 
-    /** Flags that every command has. */
+    /** Help for the global flags alone. */
     public static String options(List<Flag> globals) {
         StringBuilder text = new StringBuilder();
         section(text, "The following options can be passed to any command", flags(globals));
@@ -61,13 +61,13 @@ public final class Help {
         return lines;
     }
 
-    static List<String> flags(List<Flag> flags) {
+    private static List<String> flags(List<Flag> flags) {
         return flags.stream()
                 .map(flag -> columns(usage(flag), flag.help() + initial(flag), COLUMN_MAX))
                 .toList();
     }
 
-    static String usage(Flag flag) {
+    private static String usage(Flag flag) {
         String value = flag.kind() == Flag.Kind.BOOL ? "" : " " + flag.kind().word();
         return (flag.letter() == 0 ? "    " : "-" + flag.letter() + ", ") + "--" + flag.name() + value;
     }

@@ -3,7 +3,7 @@ package dev.akkad.ctl.cli;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a manual page says about the commands and flags of a program, made from the tables of both, in roff. */
+/** Generates the command and flag sections of a manual page, in roff. */
 public final class ManPage {
     private ManPage() {}
 
@@ -18,7 +18,7 @@ public final class ManPage {
         return page.toString();
     }
 
-    /** Those that do something; the flags of their groups stand with each. */
+    /** Only leaf commands get a section; each repeats the flags of its groups. */
     private static <C> void commands(StringBuilder page, List<Command<C>> path) {
         Command<C> command = path.get(path.size() - 1);
         for (Command<C> child : command.children()) {
@@ -68,7 +68,7 @@ public final class ManPage {
         }
     }
 
-    /** A line of text: it must not begin as a request does. */
+    /** A line of text, escaped so that roff does not take it for a request. */
     private static String line(String text) {
         String plain = plain(text);
         return (plain.startsWith(".") || plain.startsWith("'") ? "\\&" : "") + plain + "\n";

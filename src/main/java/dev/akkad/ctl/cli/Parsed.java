@@ -3,11 +3,11 @@ package dev.akkad.ctl.cli;
 import java.util.List;
 
 /**
- * A command line that makes sense.
+ * A parsed command line.
  *
- * @param path from the program down to the command
- * @param words arguments that are no flags
- * @param dash how many of them stood before {@code --}; -1 if there was none
+ * @param path the commands from the program down to the one to run
+ * @param words the positional arguments
+ * @param dash how many of them came before {@code --}, or -1 without one
  */
 public record Parsed<C>(List<Command<C>> path, Values values, List<String> words, int dash) {
     public Parsed {
@@ -19,7 +19,7 @@ public record Parsed<C>(List<Command<C>> path, Values values, List<String> words
         return path.get(path.size() - 1);
     }
 
-    /** As it is called: {@code etcdctl lease grant}. */
+    /** The command's full name, such as {@code akkadctl lease grant}. */
     public String title() {
         StringBuilder title = new StringBuilder();
         path.forEach(command -> title.append(title.isEmpty() ? "" : " ").append(command.name()));

@@ -9,8 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a command line as Go's pflag and cobra do: flags may stand anywhere before {@code --}, in both forms; commands
- * may be shortened as long as they are not mistaken.
+ * Parses a command line like Go's pflag and cobra: long and short flags may appear anywhere before {@code --}, and a
+ * command may be abbreviated to an unambiguous prefix.
+ *
+ * <p>No library accepts exactly these forms or produces etcdctl's error texts, and one would slow akkadctl's start.
  */
 public final class Parser<C> {
     private static final Flag HELP = Flag.bool("help", "show this").or('h');
@@ -29,7 +31,7 @@ public final class Parser<C> {
         this.globals = List.copyOf(globals);
     }
 
-    /** @throws Failure with the words of etcd's tools */
+    /** @throws Failure worded like etcdctl's error */
     public Parsed<C> parse(List<String> arguments) throws Failure {
         path.clear();
         words.clear();
@@ -52,9 +54,9 @@ public final class Parser<C> {
                 break;
             }
             if (argument.startsWith("--")) {
-                i += isLong(argument.substring(2), i + 1 < rest.size() ? rest.get(i + 1) : null, values);
+                i += parseLong(argument.substring(2), i + 1 < rest.size() ? rest.get(i + 1) : null, values);
             } else if (argument.length() > 1 && argument.startsWith("-")) {
-                i += isShort(argument.substring(1), i + 1 < rest.size() ? rest.get(i + 1) : null, values);
+                i += parseShort(argument.substring(1), i + 1 < rest.size() ? rest.get(i + 1) : null, values);
             } else {
                 words.add(argument);
             }
@@ -62,7 +64,7 @@ public final class Parser<C> {
         return new Parsed<>(path, values, words, dash);
     }
 
-    /** Finds the command; what is left are its arguments, with flags that stood before its name. */
+    /** Finds the command and returns the remaining arguments, including flags that preceded its name. */
     private List<String> descend(List<String> arguments) throws Failure {
         path.add(root);
         Command<C> at = root;
@@ -121,8 +123,8 @@ public final class Parser<C> {
         return false;
     }
 
-    /** @return how many more arguments it takes */
-    private int isLong(String text, @Nullable String next, Values values) throws Failure {
+    /** Parses a long flag; returns how many further arguments were consumed. */
+    private int parseLong(String text, @Nullable String next, Values values) throws Failure {
         int equals = text.indexOf('=');
         String name = equals < 0 ? text : text.substring(0, equals);
         if (name.isEmpty() || name.startsWith("-")) {
@@ -151,8 +153,8 @@ public final class Parser<C> {
         return 1;
     }
 
-    /** One or several letters. @return how many more arguments it takes */
-    private int isShort(String letters, @Nullable String next, Values values) throws Failure {
+    /** Parses one or more short flags; returns how many further arguments were consumed. */
+    private int parseShort(String letters, @Nullable String next, Values values) throws Failure {
         for (int i = 0; i < letters.length(); i++) {
             char letter = letters.charAt(i);
             Flag flag = flags.stream()
@@ -196,7 +198,7 @@ public final class Parser<C> {
         values.set(flag, value);
     }
 
-    /** @throws IllegalArgumentException with Go's words */
+    /** @throws IllegalArgumentException worded like Go's error */
     static void check(Flag flag, String value) {
         switch (flag.kind()) {
             case BOOL -> GoParse.bool(value);

@@ -15,8 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * A file of keys or password hashes in the making, readable by its owner alone. It is {@code NAME.part} until it is
- * whole and on disk; a failure or a signal leaves nothing.
+ * Writes a file that holds keys or password hashes and is readable only by its owner. It is named {@code NAME.part}
+ * until it is complete and synced; a failure or a signal deletes it.
  */
 public final class PrivateFile implements Closeable {
     private final Path file;
@@ -47,7 +47,7 @@ public final class PrivateFile implements Closeable {
         }
     }
 
-    /** If not, the lock is ours until the channel closes. */
+    /** If this returns false, we hold the lock until the channel is closed. */
     private static boolean isLockedByAnother(FileChannel channel) {
         try {
             return channel.tryLock() == null;
@@ -61,7 +61,7 @@ public final class PrivateFile implements Closeable {
                 Files.readAttributes(file, BasicFileAttributes.class).fileKey());
     }
 
-    /** Makes a new file that only its owner can read. */
+    /** Creates a file that only its owner can read. */
     public static FileChannel create(Path file) throws IOException {
         return FileChannel.open(
                 file,
@@ -79,7 +79,7 @@ public final class PrivateFile implements Closeable {
         return channel.size();
     }
 
-    /** Gives it its name, for good. */
+    /** Syncs the file and durably renames it to its final name. */
     public void publish() throws IOException {
         channel.force(true);
         if (!inode(part).equals(inode)) {
@@ -89,7 +89,7 @@ public final class PrivateFile implements Closeable {
         try (FileChannel directory = FileChannel.open(file.resolveSibling("."))) {
             directory.force(true);
         } catch (AccessDeniedException e) {
-            // A drop box, which may be written to and not read.
+            // The directory is writable but not readable, so it cannot be synced.
         }
     }
 
@@ -99,7 +99,7 @@ public final class PrivateFile implements Closeable {
             Files.deleteIfExists(part);
             boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The hook runs already.
+            // The JVM is shutting down and the hook is already running.
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Shows at a terminal for how long something has run that cannot say how far it is. A process has one terminal. */
+/** Shows the elapsed seconds on a terminal for work whose progress is unknown. Static: there is one terminal. */
 public final class Ticker {
     private static final int SILENT_SECONDS = 2;
 
@@ -29,7 +29,7 @@ public final class Ticker {
         }
     }
 
-    /** Before anything else is printed. */
+    /** Must be called before anything else is printed. */
     public static synchronized void stop() {
         if (timer != null) {
             timer.shutdownNow();

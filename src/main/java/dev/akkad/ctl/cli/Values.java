@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The flags of one command line, checked; those not given have their initial values. */
+/** The validated flag values of one command line; flags that were not given have their defaults. */
 public final class Values {
     private final Map<String, Flag> known = new HashMap<>();
     private final Map<String, String> given = new HashMap<>();
@@ -34,7 +34,7 @@ public final class Values {
         }
         Flag flag = known.get(name);
         if (flag == null) {
-            throw new IllegalStateException("no flag --" + name);
+            throw new IllegalStateException("undeclared flag --" + name);
         }
         return flag.initial();
     }
@@ -47,7 +47,7 @@ public final class Values {
         return GoParse.flagNumber(text(name));
     }
 
-    /** @throws IllegalArgumentException for a number beyond 32 bits */
+    /** @throws IllegalArgumentException if the value does not fit 32 bits */
     public int count(String name) {
         long number = number(name);
         Checks.require(number == (int) number, "--%s: %d is out of range", name, number);
@@ -66,7 +66,7 @@ public final class Values {
         return GoDuration.parse(text(name));
     }
 
-    /** Without empty elements. */
+    /** The comma-separated elements, omitting empty ones. */
     public List<String> list(String name) {
         return List.of(text(name).split(",", -1)).stream()
                 .filter(element -> !element.isEmpty())

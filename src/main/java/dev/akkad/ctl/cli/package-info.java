@@ -1,9 +1,12 @@
 /**
- * A command line in the manner of etcd's tools: commands in a tree ({@link dev.akkad.ctl.cli.Command}), flags anywhere
- * ({@link dev.akkad.ctl.cli.Parser}), help and completion made from the same tables.
+ * Command-line parsing in the style of etcd's tools.
  *
- * <p>No library: the texts about bad flags must be those of etcd's tools, word for word, and
- * a command that takes a third of a second has no time for annotations.
+ * <p>Start with {@link dev.akkad.ctl.cli.Command}: a program is a tree of commands with their flags. {@link
+ * dev.akkad.ctl.cli.Parser}, help, shell completion and the manual pages all work from that tree. A command reports an
+ * error by throwing {@link dev.akkad.ctl.cli.Failure}.
+ *
+ * <p>No library is used: flag syntax and error texts must match etcdctl's exactly, and scanning annotations would slow
+ * akkadctl's start. After changing a help text, run {@code ManPagesTest} with {@code -Dakkad.docs.write=true}.
  */
 @NullMarked
 package dev.akkad.ctl.cli;

@@ -6,18 +6,18 @@ import java.net.UnixDomainSocketAddress;
 import java.util.Locale;
 
 /**
- * An endpoint as it is given: {@code host:port}, {@code http://host:port}, {@code https://host:port},
- * {@code unix://path} or {@code unixs://path}.
+ * A parsed endpoint: {@code host:port}, {@code http://host:port}, {@code https://host:port}, {@code unix://path} or
+ * {@code unixs://path}.
  *
- * @param text as given
- * @param host for names in certificates and in requests
- * @param path of a socket file, empty for an address in a network
+ * @param text the endpoint as the user wrote it
+ * @param host the name that certificates are checked against and that requests carry
+ * @param path the socket file, or empty for TCP
  */
 public record Address(String text, Security security, String host, int port, String path) {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
-    /** Whether TLS is spoken there. */
+    /** Whether the endpoint uses TLS. */
     public enum Security {
         NEVER,
         IF_CONFIGURED,
@@ -64,7 +64,7 @@ public record Address(String text, Security security, String host, int port, Str
         return path.isEmpty() ? new InetSocketAddress(host, port) : UnixDomainSocketAddress.of(path);
     }
 
-    /** What a request names as its server. */
+    /** Host and port as a URL or the {@code :authority} header has them. */
     public String authority() {
         String name = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
         return path.isEmpty() ? name + ":" + port : host;

@@ -9,46 +9,46 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One call with one request, or the first of several. */
+/** A gRPC call with protobuf messages, unary or streaming. */
 final class Call<A extends MessageLite> extends Exchange {
 
     private final Rpc<A> rpc;
     private final boolean unary;
     private final List<String> metadata;
-    private final Consumer<A> answers;
+    private final Consumer<A> responses;
     private final Consumer<@Nullable RpcException> ended;
-    /** Answers that were handed to another thread, which has not dealt with them yet. */
+    /** Responses handed to the callback executor and not yet processed. */
     private final AtomicInteger backlog = new AtomicInteger();
 
-    private Executor listening = Runnable::run;
+    private Executor callbacks = Runnable::run;
     private Runnable caughtUp = () -> {};
 
     private boolean isOver;
     private byte[] request;
-    private @Nullable String garbage;
+    private @Nullable String parseError;
 
     Call(
             Rpc<A> rpc,
             byte[] request,
             boolean unary,
             List<String> metadata,
-            Consumer<A> answers,
+            Consumer<A> responses,
             Consumer<@Nullable RpcException> ended) {
         this.rpc = rpc;
         this.request = request;
         this.unary = unary;
         this.metadata = metadata;
-        this.answers = answers;
+        this.responses = responses;
         this.ended = ended;
     }
 
-    /** @param whenCaughtUp run there whenever no answer waits any more */
-    void heardOn(Executor executor, Runnable whenCaughtUp) {
-        listening = executor;
+    /** Runs the callbacks on {@code executor}, and {@code whenCaughtUp} there each time the backlog empties. */
+    void runCallbacksOn(Executor executor, Runnable whenCaughtUp) {
+        callbacks = executor;
         caughtUp = whenCaughtUp;
     }
 
-    /** What the next send sends. */
+    /** Sets the message for the next {@link Connection#send}. */
     void request(byte[] next) {
         request = next;
     }
@@ -85,22 +85,22 @@ final class Call<A extends MessageLite> extends Exchange {
         try {
             A answer = rpc.parser().parseFrom(message);
             backlog.incrementAndGet();
-            listening.execute(() -> {
-                answers.accept(answer);
+            callbacks.execute(() -> {
+                responses.accept(answer);
                 if (backlog.decrementAndGet() == 0) {
                     caughtUp.run();
                 }
             });
         } catch (InvalidProtocolBufferException e) {
-            garbage = "the answer to " + rpc.path() + " is none: " + e.getMessage();
+            parseError = "the response to " + rpc.path() + " is malformed: " + e.getMessage();
         }
     }
 
     @Override
     protected void ended(int status, String text) {
 
-        if (garbage != null) {
-            end(new RpcException(GrpcStatus.INTERNAL, garbage, ""));
+        if (parseError != null) {
+            end(new RpcException(GrpcStatus.INTERNAL, parseError, ""));
         } else {
             end(status == GrpcStatus.OK ? null : new RpcException(status, text, ""));
         }
@@ -113,7 +113,7 @@ final class Call<A extends MessageLite> extends Exchange {
 
     private void end(@Nullable RpcException failure) {
         isOver = true;
-        listening.execute(() -> ended.accept(failure));
+        callbacks.execute(() -> ended.accept(failure));
     }
 
     @Override
@@ -121,7 +121,7 @@ final class Call<A extends MessageLite> extends Exchange {
         return backlog.get() > 0;
     }
 
-    /** A message sent after the end would open another stream. */
+    /** Check before sending: a message sent after the end would open a new stream. */
     boolean isOver() {
         return isOver;
     }

@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of etcd v3 that waits for its answers.
+ * A blocking etcd v3 client. Not thread-safe.
  *
- * <p>A call that could not be sent is tried at the next endpoint until its time is over, and so is a read that the
- * server was not available for; a write that may have taken effect is not repeated. Used by one thread at a time.
+ * <p>A call that was never sent is retried at the next endpoint until its deadline, and so is a read that failed with
+ * UNAVAILABLE. A write that may have taken effect is never retried.
  */
 public final class Client implements AutoCloseable {
     private static final int ATTEMPTS_MAX = 100;
@@ -35,7 +35,7 @@ public final class Client implements AutoCloseable {
     private final Dialer dialer;
     private String token;
 
-    /** @param loops which the client does not close */
+    /** @param loops not closed by the client */
     public Client(ClientSettings settings, Loops loops) {
         this.settings = settings;
         this.loops = loops;
@@ -43,12 +43,12 @@ public final class Client implements AutoCloseable {
         this.token = settings.token();
     }
 
-    /** One of the same kind, for another thread. */
-    public Client another() {
+    /** Returns a new client with the same settings, for use by another thread. */
+    public Client copy() {
         return new Client(settings, loops);
     }
 
-    /** One of the same kind for other addresses. */
+    /** Returns a new client with the same settings but other endpoints. */
     public Client at(List<Address> addresses) {
         return new Client(settings.at(addresses), loops);
     }
@@ -57,19 +57,19 @@ public final class Client implements AutoCloseable {
         return settings;
     }
 
-    /** One request, one answer. */
+    /** Makes a unary call. */
     public <A extends MessageLite> A call(Rpc<A> rpc, MessageLite request, Deadline deadline)
             throws RpcException, InterruptedException {
         byte[] bytes = request.toByteArray();
         int pause = PAUSE_MILLIS;
-        boolean mayAuthenticateAnew = true;
+        boolean mayLogInAgain = true;
         for (int attempt = 1; ; attempt++) {
             Connection connection = ready(rpc, deadline);
             try {
                 return once(connection, rpc, bytes, deadline);
             } catch (RpcException e) {
-                if (mayAuthenticateAnew && !settings.user().isEmpty() && e.isOfStaleToken()) {
-                    mayAuthenticateAnew = false;
+                if (mayLogInAgain && !settings.user().isEmpty() && e.isStaleToken()) {
+                    mayLogInAgain = false;
                     token = "";
                     continue;
                 }
@@ -83,8 +83,8 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    /** For a request that does no harm when it is carried out twice: it outlasts members that hang or restart. */
-    public <A extends MessageLite> A insist(Rpc<A> rpc, MessageLite request, Deadline deadline)
+    /** Like {@link #call}, but also retries after timeouts and lost connections: for idempotent requests only. */
+    public <A extends MessageLite> A callIdempotent(Rpc<A> rpc, MessageLite request, Deadline deadline)
             throws RpcException, InterruptedException {
         while (true) {
             try {
@@ -93,51 +93,51 @@ public final class Client implements AutoCloseable {
                 if (!e.isTransient() || deadline.isOver()) {
                     throw e;
                 }
-                moveOn(deadline);
+                failOver(deadline);
             }
         }
     }
 
-    /** After a failure: pauses, and tries the next endpoint, with a new token, for a restarted member knows none. */
-    public void moveOn(Deadline deadline) throws InterruptedException {
+    /** Pauses, then switches to the next endpoint. Drops the login token, which a restarted member has forgotten. */
+    public void failOver(Deadline deadline) throws InterruptedException {
         dialer.next();
         token = settings.token();
         int unused = pause(MOVE_MILLIS, deadline);
     }
 
-    /** A stream under way. */
+    /** An open stream. */
     public interface Stream {
         /** Sends one more message. */
         void send(MessageLite message);
 
-        /** Ends it from this side; nothing more is heard. */
+        /** Cancels the stream; no more responses are read. */
         void cancel();
     }
 
     /**
-     * Opens a stream with its first message.
+     * Opens a stream and sends its first message.
      *
-     * @param unary whether the first message is the last one that is sent
-     * @param listening runs the next two, in order; the server is held up while it lags, the event loop is not
-     * @param answers hears each answer
-     * @param end hears the end, absent if all went well
-     * @param deadline for getting a connection
+     * @param unary whether the first message is also the last
+     * @param callbacks runs the next two in order; if it lags, flow control slows the server, not the event loop
+     * @param responses called for each response
+     * @param end called once, with null on success
+     * @param deadline for connecting only
      */
     public <A extends MessageLite> Stream open(
             Rpc<A> rpc,
             MessageLite first,
             boolean unary,
             List<String> metadata,
-            Executor listening,
-            Consumer<A> answers,
+            Executor callbacks,
+            Consumer<A> responses,
             Consumer<@Nullable RpcException> end,
             Deadline deadline)
             throws RpcException, InterruptedException {
         Connection connection = ready(rpc, deadline);
         List<String> all = new ArrayList<>(metadata);
         all.addAll(tokenMetadata());
-        Call<A> call = new Call<>(rpc, first.toByteArray(), unary, all, answers, end);
-        call.heardOn(listening, () -> later(connection, () -> connection.caughtUp(call)));
+        Call<A> call = new Call<>(rpc, first.toByteArray(), unary, all, responses, end);
+        call.runCallbacksOn(callbacks, () -> later(connection, () -> connection.caughtUp(call)));
         connection.loop().execute(() -> connection.open(call));
         return new Stream() {
             @Override
@@ -162,11 +162,11 @@ public final class Client implements AutoCloseable {
         try {
             connection.loop().execute(task);
         } catch (RejectedExecutionException e) {
-            // The client is closed, and with its connection the call has ended.
+            // The client is closed, which has ended the call too.
         }
     }
 
-    /** A connection on which a call may be made, the user known to the server. */
+    /** Returns an open connection, after logging in if necessary. */
     private Connection ready(Rpc<?> rpc, Deadline deadline) throws RpcException, InterruptedException {
         int pause = PAUSE_MILLIS;
         while (true) {
@@ -193,9 +193,9 @@ public final class Client implements AutoCloseable {
         try {
             token = call(AuthCalls.AUTHENTICATE, request, deadline).getToken();
         } catch (RpcException e) {
-            // Who names a user where nobody is asked for one is let in, as by etcd's client.
+            // Like etcd's client, ignore the credentials if authentication is disabled.
             if (!e.text().equals(AUTH_IS_OFF)) {
-                throw e.ofAuthentication();
+                throw e.inLogin();
             }
         }
     }
@@ -214,7 +214,7 @@ public final class Client implements AutoCloseable {
                     if (failure != null) {
                         answered.completeExceptionally(failure);
                     } else if (answer.isEmpty()) {
-                        answered.completeExceptionally(new RpcException(GrpcStatus.INTERNAL, "no answer", ""));
+                        answered.completeExceptionally(new RpcException(GrpcStatus.INTERNAL, "no response", ""));
                     } else {
                         answered.complete(answer.get(0));
                     }
@@ -234,7 +234,7 @@ public final class Client implements AutoCloseable {
     }
 
     private static int pause(int millis, Deadline deadline) throws InterruptedException {
-        // Nobody counts it down: a wait that an interrupt ends.
+        // An interruptible sleep: the latch is never counted down.
         boolean unused = new CountDownLatch(1).await(deadline.atMost(millis), TimeUnit.MILLISECONDS);
         return Math.min(2 * millis, PAUSE_MILLIS_MAX);
     }

@@ -6,14 +6,14 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a client goes, and how.
+ * Endpoints, credentials and timeouts of a {@link Client}.
  *
- * @param tls for the endpoints that are spoken to over TLS; absent if none is configured
- * @param user empty = nobody
- * @param token sent with each call instead of a user's name and password; empty = none
- * @param dialTimeout for one attempt to connect
- * @param keepAliveTime after how long a quiet connection is asked for a sign of life
- * @param keepAliveTimeout how long that is waited for
+ * @param tls null if TLS is not configured
+ * @param user empty for no login
+ * @param token sent with each call instead of logging in; may be empty
+ * @param dialTimeout for one connection attempt
+ * @param keepAliveTime interval between pings while a call is open
+ * @param keepAliveTimeout how long the server has to respond to a ping
  */
 public record ClientSettings(
         List<Address> addresses,
@@ -33,7 +33,7 @@ public record ClientSettings(
                 || address.security() == Address.Security.IF_CONFIGURED && tls != null;
     }
 
-    /** The same for some addresses only. */
+    /** Returns a copy with other endpoints. */
     public ClientSettings at(List<Address> others) {
         return new ClientSettings(others, tls, user, password, token, dialTimeout, keepAliveTime, keepAliveTimeout);
     }

@@ -16,13 +16,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP/2 connection of a client that makes gRPC calls. Everything happens on {@link #loop()}. */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails to be written loses the connection, which is noticed.
+/**
+ * One HTTP/2 client connection for gRPC calls. All methods run on {@link #loop()}.
+ *
+ * <p>Written by hand because a gRPC library would slow akkadctl's start and cost the benchmark processor time per call.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 public final class Connection extends ChannelInboundHandlerAdapter {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
     private static final int GRPC_PREFIX_BYTES = 5;
     private static final int LAST_STREAM_ID = Integer.MAX_VALUE - 2;
-    /** What a peer may send us unasked, on one stream and on all of them: enough to never hold it up. */
+    /** Receive windows per stream and per connection, large enough not to slow the server down. */
     private static final int STREAM_WINDOW_BYTES = 4 << 20;
 
     private static final int CONNECTION_WINDOW_BYTES = 64 << 20;
@@ -30,9 +34,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     private final CompletableFuture<Connection> ready = new CompletableFuture<>();
     private final IntObjectHashMap<Exchange> streams = new IntObjectHashMap<>();
-    /** Streams that have sent a part of a message which is larger than the windows. */
-    private final ArrayDeque<Exchange> bulky = new ArrayDeque<>();
-    /** What waits for room in a window, in order. */
+    /** Streams partway through sending a message larger than the flow-control windows. */
+    private final ArrayDeque<Exchange> partlySent = new ArrayDeque<>();
+    /** Exchanges waiting for flow-control credit, in order. */
     private final ArrayDeque<Exchange> waiting = new ArrayDeque<>();
 
     private final RequestHeaders requestHeaders;
@@ -44,10 +48,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     private boolean reading;
     private boolean flushScheduled;
     private volatile boolean open = true;
-    /** The server takes no more calls, and answers those that it has. */
+    /** After GOAWAY: the server accepts no new calls but completes the ones it has accepted. */
     private volatile boolean isDraining;
 
-    private String farewell = "connection lost";
+    private String closeReason = "connection lost";
 
     private int nextStreamId = 1;
     private long sendWindow = Frame.DEFAULT_WINDOW_BYTES;
@@ -61,7 +65,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         requestHeaders = new RequestHeaders(scheme, authority);
     }
 
-    /** Complete once the server has told its settings. */
+    /** Completes when the server's SETTINGS have arrived. */
     CompletableFuture<Connection> ready() {
         return ready;
     }
@@ -83,16 +87,16 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return !streams.isEmpty();
     }
 
-    /** Streams that the server allows at the same time. */
+    /** The server's limit on concurrent streams. */
     public long streamsMax() {
         return streamsMax;
     }
 
-    /** Opens a stream and sends the exchange's message; on a lost connection it ends soon. */
+    /** Opens a stream and sends the exchange's message; on a closed connection the exchange is refused. */
     public void open(Exchange exchange) {
         if (!isOpen()) {
-            // Not at once: whoever opens the next exchange from the end of the last one would never come back.
-            context().executor().execute(() -> exchange.refused(farewell));
+            // Deferred: a caller that reopens from its end callback would otherwise recurse without bound.
+            context().executor().execute(() -> exchange.refused(closeReason));
         } else if (exchange.requestLength() + GRPC_PREFIX_BYTES > streamSendWindow) {
             sendInBulk(exchange);
         } else {
@@ -100,7 +104,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Ends a stream from this side; the exchange hears no more. */
+    /** Resets the stream; the exchange gets no further callbacks. */
     public void cancel(Exchange exchange) {
         waiting.remove(exchange);
         int id = exchange.streamId;
@@ -117,7 +121,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Asks for a sign of life; {@link #isSilent} until there is one. */
+    /** Sends a ping; {@link #isSilent} is true until any byte arrives. */
     public void ping() {
         if (open) {
             pingUnanswered = true;
@@ -133,13 +137,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return pingUnanswered;
     }
 
-    /** Gives up: every open stream ends with {@code reason}. */
+    /** Closes the connection and fails every open stream with {@code reason}. */
     public void abandon(String reason) {
-        farewell = reason;
+        closeReason = reason;
         context().close();
     }
 
-    /** A message that no window holds goes out piece by piece, as the server grants it. */
+    /** Sends a message larger than the window in pieces, as the server grants credit. */
     private void sendInBulk(Exchange exchange) {
         startStream(exchange, output());
         int length = GRPC_PREFIX_BYTES + exchange.requestLength();
@@ -147,21 +151,21 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         whole.writeByte(0).writeInt(length - GRPC_PREFIX_BYTES);
         exchange.writeRequest(whole);
         exchange.unsent = whole;
-        bulky.add(exchange);
+        partlySent.add(exchange);
         sendPieces();
     }
 
     private void sendPieces() {
-        for (int turns = bulky.size(); turns > 0; turns--) {
-            Exchange exchange = bulky.remove();
+        for (int turns = partlySent.size(); turns > 0; turns--) {
+            Exchange exchange = partlySent.remove();
             ByteBuf whole = exchange.unsent;
             if (whole != null && !sendPieces(exchange, whole)) {
-                bulky.add(exchange);
+                partlySent.add(exchange);
             }
         }
     }
 
-    /** Whether all is sent. */
+    /** Returns whether the whole message has been sent. */
     private boolean sendPieces(Exchange exchange, ByteBuf whole) {
         while (whole.isReadable()) {
             long room = Math.min(payloadBytesMax, Math.min(sendWindow, exchange.sendWindow));
@@ -273,7 +277,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return output;
     }
 
-    /** At the end of the read that is being handled, or once the loop has handled what it has at hand. */
+    /** Flushes at the end of the current read, or after the event loop's pending tasks. */
     private void flushSoon() {
         if (!reading && !flushScheduled) {
             flushScheduled = true;
@@ -290,7 +294,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ---- what the channel tells
+    // ---- channel events
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
@@ -324,7 +328,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        farewell = Reasons.of(cause);
+        closeReason = Reasons.of(cause);
         context.close();
     }
 
@@ -338,13 +342,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             output.release();
             output = null;
         }
-        ready.completeExceptionally(new ConnectException(farewell));
+        ready.completeExceptionally(new ConnectException(closeReason));
         List<Exchange> orphans = new ArrayList<>(streams.values());
         waiting.stream().filter(exchange -> exchange.streamId == 0).forEach(orphans::add);
         streams.clear();
         waiting.clear();
-        bulky.clear();
-        orphans.forEach(exchange -> end(exchange, GrpcStatus.UNAVAILABLE, farewell));
+        partlySent.clear();
+        orphans.forEach(exchange -> end(exchange, GrpcStatus.UNAVAILABLE, closeReason));
     }
 
     private static void end(Exchange exchange, int status, String text) {
@@ -364,7 +368,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ---- what the frame reader tells
+    // ---- frame reader events
 
     @Nullable
     Exchange stream(int streamId) {
@@ -403,7 +407,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Gives back what was received: rarely, and only while it may be needed. */
+    /** Replenishes the receive windows once half is used, but not for a stream whose consumer is behind. */
     void received(@Nullable Exchange exchange, int bytes) {
         ungranted += bytes;
         if (ungranted >= CONNECTION_WINDOW_BYTES / 2) {
@@ -467,15 +471,15 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     void goAway(int lastStreamId, int errorCode, String text) {
-        farewell = "the server closed the connection: error " + errorCode + (text.isEmpty() ? "" : ", " + text);
+        closeReason = "the server closed the connection: error " + errorCode + (text.isEmpty() ? "" : ", " + text);
         isDraining = true;
         List<Exchange> unsent =
                 waiting.stream().filter(exchange -> exchange.streamId == 0).toList();
         waiting.removeAll(unsent);
-        unsent.forEach(exchange -> exchange.refused(farewell));
+        unsent.forEach(exchange -> exchange.refused(closeReason));
         List.copyOf(streams.keySet()).stream()
                 .filter(id -> id > lastStreamId)
-                .forEach(id -> streamRefused(id, farewell));
+                .forEach(id -> streamRefused(id, closeReason));
         if (errorCode != 0 || streams.isEmpty()) {
             close();
         }

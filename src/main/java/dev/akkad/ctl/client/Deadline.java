@@ -2,7 +2,7 @@ package dev.akkad.ctl.client;
 
 import java.time.Duration;
 
-/** When something must be done, or never. */
+/** A point in time on the monotonic clock, or {@link #NEVER}. */
 public final class Deadline {
     public static final Deadline NEVER = new Deadline(Long.MAX_VALUE);
 
@@ -25,12 +25,12 @@ public final class Deadline {
         return this != NEVER && System.nanoTime() - atNanos >= 0;
     }
 
-    /** What is left in milliseconds, at least 1, and at most {@code millis}. */
+    /** The remaining milliseconds, clamped to between 1 and {@code millis}. */
     public long atMost(long millis) {
         return this == NEVER ? millis : Math.max(1, Math.min(millis, (atNanos - System.nanoTime()) / 1_000_000));
     }
 
-    /** As Go shows short times: 1.5s, 20ms. */
+    /** Formats like a Go duration: 1.5s, 20ms. */
     static String text(long millis) {
         if (millis < 1000) {
             return millis + "ms";

@@ -14,12 +14,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one connection to whichever endpoint answers, and remembers why others do not. */
+/** Keeps one connection to the first endpoint that responds, and records why the others failed. */
 final class Dialer {
-    /** As Go's gRPC, which asks no more often however it is configured: servers count more as an attack. */
+    /** The minimum ping interval, as in gRPC for Go: servers drop clients that ping more often. */
     private static final long KEEP_ALIVE_MILLIS_MIN = 10_000;
 
-    /** How long an endpoint is waited for before the next one is tried beside it. */
+    /** How long an endpoint gets before the next one is dialed in parallel. */
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
     /** What gRPC for Go uses when the dial or keep-alive timeout is 0. */
@@ -38,7 +38,7 @@ final class Dialer {
         this.loops = loops;
     }
 
-    /** The connection, or one attempt at each endpoint to get one; absent if none of them answers. */
+    /** Returns the open connection, or dials each endpoint once; null if none responds. */
     @Nullable
     Connection connection(Deadline deadline) throws InterruptedException {
         Connection known = connection;
@@ -73,7 +73,7 @@ final class Dialer {
                 return connection;
             }
         }
-        // Where the deadline cut it short, what an earlier attempt met says more.
+        // If the deadline shortened this attempt, an earlier attempt's error is more informative.
         boolean isWhole = millis >= orDefault(settings.dialTimeout()).toMillis();
         pending.forEach(silent -> failures.merge(
                 name(silent), "no answer within " + Deadline.text(millis), (before, now) -> isWhole ? now : before));
@@ -102,7 +102,7 @@ final class Dialer {
             failures.remove(name(done));
             current = done.index();
             connection = fresh;
-            watchOver(fresh);
+            schedulePing(fresh);
             return true;
         } catch (ExecutionException e) {
             failures.put(name(done), Reasons.of(e));
@@ -130,7 +130,7 @@ final class Dialer {
         return engine;
     }
 
-    /** The next endpoint's turn. */
+    /** Makes the next endpoint the first to be dialed. */
     void next() {
         current = (current + 1) % settings.addresses().size();
         Connection known = connection;
@@ -140,7 +140,7 @@ final class Dialer {
         }
     }
 
-    /** Endpoints that did not answer, with reasons. */
+    /** The endpoints that failed, each with its reason. */
     String tried() {
         StringBuilder text = new StringBuilder();
         failures.forEach((address, reason) -> text.append(text.isEmpty() ? "" : "; ")
@@ -150,28 +150,28 @@ final class Dialer {
         return text.toString();
     }
 
-    private void watchOver(Connection fresh) {
+    private void schedulePing(Connection fresh) {
         long pause = Math.max(settings.keepAliveTime().toMillis(), KEEP_ALIVE_MILLIS_MIN);
-        schedule(() -> ask(fresh), fresh, pause);
+        schedule(() -> ping(fresh), fresh, pause);
     }
 
-    private void ask(Connection asked) {
-        if (!asked.hasCalls()) { // a server counts a ping without a call as an offence
-            watchOver(asked);
+    private void ping(Connection pinged) {
+        if (!pinged.hasCalls()) { // servers drop clients that ping without an open call
+            schedulePing(pinged);
             return;
         }
-        asked.ping();
+        pinged.ping();
         schedule(
-                () -> judge(asked),
-                asked,
+                () -> checkPing(pinged),
+                pinged,
                 orDefault(settings.keepAliveTimeout()).toMillis());
     }
 
-    private void judge(Connection asked) {
-        if (asked.isSilent()) {
-            asked.abandon("keepalive ping failed to receive ACK within timeout");
+    private void checkPing(Connection pinged) {
+        if (pinged.isSilent()) {
+            pinged.abandon("keepalive ping failed to receive ACK within timeout");
         } else {
-            watchOver(asked);
+            schedulePing(pinged);
         }
     }
 

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 
-/** Where a member answers clients. */
+/** A plaintext client endpoint, as the benchmark and the lab take it; see {@link Address} for akkadctl's. */
 public record Endpoint(String host, int port) {
     private static final String SCHEME = "http://";
 
@@ -17,12 +17,12 @@ public record Endpoint(String host, int port) {
                 return new Endpoint(uri.getHost(), uri.getPort());
             }
         } catch (IllegalArgumentException e) {
-            // Refused below like any other that is no address.
+            // Rejected below.
         }
         throw new IllegalArgumentException("endpoint: " + text + " (expected: host:port or http://host:port)");
     }
 
-    /** Addresses between commas. */
+    /** Parses a comma-separated list. */
     public static List<Endpoint> parseAll(String text) {
         return Arrays.stream(text.split(",", -1)).map(Endpoint::parse).toList();
     }

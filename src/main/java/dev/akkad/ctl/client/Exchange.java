@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call on one stream: what is sent, and who hears the answer. An exchange that has ended may be opened again, so a
- * closed-loop client is one object for its whole life. All methods are called on the connection's event loop.
+ * One call on one stream: it supplies the request and receives the responses. An exchange that has ended can be opened
+ * again, so a closed-loop client needs only one. All methods run on the connection's event loop.
  */
 public abstract class Exchange {
     /** 0 while no stream is open. */
@@ -25,7 +25,7 @@ public abstract class Exchange {
     /** The method's full name, such as {@code /etcdserverpb.KV/Put}. */
     protected abstract String path();
 
-    /** More headers, names and values in turn; the same list for all calls that share them. */
+    /** Additional headers, as alternating names and values. */
     protected List<String> metadata() {
         return List.of();
     }
@@ -38,23 +38,23 @@ public abstract class Exchange {
 
     protected abstract void writeRequest(ByteBuf out);
 
-    /** A whole message of the answer: {@code length} bytes from the reader index; not to be kept. */
+    /** A complete response message: {@code length} bytes from the reader index, valid during the call only. */
     protected abstract void message(ByteBuf buffer, int length);
 
     /**
-     * The call is over.
+     * The call has ended.
      *
-     * @param status gRPC's status, 0 if all went well
-     * @param text the server's words, empty if there are none
+     * @param status the gRPC status, 0 on success
+     * @param text the server's message, possibly empty
      */
     protected abstract void ended(int status, String text);
 
-    /** The call is over, and the server has certainly not begun it. */
+    /** The call has ended and the server has not processed it, so it is safe to retry. */
     protected void refused(String text) {
         ended(GrpcStatus.UNAVAILABLE, text);
     }
 
-    /** While it is, the server may send no more than one window; see {@link Connection#caughtUp}. */
+    /** While true, the stream's receive window is not replenished; see {@link Connection#caughtUp}. */
     protected boolean isBehind() {
         return false;
     }

@@ -3,7 +3,7 @@ package dev.akkad.ctl.client;
 /** Numbers of HTTP/2 (RFC 9113, sections 4, 6 and 7): frame types, flags, settings, error codes. */
 final class Frame {
     static final int HEADER_BYTES = 9;
-    /** What a peer may send or get unless settings say otherwise. */
+    /** The maximum frame size unless SETTINGS change it. */
     static final int DEFAULT_PAYLOAD_BYTES = 16_384;
 
     static final int DEFAULT_WINDOW_BYTES = 65_535;

@@ -9,21 +9,21 @@ import io.netty.handler.codec.http2.Http2Exception;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts what comes in into frames, and the data of a stream into gRPC messages. */
+/** Splits incoming bytes into HTTP/2 frames, and a stream's data into gRPC messages. */
 final class FrameReader {
     private static final int GRPC_PREFIX_BYTES = 5;
     private static final int MESSAGE_BYTES_MAX = 1 << 30;
 
-    /** Frames of one header block; the decoder takes no more than four full ones hold. */
+    /** Limit on the frames of one header block; four full frames already reach the decoder's limit. */
     private static final int CONTINUATIONS_MAX = 64;
 
     private static final int PAYLOAD_BYTES_MAX = (1 << 24) - 1;
 
     private final Connection connection;
     private final ResponseHeaders headers = new ResponseHeaders();
-    /** The beginning of a frame whose end has not come yet. */
+    /** An incomplete frame. */
     private @Nullable ByteBuf rest;
-    /** A header block that goes on in the next frame. */
+    /** A header block awaiting CONTINUATION frames. */
     private @Nullable ByteBuf block;
 
     private boolean blockEndsStream;
@@ -33,7 +33,7 @@ final class FrameReader {
         this.connection = connection;
     }
 
-    /** Takes the buffer over. */
+    /** Takes ownership of the buffer. */
     void read(ByteBuf fresh) throws Http2Exception {
         ByteBuf data = fresh;
         if (rest != null) {
@@ -143,7 +143,7 @@ final class FrameReader {
         connection.setting(setting, value);
     }
 
-    /** Reads the length of the padding, and passes over so many more bytes. @return where the content ends */
+    /** Reads the padding length and skips {@code skipped} more bytes; returns the index where the content ends. */
     private static int content(ByteBuf data, int frameEnd, int flags, int skipped) throws Http2Exception {
         int end = frameEnd;
         if ((flags & Frame.PADDED) != 0) {
@@ -171,7 +171,7 @@ final class FrameReader {
     }
 
     private void continuation(ByteBuf data, int end, int flags, int streamId) throws Http2Exception {
-        expect(++continuations <= CONTINUATIONS_MAX, "headers without an end");
+        expect(++continuations <= CONTINUATIONS_MAX, "too many CONTINUATION frames");
         ByteBuf whole = Objects.requireNonNull(block).writeBytes(data, end - data.readerIndex());
         if ((flags & Frame.END_HEADERS) != 0) {
             block = null;
@@ -188,7 +188,7 @@ final class FrameReader {
             boolean silent = head.grpcStatus() == ResponseHeaders.NO_STATUS;
             connection.streamEnded(
                     streamId, silent ? GrpcStatus.UNKNOWN : head.grpcStatus(), silent ? "no grpc-status" : head.text());
-        } else if (head.grpcStatus() > GrpcStatus.OK) { // a proxy's error: the page that follows is no gRPC
+        } else if (head.grpcStatus() > GrpcStatus.OK) { // a proxy's error: the body that follows is not gRPC
             Exchange exchange = connection.stream(streamId);
             if (exchange != null) {
                 connection.cancel(exchange);
@@ -208,14 +208,14 @@ final class FrameReader {
         if (exchange.partial == null) {
             messages(exchange, data, end);
         } else {
-            goOn(exchange, exchange.partial.writeBytes(data, end - data.readerIndex()));
+            continueMessage(exchange, exchange.partial.writeBytes(data, end - data.readerIndex()));
         }
         if (endsStream) {
             connection.streamEnded(streamId, GrpcStatus.UNKNOWN, "no grpc-status");
         }
     }
 
-    /** Hands over each whole message up to {@code end} and keeps what is left. */
+    /** Delivers each complete message before {@code end} and buffers the rest. */
     private void messages(Exchange exchange, ByteBuf data, int end) throws Http2Exception {
         while (end - data.readerIndex() >= GRPC_PREFIX_BYTES) {
             int start = data.readerIndex();
@@ -233,7 +233,7 @@ final class FrameReader {
         }
     }
 
-    private void goOn(Exchange exchange, ByteBuf partial) throws Http2Exception {
+    private void continueMessage(Exchange exchange, ByteBuf partial) throws Http2Exception {
         boolean whole = partial.readableBytes() >= GRPC_PREFIX_BYTES
                 && partial.readableBytes() >= GRPC_PREFIX_BYTES + messageLength(partial);
         if (!whole) {
@@ -251,7 +251,7 @@ final class FrameReader {
         int length = data.getInt(data.readerIndex() + 1);
         expect(
                 data.getByte(data.readerIndex()) == 0 && length >= 0 && length <= MESSAGE_BYTES_MAX,
-                "a message that gRPC does not know");
+                "invalid gRPC message prefix");
         return length;
     }
 }

@@ -2,7 +2,7 @@ package dev.akkad.ctl.client;
 
 import java.util.List;
 
-/** The statuses of gRPC by number, and what HTTP/2 and HTTP errors amount to. */
+/** gRPC status codes, and how HTTP/2 resets and HTTP statuses map to them. */
 public final class GrpcStatus {
     public static final int OK = 0;
     public static final int CANCELLED = 1;
@@ -46,7 +46,7 @@ public final class GrpcStatus {
         };
     }
 
-    /** Of an answer that is no gRPC, such as a proxy's. */
+    /** The status for a response that is not gRPC, such as a proxy's error page. */
     static int ofHttp(String status) {
         return switch (status) {
             case "400" -> INTERNAL;

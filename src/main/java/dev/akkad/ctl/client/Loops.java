@@ -23,14 +23,14 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** The event loops of a client, and its connections. */
+/** The event loops of a client; opens its connections. */
 public final class Loops implements AutoCloseable {
     private static final int CONNECT_MILLIS_MAX = 5_000;
 
     private final EventLoopGroup group;
     private final Class<? extends Channel> channel;
 
-    /** For many connections: the fastest that the machine has. */
+    /** For many connections: uses epoll where available. */
     public Loops(int threads) {
         this(threads, "bench", Epoll.isAvailable());
     }
@@ -41,7 +41,7 @@ public final class Loops implements AutoCloseable {
         channel = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 
-    /** One thread, and nothing that takes time to load. */
+    /** One thread and no native library, for a fast start. */
     public static Loops light(String name) {
         return new Loops(1, name, false);
     }
@@ -50,13 +50,13 @@ public final class Loops implements AutoCloseable {
         return group.next();
     }
 
-    /** A connection whose server has answered, or the reason why there is none. */
+    /** Completes when the server has sent its SETTINGS, or fails with the reason. */
     public CompletableFuture<Connection> connect(Endpoint endpoint, EventLoop loop) {
         InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
         return connect(address, endpoint.toString(), null, CONNECT_MILLIS_MAX, loop);
     }
 
-    /** The same to any address, over TLS if there is an engine for it. */
+    /** Connects to any address, over TLS if {@code tls} is given. */
     public CompletableFuture<Connection> connect(
             SocketAddress address, String authority, @Nullable SSLEngine tls, int millisMax, EventLoop loop) {
         Connection connection = new Connection(tls == null ? "http" : "https", authority);

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 
-/** Why there is no connection, in a person's words. */
+/** Explains a connection failure in plain words. */
 public final class Reasons {
     private Reasons() {}
 
@@ -18,13 +18,13 @@ public final class Reasons {
             cause = cause.getCause();
         }
         if (cause instanceof NotSslRecordException) {
-            return "this port speaks no TLS: try http://";
+            return "this port does not use TLS: try http://";
         }
         if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
             return "no such host";
         }
         if (failure instanceof ConnectException && failure.getMessage() == null) {
-            return "connection refused"; // what the client of the JDK makes of it
+            return "connection refused"; // the JDK's HTTP client gives no message
         }
         String text =
                 Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The header blocks of one connection's requests. The first block of a method puts its fields into the peer's table;
- * the next one only names their places, and is repeated from then on until another method moves those places.
+ * Encodes the request headers of one connection. A method's first block adds its fields to the HPACK table. The next
+ * consists only of table indexes, and is cached until another block changes the table.
  */
 final class RequestHeaders {
     private final String scheme;
     private final String authority;
     private final DefaultHttp2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();
-    private final Map<String, byte[]> settled = new HashMap<>();
+    private final Map<String, byte[]> cached = new HashMap<>();
 
     /** @param scheme {@code http} or {@code https} */
     RequestHeaders(String scheme, String authority) {
@@ -25,9 +25,9 @@ final class RequestHeaders {
         this.authority = authority;
     }
 
-    /** @param metadata names and values in turn */
+    /** @param metadata alternating names and values */
     byte[] block(String path, List<String> metadata, ByteBuf scratch) {
-        byte[] known = metadata.isEmpty() ? settled.get(path) : null;
+        byte[] known = metadata.isEmpty() ? cached.get(path) : null;
         if (known != null) {
             return known;
         }
@@ -51,10 +51,10 @@ final class RequestHeaders {
         } catch (Http2Exception e) {
             throw new IllegalStateException("headers of " + path, e);
         }
-        if (metadata.isEmpty() && onlyNamesPlaces(block)) {
-            settled.put(path, block);
+        if (metadata.isEmpty() && isOnlyIndexes(block)) {
+            cached.put(path, block);
         } else {
-            settled.clear();
+            cached.clear();
         }
         return block;
     }
@@ -65,11 +65,11 @@ final class RequestHeaders {
         } catch (Http2Exception e) {
             throw new IllegalStateException("header table of " + bytes + " bytes", e);
         }
-        settled.clear();
+        cached.clear();
     }
 
-    /** Whether each byte is an indexed field (RFC 7541, section 6.1): such a block leaves the table as it is. */
-    static boolean onlyNamesPlaces(byte[] block) {
+    /** Whether every byte is an indexed field (RFC 7541, section 6.1); such a block does not change the table. */
+    static boolean isOnlyIndexes(byte[] block) {
         for (byte b : block) {
             if (b >= 0 || b == -1) {
                 return false;

@@ -10,8 +10,8 @@ import io.netty.util.collection.LongObjectHashMap;
 import java.net.URLDecoder;
 
 /**
- * The header blocks that one connection receives. Nearly all are a few bytes that name places in the table, so they are
- * looked up by those bytes; whatever may have changed the table empties the memory.
+ * Decodes the response headers of one connection. Nearly all blocks are a few HPACK table indexes, so results are
+ * cached by those bytes; any block that may have changed the table clears the cache.
  */
 final class ResponseHeaders {
     /** No {@code grpc-status} in it. */
@@ -28,36 +28,36 @@ final class ResponseHeaders {
 
     /** Consumes the readable bytes. */
     Head read(int streamId, ByteBuf block) throws Http2Exception {
-        long places = places(block);
-        Head head = places == 0 ? null : known.get(places);
+        long indexes = indexes(block);
+        Head head = indexes == 0 ? null : known.get(indexes);
         if (head != null) {
             block.skipBytes(block.readableBytes());
             return head;
         }
         head = head(decoder.decodeHeaders(streamId, block));
-        if (places == 0 || known.size() >= KNOWN_MAX) {
+        if (indexes == 0 || known.size() >= KNOWN_MAX) {
             known.clear();
         } else {
-            known.put(places, head);
+            known.put(indexes, head);
         }
         return head;
     }
 
-    /** The bytes as a number if there are at most eight and each names a place; 0 if not. */
-    private static long places(ByteBuf block) {
+    /** The block as a cache key if it consists of at most eight table indexes; otherwise 0. */
+    private static long indexes(ByteBuf block) {
         int length = block.readableBytes();
         if (length > Long.BYTES) {
             return 0;
         }
-        long places = 0;
+        long indexes = 0;
         for (int i = 0; i < length; i++) {
             int b = block.getByte(block.readerIndex() + i);
             if (b >= 0 || b == -1) {
                 return 0;
             }
-            places = places << Byte.SIZE | b & 0xff;
+            indexes = indexes << Byte.SIZE | b & 0xff;
         }
-        return places;
+        return indexes;
     }
 
     private static Head head(Http2Headers headers) {

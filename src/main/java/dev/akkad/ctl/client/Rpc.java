@@ -7,7 +7,7 @@ import com.google.protobuf.Parser;
  * A method of etcd's API.
  *
  * @param path such as {@code /etcdserverpb.KV/Range}
- * @param repeatable whether a call may be made again when it is open whether the first one took effect
+ * @param repeatable whether a call may be retried when its outcome is unknown
  */
 public record Rpc<A extends MessageLite>(String path, Parser<A> parser, boolean repeatable) {
     static <A extends MessageLite> Rpc<A> read(String path, Parser<A> parser) {

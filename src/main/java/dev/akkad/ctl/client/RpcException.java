@@ -2,7 +2,7 @@ package dev.akkad.ctl.client;
 
 import java.util.List;
 
-/** A call that failed: what the server said, or what kept the call from reaching it. */
+/** A failed call: the server's error, or the reason why the call did not reach it. */
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1L;
     private static final String ETCD = "etcdserver: ";
@@ -29,7 +29,7 @@ public final class RpcException extends Exception {
     private final int code;
     private final String text;
     private final String tried;
-    private boolean ofAuthentication;
+    private boolean inLogin;
     private boolean isRefused;
 
     RpcException(int code, String text, String tried) {
@@ -39,17 +39,17 @@ public final class RpcException extends Exception {
         this.tried = tried;
     }
 
-    /** A stream that the server has ended without a reason. */
+    /** The server ended a stream without an error. */
     public static RpcException lost() {
         return new RpcException(14, "the server has ended the stream", "");
     }
 
-    /** The time ran out; {@code tried} tells what was in the way, and may be empty. */
+    /** The deadline passed; {@code tried} lists the unreachable endpoints and may be empty. */
     public static RpcException timedOut(String tried) {
         return new RpcException(4, TIMED_OUT, tried);
     }
 
-    /** A call that the server has certainly not begun. */
+    /** A call that the server has not processed, and that is therefore safe to retry. */
     static RpcException refused(String text) {
         RpcException refusal = new RpcException(GrpcStatus.UNAVAILABLE, text, "");
         refusal.isRefused = true;
@@ -60,7 +60,7 @@ public final class RpcException extends Exception {
         return isRefused;
     }
 
-    /** Whether the same call may go through later, or at another endpoint. */
+    /** Whether the call may succeed later or at another endpoint. */
     public boolean isTransient() {
         return code == GrpcStatus.UNAVAILABLE
                 || code == GrpcStatus.DEADLINE_EXCEEDED
@@ -70,7 +70,7 @@ public final class RpcException extends Exception {
     }
 
     /** Whether logging in again helps. */
-    public boolean isOfStaleToken() {
+    public boolean isStaleToken() {
         return text.equals(ETCD + "invalid auth token")
                 || text.equals(ETCD + "user name is empty")
                 || text.equals(ETCD + "revision of auth store is old");
@@ -81,29 +81,29 @@ public final class RpcException extends Exception {
         return code;
     }
 
-    /** The server's words alone. */
+    /** The server's message without the status code. */
     public String text() {
         return text;
     }
 
-    /** The same, of the call that asks for a token before the one that was made. */
-    RpcException ofAuthentication() {
+    /** Returns a copy marked as a failure of the login that precedes the actual call. */
+    RpcException inLogin() {
         RpcException same = new RpcException(code, text, tried);
-        same.ofAuthentication = true;
+        same.inLogin = true;
         return same;
     }
 
-    /** Whether it was not the call that failed, but what has to come before it: the user is not who he says. */
-    public boolean isOfAuthentication() {
-        return ofAuthentication;
+    /** Whether the login failed rather than the call itself. */
+    public boolean isLoginFailure() {
+        return inLogin;
     }
 
-    /** Endpoints that could not be reached, and why; empty if that is not the matter. */
+    /** The unreachable endpoints with their reasons; empty for other failures. */
     public String tried() {
         return tried;
     }
 
-    /** As etcd's Go client words it: errors of etcd are known by their text, all others show their code. */
+    /** Worded like etcd's Go client: etcd's own errors as plain text, all others with their code. */
     @Override
     public String getMessage() {
         boolean isKnown = text.startsWith(ETCD) || code == 4 && text.equals(TIMED_OUT);

@@ -43,8 +43,8 @@ import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 
 /**
- * The methods of etcd's API that the command line calls, by service: each in a class of its own, so that a command
- * loads those it needs. Which of them may be repeated is as in etcd's Go client.
+ * The methods of etcd's API, in one class per service so that a command loads only what it needs. Which methods may be
+ * retried follows etcd's Go client.
  */
 public final class Rpcs {
     private Rpcs() {}

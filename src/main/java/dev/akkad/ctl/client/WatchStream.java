@@ -15,15 +15,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches that outlive connections: when the stream is lost, they are made anew where each has come to, at the next
- * endpoint if need be.
+ * Watches that survive lost connections: each is recreated from the revision it had reached, at the next endpoint if
+ * necessary.
  *
- * <p>Watches are numbered from 0 in the order in which they are made, and responses carry that number.
+ * <p>Watches are numbered from 0 in order of creation, and responses carry that number.
  */
 public final class WatchStream implements AutoCloseable {
 
-    private static final long PATIENCE_SECONDS_MAX = 32;
-    /** The server shall refuse and end what it cannot keep up to date, having no leader. */
+    private static final long TIMEOUT_SECONDS_MAX = 32;
+    /** Makes a member without a leader refuse or end the stream, so that we move to another. */
     private static final List<String> METADATA = List.of("hasleader", "true");
 
     private final Client client;
@@ -39,7 +39,7 @@ public final class WatchStream implements AutoCloseable {
     private final List<WatchCreateRequest> watches = new ArrayList<>();
     private Client.@Nullable Stream stream;
     private volatile boolean closed;
-    private long patienceSeconds = 2;
+    private long timeoutSeconds = 2;
 
     private WatchStream(
             Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed, Consumer<String> warnings) {
@@ -50,17 +50,16 @@ public final class WatchStream implements AutoCloseable {
     }
 
     /**
-     * @param client says where to connect; the stream has a connection and a thread of its own
-     * @param events hears responses that have events, that show progress, or that say a watch is over; it may wait
-     * @param failed hears why the stream cannot go on
-     * @param warnings hears of endpoints that do not answer, while they are tried again
+     * @param client supplies the settings; the stream has its own connection and thread
+     * @param events receives events, progress notifications and cancellations; may block
+     * @param failed receives the error that ends the stream for good
+     * @param warnings receives the unreachable endpoints while they are retried
      */
     public static WatchStream open(
             Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed, Consumer<String> warnings) {
-        return new WatchStream(client.another(), events, failed, warnings);
+        return new WatchStream(client.copy(), events, failed, warnings);
     }
 
-    /** Makes a watch. */
     public void create(WatchCreateRequest request) {
         later(() -> {
             WatchCreateRequest numbered =
@@ -75,7 +74,7 @@ public final class WatchStream implements AutoCloseable {
         });
     }
 
-    /** Asks how far the server's watches are. */
+    /** Requests a progress notification. */
     public void requestProgress() {
         later(() -> {
             Client.Stream open = stream;
@@ -101,21 +100,21 @@ public final class WatchStream implements AutoCloseable {
                         false,
                         METADATA,
                         this::later,
-                        this::heard,
+                        this::received,
                         this::lost,
-                        Deadline.after(Duration.ofSeconds(patienceSeconds)));
+                        Deadline.after(Duration.ofSeconds(timeoutSeconds)));
                 for (WatchCreateRequest watch : watches.subList(1, watches.size())) {
                     stream.send(message(watch));
                 }
             } catch (RpcException e) {
                 if (e.tried().isEmpty()) {
-                    patienceSeconds = Math.min(2 * patienceSeconds, PATIENCE_SECONDS_MAX); // a login may take long
+                    timeoutSeconds = Math.min(2 * timeoutSeconds, TIMEOUT_SECONDS_MAX); // a login may take long
                     later(() -> lost(e));
                     return;
                 }
                 if (!lastWarning.equals(e.tried())) {
                     lastWarning = e.tried();
-                    warnings.accept("no connection, trying on: " + e.tried());
+                    warnings.accept("no connection, retrying: " + e.tried());
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -124,20 +123,20 @@ public final class WatchStream implements AutoCloseable {
         }
     }
 
-    private void heard(WatchResponse response) {
+    private void received(WatchResponse response) {
         int id = (int) response.getWatchId();
         long next = next(response);
         if (response.getCreated() && !response.getCanceled()) {
-            goesOnAt(id, next, true);
+            resumeAt(id, next, true);
             return;
         }
         events.accept(response);
         if (!response.getCanceled()) {
-            goesOnAt(id, next, false);
+            resumeAt(id, next, false);
         }
     }
 
-    /** A header's revision may be ahead of the events of a watch that catches up. */
+    /** The revision to resume from. While a watch catches up, the header's revision is ahead of its events. */
     private static long next(WatchResponse response) {
         int events = response.getEventsCount();
         return 1
@@ -146,13 +145,13 @@ public final class WatchStream implements AutoCloseable {
                         : response.getEvents(events - 1).getKv().getModRevision());
     }
 
-    /** Where a watch goes on if the stream is lost now. */
-    private void goesOnAt(int id, long revision, boolean onlyIfOpen) {
+    /** Records where a watch resumes; with {@code onlyIfUnset}, only if it has no start revision yet. */
+    private void resumeAt(int id, long revision, boolean onlyIfUnset) {
         if (id < 0 || id >= watches.size()) {
             return;
         }
         WatchCreateRequest watch = watches.get(id);
-        boolean isAhead = revision > watch.getStartRevision() && !(onlyIfOpen && watch.getStartRevision() != 0);
+        boolean isAhead = revision > watch.getStartRevision() && !(onlyIfUnset && watch.getStartRevision() != 0);
         if (isAhead) {
             watches.set(id, watch.toBuilder().setStartRevision(revision).build());
         }
@@ -165,7 +164,7 @@ public final class WatchStream implements AutoCloseable {
             return;
         }
         try {
-            client.moveOn(Deadline.NEVER);
+            client.failOver(Deadline.NEVER);
             reopen();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -176,7 +175,7 @@ public final class WatchStream implements AutoCloseable {
         try {
             worker.execute(task);
         } catch (RejectedExecutionException e) {
-            // Closed meanwhile: nobody waits for it any more.
+            // The stream has been closed.
         }
     }
 

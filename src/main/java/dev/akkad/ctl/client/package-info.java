@@ -1,9 +1,15 @@
 /**
- * A client of etcd v3 for the command line: {@link dev.akkad.ctl.client.Client} makes calls and opens streams, over TLS
- * or not, with a user or without, and goes to the next endpoint when one does not answer.
+ * A small gRPC client for etcd v3. It knows a member only by its wire protocol.
  *
- * <p>It stands on {@link dev.akkad.ctl.h2}, which the benchmark shares. What is loaded for a call is what a call needs:
- * no reflection, no logging, no registry of services.
+ * <p>Start with {@link dev.akkad.ctl.client.Client}, which makes blocking calls, logs in and fails over between
+ * endpoints. {@link dev.akkad.ctl.client.WatchStream} resumes watches on top of it. Below it, {@link
+ * dev.akkad.ctl.client.Connection} speaks HTTP/2; the benchmark uses that layer directly.
+ *
+ * <ul>
+ *   <li>A write whose outcome is unknown is not retried unless the caller declares it idempotent.
+ *   <li>A connection is used only on its event loop. A slow consumer slows the server through flow control.
+ *   <li>No logging, reflection or service lookup: each would slow akkadctl's start.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.ctl.client;

@@ -8,18 +8,18 @@ import dev.akkad.input.Typed;
 final class Arguments {
     private Arguments() {}
 
-    /** The bytes as they stood on the command line. */
+    /** The argument's exact bytes. */
     static ByteString bytes(String argument) {
         return ByteString.copyFrom(Typed.bytes(argument));
     }
 
-    /** Text that is printed, and read again, as these very bytes. */
+    /** The inverse of {@link #bytes}: a string that prints as exactly these bytes. */
     static String text(ByteString bytes) {
         return Typed.text(bytes.toByteArray());
     }
 
     /**
-     * Keys that a command is about.
+     * A key or a range of keys.
      *
      * @param end empty for a single key
      */

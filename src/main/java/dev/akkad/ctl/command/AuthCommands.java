@@ -24,9 +24,9 @@ final class AuthCommands {
                     Command.<Session>of("enable", "", "Enables authentication", AuthCommands::enable)
                             .examples("auth enable", "needs a user named root"),
                     Command.<Session>of("disable", "", "Disables authentication", AuthCommands::disable)
-                            .examples("auth disable --user root", "anybody may do anything again"),
+                            .examples("auth disable --user root", "every client gets full access"),
                     Command.<Session>of("status", "", "Returns authentication status", AuthCommands::status)
-                            .examples("auth status", "whether it is on")));
+                            .examples("auth status", "whether it is enabled")));
 
     private AuthCommands() {}
 

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** check perf, datascale: loads of given sizes, and whether the cluster is up to them. */
+/** check perf, datascale: apply a standard load and report whether the cluster keeps up. */
 final class CheckCommands {
 
     private static final double ENOUGH = 0.9;
@@ -42,7 +42,7 @@ final class CheckCommands {
                                     Flag.text("prefix", "/etcdctl-check-perf/", "the prefix for writing the keys"),
                                     Flag.bool("auto-compact", "compact storage with last revision afterwards"),
                                     Flag.bool("auto-defrag", "defragment storage afterwards"),
-                                    Flag.duration("duration", "60s", "for how long the load is made"))
+                                    Flag.duration("duration", "60s", "how long to apply the load"))
                             .examples("check perf --load m", "a minute of 1,000 writes per second"),
                     Command.<Session>of(
                                     "datascale",
@@ -62,7 +62,7 @@ final class CheckCommands {
         return Flag.text("load", "s", "the workload: " + help);
     }
 
-    /** @param perSecond of perf @param keys of datascale */
+    /** A load size: {@code perSecond} applies to perf, {@code keys} to datascale. */
     private record Size(int perSecond, int keys, int clients) {}
 
     private static Size size(Session session) throws Failure {

@@ -5,11 +5,11 @@ import dev.akkad.input.SrvRecords;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Endpoints that a domain names in its SRV records, as etcd's tools ask for them. */
+/** Finds endpoints in a domain's SRV records, under the names that etcdctl queries. */
 final class Discovery {
     private Discovery() {}
 
-    /** @param service appended to the services' names, with a dash; empty = none */
+    /** @param service suffix of the service names; may be empty */
     static List<Address> endpoints(String domain, String service, boolean acceptsInsecure, boolean isSecure) {
         String suffix = service.isEmpty() ? "" : "-" + service;
         List<Address> found = new ArrayList<>();

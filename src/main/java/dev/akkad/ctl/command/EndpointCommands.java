@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** endpoint health, status, hashkv; each asks every endpoint itself. */
+/** endpoint health, status, hashkv: each queries every endpoint separately. */
 final class EndpointCommands {
     static final Flag CLUSTER = Flag.bool("cluster", "use all endpoints from the cluster member list");
     private static final String PERMISSION_DENIED = "etcdserver: permission denied";
@@ -37,13 +37,13 @@ final class EndpointCommands {
                                     "",
                                     "Checks the healthiness of endpoints specified in `--endpoints` flag",
                                     EndpointCommands::health)
-                            .examples("endpoint health --cluster", "of every member"),
+                            .examples("endpoint health --cluster", "check every member"),
                     Command.<Session>of(
                                     "status",
                                     "",
                                     "Prints out the status of endpoints specified in `--endpoints` flag",
                                     EndpointCommands::status)
-                            .examples("endpoint status --cluster -w table", "who leads, versions, sizes, indexes"),
+                            .examples("endpoint status --cluster -w table", "leader, versions, sizes, indexes"),
                     Command.<Session>of(
                                     "hashkv",
                                     "",
@@ -55,7 +55,7 @@ final class EndpointCommands {
 
     private EndpointCommands() {}
 
-    /** Those of the flags, or those that the members name. */
+    /** The configured endpoints, or with {@code --cluster} the client URLs of all members. */
     static List<Address> addresses(Session session) throws Failure, InterruptedException {
         if (!session.flags().isSet("cluster")) {
             return session.client().settings().addresses();
@@ -94,7 +94,7 @@ final class EndpointCommands {
             try {
                 client.call(KvCalls.RANGE, range, session.deadline());
             } catch (RpcException e) {
-                // Whoever may not read this key has been answered by a leader all the same.
+                // A permission error still shows that the linearizable read reached a leader.
                 if (!e.text().equals(PERMISSION_DENIED)) {
                     throw e;
                 }

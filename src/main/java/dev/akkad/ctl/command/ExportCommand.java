@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * export: keys as {@link ExportLine}s. The first line says at which revision all of it was read, so that an export that
- * was cut off can go on with the same picture.
+ * export: writes keys as {@link ExportLine}s. The first line records the revision, so that an interrupted export can
+ * resume at the same one.
  */
 final class ExportCommand {
     static final Command<Session> EXPORT = Command.<Session>of(
@@ -29,16 +29,16 @@ final class ExportCommand {
                     "[options] <file> [prefix]",
                     "Writes keys and values to a file, as JSON lines",
                     ExportCommand::export,
-                    Flag.bool("resume", "go on with a file that was cut off"),
+                    Flag.bool("resume", "continue an interrupted export"),
                     Flag.integer("rev", 0, "specify the kv revision"))
-            .examples("export keys.jsonl foo/", "all keys that begin so, at one revision");
+            .examples("export keys.jsonl foo/", "all keys with this prefix, at one revision");
 
     private final Session session;
     private final Path file;
     private final ByteString prefix;
     private ByteString last = ByteString.EMPTY;
     private long revision;
-    private boolean hasHead;
+    private boolean hasHeader;
     private long keys;
 
     private ExportCommand(Session session) {
@@ -58,9 +58,9 @@ final class ExportCommand {
     private void run() throws Failure, InterruptedException, IOException {
         boolean exists = Files.exists(file);
         if (exists && !session.flags().isSet("resume")) {
-            throw new Failure(Failure.IO, file + " exists already (--resume goes on with it)");
+            throw new Failure(Failure.IO, file + " already exists (--resume continues it)");
         }
-        long whole = exists ? readBegun() : 0;
+        long whole = exists ? readExisting() : 0;
         long before = keys;
         Progress progress = new Progress(session.io(), "export");
         try (FileChannel channel =
@@ -82,24 +82,24 @@ final class ExportCommand {
     }
 
     private void begin(Writer out, long readAt) throws IOException {
-        if (!hasHead) {
-            hasHead = true;
-            out.write(ExportLine.head(readAt, prefix));
+        if (!hasHeader) {
+            hasHeader = true;
+            out.write(ExportLine.header(readAt, prefix));
         }
     }
 
-    /** Finds out how far the file has come. @return where its last whole line of a key ends */
-    private long readBegun() throws Failure, IOException {
+    /** Reads an interrupted export; returns the offset after its last complete key line. */
+    private long readExisting() throws Failure, IOException {
         long size = Files.size(file);
         long whole = 0;
         try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
             for (String text = in.readLine(); text != null && whole + text.length() < size; text = in.readLine()) {
                 ExportLine line = ExportLine.parse(text);
-                if (hasHead && line.isKey()) {
+                if (hasHeader && line.isKey()) {
                     last = line.bytes("key");
                     keys++;
-                } else if (!hasHead && line.isHead() && line.bytes("prefix").equals(prefix)) {
-                    hasHead = true;
+                } else if (!hasHeader && line.isHeader() && line.bytes("prefix").equals(prefix)) {
+                    hasHeader = true;
                     revision = line.number("revision");
                 } else {
                     break;
@@ -107,10 +107,10 @@ final class ExportCommand {
                 whole += text.length() + 1;
             }
         } catch (IllegalArgumentException e) {
-            // What a power cut left of a line: it is written again.
+            // A line torn by a crash; it will be rewritten.
         }
-        if (size > 0 && !hasHead) {
-            throw new Failure(Failure.INVALID_INPUT, file + " was not begun by an export of this prefix");
+        if (size > 0 && !hasHeader) {
+            throw new Failure(Failure.INVALID_INPUT, file + " is not an export of this prefix");
         }
         return whole;
     }

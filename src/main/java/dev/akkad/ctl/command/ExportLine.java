@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One line of an export, a JSON object: the head, a key, or the count that ends the file. Bytes are in base64. */
+/** One line of an export, a JSON object: the header, a key, or the final key count. Bytes are in base64. */
 record ExportLine(Map<String, String> fields) {
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -19,7 +19,7 @@ record ExportLine(Map<String, String> fields) {
                     .build())
             .build();
 
-    static String head(long revision, ByteString prefix) {
+    static String header(long revision, ByteString prefix) {
         return "{\"revision\":" + revision + ",\"prefix\":\"" + base64(prefix) + "\",\"counted\":true}\n";
     }
 
@@ -38,7 +38,7 @@ record ExportLine(Map<String, String> fields) {
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
-    /** @throws IllegalArgumentException for what is none of the three */
+    /** @throws IllegalArgumentException if the line is not a header, a key or a count */
     static ExportLine parse(String text) {
         Map<String, String> fields = new HashMap<>();
         try (JsonParser json = JSON.createParser(text)) {
@@ -51,20 +51,20 @@ record ExportLine(Map<String, String> fields) {
                 json.skipChildren();
             }
             ExportLine line = new ExportLine(fields);
-            if (json.nextToken() == null && (line.isKey() || line.isHead() || line.isCount())) {
+            if (json.nextToken() == null && (line.isKey() || line.isHeader() || line.isCount())) {
                 return line;
             }
         } catch (IOException e) {
-            // Below.
+            // Rejected below.
         }
-        throw new IllegalArgumentException("no key and value as export writes them");
+        throw new IllegalArgumentException("not a line of an export file");
     }
 
     boolean isKey() {
         return !fields.getOrDefault("key", "").isEmpty() && fields.containsKey("value");
     }
 
-    boolean isHead() {
+    boolean isHeader() {
         return fields.containsKey("revision") && fields.containsKey("prefix");
     }
 
@@ -72,12 +72,12 @@ record ExportLine(Map<String, String> fields) {
         return fields.containsKey("keys");
     }
 
-    /** Of a head: whether the file ends with a count. Those of the first release do not. */
+    /** Whether this header announces a final count. Exports of the first release have none. */
     boolean promisesCount() {
         return "true".equals(fields.get("counted"));
     }
 
-    /** Not read as a number: tools that keep numbers as doubles round it. */
+    /** Compared as text, because tools that store numbers as doubles may have rounded the id. */
     boolean hasLease() {
         return !fields.getOrDefault("lease", "0").equals("0");
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that every command has, and the client they ask for. */
+/** akkadctl's global flags, and the client settings derived from them. */
 public final class GlobalFlags {
     public static final String VARIABLES = "ETCDCTL_";
     static final List<String> OTHER_VARIABLES = List.of("ETCDCTL_API", "ETCDCTL_WATCH_KEY", "ETCDCTL_WATCH_RANGE_END");
@@ -45,7 +45,6 @@ public final class GlobalFlags {
 
     private GlobalFlags() {}
 
-    /** What the flags say about servers and how to reach them. */
     static ClientSettings settings(Values values, Passwords passwords) throws Failure {
         SSLContext tls = tls(values);
         List<Address> addresses = addresses(values, tls != null);

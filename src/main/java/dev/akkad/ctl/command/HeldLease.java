@@ -6,18 +6,18 @@ import dev.akkad.ctl.client.RpcException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A lease that a thread keeps alive until the server says that it is gone, however long no member answers. */
+/** Keeps a lease alive on its own thread until the server reports it gone, even while no member responds. */
 final class HeldLease implements AutoCloseable {
     private final CompletableFuture<Boolean> gone = new CompletableFuture<>();
     private final Thread keeper;
     private final long ttlNanos;
-    /** When the last renewal that was answered was asked for. */
+    /** When the last acknowledged renewal was sent. The lease lasts at least its TTL from then. */
     private long renewedNanos;
 
-    /** @param askedNanos when the grant was asked for */
-    HeldLease(Client client, long id, long ttlSeconds, long askedNanos) {
+    /** @param sentNanos when the grant request was sent */
+    HeldLease(Client client, long id, long ttlSeconds, long sentNanos) {
         this.ttlNanos = TimeUnit.SECONDS.toNanos(ttlSeconds);
-        this.renewedNanos = askedNanos;
+        this.renewedNanos = sentNanos;
         this.keeper = new Thread(() -> keep(client, id, ttlSeconds), "keep-alive");
         keeper.setDaemon(true);
         keeper.start();
@@ -25,16 +25,16 @@ final class HeldLease implements AutoCloseable {
 
     private void keep(Client client, long id, long ttlSeconds) {
         try (KeepAlive keepAlive = new KeepAlive(client, id)) {
-            keepAlive.expect(ttlSeconds);
+            keepAlive.adaptTimeoutTo(ttlSeconds);
             while (renew(keepAlive, client)) {
                 synchronized (this) {
-                    renewedNanos = keepAlive.askedNanos();
+                    renewedNanos = keepAlive.sentNanos();
                     notifyAll();
                 }
-                keepAlive.rest(ttlSeconds);
+                keepAlive.awaitNextRenewal(ttlSeconds);
             }
         } catch (RpcException | InterruptedException e) {
-            // It may not be renewed, or need not: it will run out.
+            // Renewal failed for good or was stopped; the lease will expire.
         } finally {
             synchronized (this) {
                 gone.complete(true);
@@ -43,7 +43,7 @@ final class HeldLease implements AutoCloseable {
         }
     }
 
-    /** While the lease lasts no error is final: a proxy's may look like any other. */
+    /** Retries every error while the lease lasts, because a proxy's transient error can have any code. */
     private boolean renew(KeepAlive keepAlive, Client client) throws RpcException, InterruptedException {
         while (true) {
             try {
@@ -52,22 +52,22 @@ final class HeldLease implements AutoCloseable {
                 if (leftNanos() <= 0) {
                     throw e;
                 }
-                client.moveOn(Deadline.NEVER);
+                client.failOver(Deadline.NEVER);
             }
         }
     }
 
-    /** Completes when it is not renewed any more. */
+    /** Completes when renewal has stopped. */
     CompletableFuture<Boolean> gone() {
         return gone;
     }
 
-    /** For how long it certainly lasts; 0 or less = it may have ended. */
+    /** How long the lease is guaranteed to last; 0 or less if it may have expired. */
     synchronized long leftNanos() {
         return gone.isDone() ? 0 : ttlNanos - (System.nanoTime() - renewedNanos);
     }
 
-    /** Waits until half of its time is certain, as it is not after a pause of this process. @return false = gone */
+    /** Waits until half the TTL is guaranteed, which a pause of this process can undo; false if the lease is gone. */
     synchronized boolean awaitFresh() throws InterruptedException {
         while (!gone.isDone() && leftNanos() < ttlNanos / 2) {
             wait();
@@ -75,8 +75,8 @@ final class HeldLease implements AutoCloseable {
         return !gone.isDone();
     }
 
-    /** Waits until it may have ended, or if {@code early} until only a fifth of its time is certain. */
-    synchronized void awaitDoubt(boolean early) throws InterruptedException {
+    /** Waits until the lease may have expired or, if {@code early}, until a fifth of its TTL is left. */
+    synchronized void awaitPossibleExpiry(boolean early) throws InterruptedException {
         long margin = early ? ttlNanos / 5 : 0;
         for (long left = leftNanos() - margin; left > 0; left = leftNanos() - margin) {
             TimeUnit.NANOSECONDS.timedWait(this, left);

@@ -23,7 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** history, diff: how keys came to be what they are, as far back as compaction has left it. */
+/** history, diff: show past revisions of keys, back to the last compaction. */
 final class HistoryCommands {
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
@@ -33,14 +33,14 @@ final class HistoryCommands {
                     "Shows each revision of a key, newest first, and what it changed",
                     HistoryCommands::history,
                     Flag.integer("limit", 0, "maximum number of revisions"))
-            .examples("history foo", "back to where history was compacted");
+            .examples("history foo", "back to the last compaction");
 
     static final Command<Session> DIFF = Command.<Session>of(
                     "diff",
                     "<prefix> --rev <A> [--rev <B>]",
                     "Shows what changed under a prefix from one revision to another",
                     HistoryCommands::diff,
-                    Flag.list("rev", "", "Required. From which revision, and again to which (default: the current)"))
+                    Flag.list("rev", "", "Required. The old revision; repeat it for the new one (default: current)"))
             .examples("diff foo/ --rev 100 --rev 200", "lines with + are new, those with - are gone");
 
     private HistoryCommands() {}
@@ -49,7 +49,7 @@ final class HistoryCommands {
         session.requireWords(1, "history command needs one argument as key");
         ByteString key = session.bytes(0);
         long limit = session.flags().number("limit");
-        Paint paint = new Paint(session.io());
+        Colours colours = new Colours(session.io());
         KeyValue shown = null;
         long revision = 0;
         RangeResponse now = at(session, key, 0);
@@ -58,7 +58,7 @@ final class HistoryCommands {
             if (revision < 0) {
                 throw new Failure(Failure.ERROR, "no key " + session.word(0) + " at the current revision");
             }
-            session.io().out().println(paint.bold("revision " + (revision + 1)) + ", deleted");
+            session.io().out().println(colours.bold("revision " + (revision + 1)) + ", deleted");
         }
         boolean isOver = false;
         long count = 0;
@@ -66,9 +66,9 @@ final class HistoryCommands {
             RangeResponse response = at(session, key, revision);
             KeyValue found = response == null || response.getKvsCount() == 0 ? null : response.getKvs(0);
             if (shown != null) {
-                change(session.io().out(), paint, shown, found, response == null);
+                change(session.io().out(), colours, shown, found, response == null);
             } else if (response == null) {
-                session.io().out().println("what was before is compacted");
+                session.io().out().println("earlier revisions are compacted");
             }
             isOver = found == null;
             if (found != null) {
@@ -76,24 +76,24 @@ final class HistoryCommands {
                 revision = found.getModRevision() - 1;
                 isOver = revision <= 0;
                 if (isOver) {
-                    change(session.io().out(), paint, found, null, false);
+                    change(session.io().out(), colours, found, null, false);
                 }
             }
         }
     }
 
-    /** Only a watch tells of deletions. @return 0 if compaction has left none */
+    /** The revision of the key's last deletion, which only a watch reveals; 0 if there is none since compaction. */
     private static long lastDeletion(Session session, ByteString key, long from) throws Failure, InterruptedException {
-        BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<Object> received = new LinkedBlockingQueue<>();
         long last = 0;
-        try (WatchStream watch = WatchStream.open(session.client(), heard::add, heard::add, warning -> {})) {
+        try (WatchStream watch = WatchStream.open(session.client(), received::add, received::add, warning -> {})) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(key)
                     .setStartRevision(from)
                     .addFilters(WatchCreateRequest.FilterType.NOPUT)
                     .build());
             for (Deadline deadline = session.deadline(); !deadline.isOver(); watch.requestProgress()) {
-                Object next = heard.poll(200, TimeUnit.MILLISECONDS);
+                Object next = received.poll(200, TimeUnit.MILLISECONDS);
                 if (next instanceof RpcException failure) {
                     throw Session.failure(Failure.ERROR, failure);
                 }
@@ -112,7 +112,7 @@ final class HistoryCommands {
         throw new Failure(Failure.ERROR, "context deadline exceeded");
     }
 
-    /** Absent when compaction has taken it. */
+    /** Null if the revision has been compacted. */
     private static @Nullable RangeResponse at(Session session, ByteString key, long revision)
             throws Failure, InterruptedException {
         try {
@@ -128,11 +128,11 @@ final class HistoryCommands {
     }
 
     private static void change(
-            PrintStream out, Paint paint, KeyValue now, @Nullable KeyValue before, boolean isCompacted) {
+            PrintStream out, Colours colours, KeyValue now, @Nullable KeyValue before, boolean isCompacted) {
         String lease = now.getLease() == 0 ? "" : ", lease " + Long.toHexString(now.getLease());
-        out.println(paint.bold("revision " + now.getModRevision()) + " (version " + now.getVersion() + lease + ")"
-                + (isCompacted ? ", what was before is compacted" : before == null ? ", created" : ""));
-        lines(out, paint, before == null ? List.of() : lines(before.getValue()), lines(now.getValue()));
+        out.println(colours.bold("revision " + now.getModRevision()) + " (version " + now.getVersion() + lease + ")"
+                + (isCompacted ? ", earlier revisions are compacted" : before == null ? ", created" : ""));
+        lines(out, colours, before == null ? List.of() : lines(before.getValue()), lines(now.getValue()));
     }
 
     private static void diff(Session session) throws Failure, InterruptedException {
@@ -151,7 +151,7 @@ final class HistoryCommands {
         }
         SortedMap<String, KeyValue> before = all(session, numbers.get(0));
         SortedMap<String, KeyValue> now = all(session, numbers.size() > 1 ? numbers.get(1) : 0);
-        Paint paint = new Paint(session.io());
+        Colours colours = new Colours(session.io());
         PrintStream out = session.io().out();
         SortedMap<String, KeyValue> keys = new TreeMap<>(before);
         keys.putAll(now);
@@ -162,8 +162,8 @@ final class HistoryCommands {
             List<String> freshLines = fresh == null ? List.of() : lines(fresh.getValue());
             if (old == null || fresh == null || !old.getValue().equals(fresh.getValue())) {
                 String what = old == null ? "added" : fresh == null ? "deleted" : "changed";
-                out.println(paint.bold(key) + " (" + what + ")");
-                lines(out, paint, oldLines, freshLines);
+                out.println(colours.bold(key) + " (" + what + ")");
+                lines(out, colours, oldLines, freshLines);
             }
         });
     }
@@ -184,8 +184,8 @@ final class HistoryCommands {
         return text.isEmpty() ? List.of("") : text.lines().toList();
     }
 
-    /** What both have at the beginning and at the end is left out. */
-    private static void lines(PrintStream out, Paint paint, List<String> before, List<String> now) {
+    /** Prints the differing lines, omitting the common leading and trailing ones. */
+    private static void lines(PrintStream out, Colours colours, List<String> before, List<String> now) {
         int same = 0;
         while (same < before.size() && same < now.size() && before.get(same).equals(now.get(same))) {
             same++;
@@ -196,7 +196,7 @@ final class HistoryCommands {
                 && before.get(before.size() - 1 - end).equals(now.get(now.size() - 1 - end))) {
             end++;
         }
-        before.subList(same, before.size() - end).forEach(line -> out.println(paint.red("- " + line)));
-        now.subList(same, now.size() - end).forEach(line -> out.println(paint.green("+ " + line)));
+        before.subList(same, before.size() - end).forEach(line -> out.println(colours.red("- " + line)));
+        now.subList(same, now.size() - end).forEach(line -> out.println(colours.green("+ " + line)));
     }
 }

@@ -22,37 +22,37 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/** import: puts the keys of an export, in transactions. A file is checked whole before the first of them. */
+/** import: puts the keys of an export in transactions. A regular file is validated in full before the first. */
 final class ImportCommand {
-    /** Well below what a server takes in one request by default; a larger key goes alone. */
+    /** Well below the default request size limit; a larger key is sent on its own. */
     private static final int TXN_BYTES = 512 * 1024;
 
     static final Command<Session> IMPORT = Command.<Session>of(
                     "import",
                     "[options] <file>",
-                    "Puts the keys and values of a file that export has written",
+                    "Imports the keys and values of an export file",
                     ImportCommand::importAll,
-                    Flag.bool("resume", "go on after the last line that an import has put"),
-                    Flag.bool("with-leased-keys", "put the keys of leases too, as keys that never expire"),
+                    Flag.bool("resume", "continue an interrupted import"),
+                    Flag.bool("with-leased-keys", "also import leased keys, without their leases"),
                     Flag.integer("max-txn-ops", 128, "maximum number of operations permitted in a transaction"))
-            .examples("import keys.jsonl", "keys of leases are left out");
+            .examples("import keys.jsonl", "skips leased keys");
 
     @FunctionalInterface
-    private interface Taker {
+    private interface PutConsumer {
         void take(long line, PutRequest put, boolean isLeased) throws Failure, InterruptedException;
     }
 
     private final Session session;
     private final Path file;
-    private final Path noteFile;
-    private final ImportNote begun;
+    private final Path checkpointFile;
+    private final ImportCheckpoint checkpoint;
     private final Progress progress;
     private final CRC32C checksum = new CRC32C();
     private final Map<ByteString, PutRequest> batch = new LinkedHashMap<>();
     private long batchBytes;
     private long batchLine;
     private long batchChecksum;
-    private boolean keepsNote = true;
+    private boolean writesCheckpoint = true;
     private boolean isResumed;
     private long total;
     private long imported;
@@ -61,9 +61,10 @@ final class ImportCommand {
     private ImportCommand(Session session) throws IOException {
         this.session = session;
         this.file = TypedPaths.of(session.word(0));
-        this.noteFile = TypedPaths.of(session.word(0) + ".done");
-        this.begun = session.flags().isSet("resume") ? ImportNote.read(noteFile) : ImportNote.NONE;
-        this.isResumed = begun.line() == 0;
+        this.checkpointFile = TypedPaths.of(session.word(0) + ".done");
+        this.checkpoint =
+                session.flags().isSet("resume") ? ImportCheckpoint.read(checkpointFile) : ImportCheckpoint.NONE;
+        this.isResumed = checkpoint.line() == 0;
         this.progress = new Progress(session.io(), "import");
     }
 
@@ -82,20 +83,20 @@ final class ImportCommand {
         }
         commit();
         progress.end();
-        if (keepsNote && Files.exists(noteFile)) {
-            Files.delete(noteFile);
+        if (writesCheckpoint && Files.exists(checkpointFile)) {
+            Files.delete(checkpointFile);
         }
         session.io().out().println("imported " + imported + " keys from " + file);
         if (leftOut > 0) {
-            session.warn(leftOut + " keys of leases were left out (--with-leased-keys puts them, for ever)");
+            session.warn(leftOut + " leased keys were skipped (--with-leased-keys imports them without leases)");
         }
         if (!isCounted) {
-            session.warn(file + " does not end with the number of its keys: it may not be whole");
+            session.warn(file + " does not end with a key count and may be incomplete");
         }
     }
 
     /** @return whether it ends with a count */
-    private boolean read(Taker taker) throws Failure, InterruptedException, IOException {
+    private boolean read(PutConsumer consumer) throws Failure, InterruptedException, IOException {
         long number = 0;
         long keys = 0;
         long count = -1;
@@ -109,7 +110,7 @@ final class ImportCommand {
                 ExportLine line = ExportLine.parse(TextFiles.withoutMark(text));
                 if (line.isKey()) {
                     keys++;
-                    taker.take(
+                    consumer.take(
                             number,
                             PutRequest.newBuilder()
                                     .setKey(line.bytes("key"))
@@ -128,9 +129,9 @@ final class ImportCommand {
         if (count < 0 ? isCountDue : count != keys) {
             throw new Failure(
                             Failure.INVALID_INPUT,
-                            file + " is not whole: it has " + keys + " keys, and "
-                                    + (count < 0 ? "no end" : "says " + count))
-                    .withHint("To import it as it is, remove the lines that hold no key.");
+                            file + " is incomplete: it has " + keys + " keys, and "
+                                    + (count < 0 ? "no final count" : "a final count of " + count))
+                    .withHint("To import it anyway, remove the header and count lines.");
         }
         return count >= 0;
     }
@@ -145,7 +146,7 @@ final class ImportCommand {
     private void take(long line, PutRequest put, boolean isLeased) throws Failure, InterruptedException {
         checksum.update(put.toByteArray());
         if (!isResumed) {
-            if (line >= begun.line()) {
+            if (line >= checkpoint.line()) {
                 requireSameImport(put.getKey());
                 isResumed = true;
             }
@@ -165,21 +166,21 @@ final class ImportCommand {
     }
 
     private void requireSameImport(ByteString lastKey) throws Failure, InterruptedException {
-        if (checksum.getValue() != begun.checksum()) {
+        if (checksum.getValue() != checkpoint.checksum()) {
             throw otherImport("file");
         }
         RangeResponse found = session.call(
                 KvCalls.RANGE,
                 RangeRequest.newBuilder().setKey(lastKey).setKeysOnly(true).build());
-        boolean wasPut = found.getKvsList().stream().anyMatch(key -> key.getModRevision() >= begun.revision());
-        if (!wasPut || found.getHeader().getClusterId() != begun.clusterId()) {
+        boolean wasPut = found.getKvsList().stream().anyMatch(key -> key.getModRevision() >= checkpoint.revision());
+        if (!wasPut || found.getHeader().getClusterId() != checkpoint.clusterId()) {
             throw otherImport("cluster");
         }
     }
 
     private Failure otherImport(String what) {
-        return new Failure(Failure.INVALID_INPUT, noteFile + " is of an import with another " + what)
-                .withHint("Without --resume it begins anew.");
+        return new Failure(Failure.INVALID_INPUT, checkpointFile + " belongs to an import with a different " + what)
+                .withHint("Omit --resume to start over.");
     }
 
     private void commit() throws Failure, InterruptedException {
@@ -188,7 +189,7 @@ final class ImportCommand {
         }
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         batch.values().forEach(put -> txn.addSuccessBuilder().setRequestPut(put));
-        // The largest value that a put takes is too large for a transaction.
+        // A single key goes as a Put: the largest allowed value would not fit inside a Txn.
         var header = batch.size() == 1
                 ? session.call(KvCalls.PUT, txn.getSuccess(0).getRequestPut()).getHeader()
                 : session.call(KvCalls.TXN, txn.build()).getHeader();
@@ -197,11 +198,12 @@ final class ImportCommand {
         batchBytes = 0;
         progress.at(imported, total);
         try {
-            if (keepsNote) {
-                new ImportNote(batchLine, batchChecksum, header.getClusterId(), header.getRevision()).write(noteFile);
+            if (writesCheckpoint) {
+                new ImportCheckpoint(batchLine, batchChecksum, header.getClusterId(), header.getRevision())
+                        .write(checkpointFile);
             }
         } catch (IOException e) {
-            keepsNote = false;
+            writesCheckpoint = false;
             session.warn("this import cannot be resumed: " + FileText.of(e));
         }
     }

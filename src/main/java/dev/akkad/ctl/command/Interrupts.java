@@ -1,10 +1,10 @@
 package dev.akkad.ctl.command;
 
-/** Turns Ctrl-C and SIGTERM into an interrupt of the thread that made this. The process lives until that is done. */
+/** Turns SIGINT and SIGTERM into an interrupt of the creating thread, and delays exit until that thread ends. */
 final class Interrupts implements AutoCloseable {
     private final Thread owner = Thread.currentThread();
     private final Thread hook = new Thread(this::signalled, "signal");
-    private boolean isDeaf;
+    private boolean ignoresSignals;
 
     Interrupts() {
         Runtime.getRuntime().addShutdownHook(hook);
@@ -12,20 +12,20 @@ final class Interrupts implements AutoCloseable {
 
     private void signalled() {
         synchronized (this) {
-            if (!isDeaf) {
+            if (!ignoresSignals) {
                 owner.interrupt();
             }
         }
         try {
-            owner.join(); // it halts the process, with an exit code of its own
+            owner.join(); // the owner halts the JVM with its own exit code
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** What follows runs to its end, whatever signal comes. @return whether one has come and was not noticed yet */
+    /** Ignores signals from now on; returns whether one has already arrived unnoticed. */
     synchronized boolean ignoreFromNow() {
-        isDeaf = true;
+        ignoresSignals = true;
         return Thread.interrupted();
     }
 
@@ -34,7 +34,7 @@ final class Interrupts implements AutoCloseable {
         try {
             boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // It runs already.
+            // The JVM is shutting down and the hook is already running.
         }
     }
 }

@@ -4,8 +4,8 @@ import java.io.InputStream;
 import java.io.PrintStream;
 
 /**
- * What surrounds a command.
+ * The standard streams of a command.
  *
- * @param isTerminal whether {@code out} is read by a person now
+ * @param isTerminal whether {@code out} is a terminal
  */
 public record Io(InputStream in, PrintStream out, PrintStream err, boolean isTerminal) {}

@@ -13,55 +13,54 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Renews one lease over one stream, which is opened anew when it is lost or silent. Used by one thread. */
+/** Renews one lease over one stream, and reopens the stream when it fails or times out. Not thread-safe. */
 final class KeepAlive implements AutoCloseable {
     private static final long ATTEMPT_MILLIS_MIN = 500;
     private static final long ATTEMPT_MILLIS_MAX = 5000;
 
     private final Client client;
     private final LeaseKeepAliveRequest request;
-    /** Answers of the present stream, then its end. */
-    private BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+    /** The responses of the current stream, followed by its error. */
+    private BlockingQueue<Object> received = new LinkedBlockingQueue<>();
 
     private Client.@Nullable Stream stream;
     private long attemptMillis = ATTEMPT_MILLIS_MAX;
-    private long askedNanos;
+    private long sentNanos;
 
     KeepAlive(Client client, long id) {
         this.client = client;
         this.request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
     }
 
-    /** Makes attempts short enough to leave another member time within the lease's life. */
-    void expect(long ttlSeconds) {
+    /** Keeps attempts short enough to try another member before the lease expires. */
+    void adaptTimeoutTo(long ttlSeconds) {
         attemptMillis = Math.max(ATTEMPT_MILLIS_MIN, Math.min(ATTEMPT_MILLIS_MAX, ttlSeconds * 1000 / 5));
     }
 
-    /** The server's answer: a time to live of 0 if the lease is gone. */
+    /** Returns the server's response, whose TTL is 0 if the lease is gone. */
     LeaseKeepAliveResponse renew(Deadline deadline) throws RpcException, InterruptedException {
         while (true) {
             try {
                 LeaseKeepAliveResponse answer = attempt(deadline.within(Duration.ofMillis(attemptMillis)));
-                expect(answer.getTTL());
+                adaptTimeoutTo(answer.getTTL());
                 return answer;
             } catch (RpcException e) {
                 close();
-                boolean mayLogIn =
-                        e.isOfStaleToken() && !client.settings().user().isEmpty();
+                boolean mayLogIn = e.isStaleToken() && !client.settings().user().isEmpty();
                 if (!(e.isTransient() || mayLogIn) || deadline.isOver()) {
                     throw e;
                 }
-                attemptMillis = Math.min(ATTEMPT_MILLIS_MAX, attemptMillis * 3 / 2); // all of them may be that slow
-                client.moveOn(deadline);
+                attemptMillis = Math.min(ATTEMPT_MILLIS_MAX, attemptMillis * 3 / 2); // every member may be this slow
+                client.failOver(deadline);
             }
         }
     }
 
     private LeaseKeepAliveResponse attempt(Deadline deadline) throws RpcException, InterruptedException {
-        askedNanos = System.nanoTime();
+        sentNanos = System.nanoTime();
         if (stream == null) {
             BlockingQueue<Object> fresh = new LinkedBlockingQueue<>();
-            heard = fresh;
+            received = fresh;
             stream = client.open(
                     LeaseCalls.KEEP_ALIVE,
                     request,
@@ -74,24 +73,24 @@ final class KeepAlive implements AutoCloseable {
         } else {
             stream.send(request);
         }
-        Object next = heard.poll(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
+        Object next = received.poll(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
         if (next instanceof LeaseKeepAliveResponse answer) {
             return answer;
         }
         throw next instanceof RpcException failure ? failure : RpcException.timedOut("");
     }
 
-    /** When the last renewal was asked for: the lease lasts its time from then at least. */
-    long askedNanos() {
-        return askedNanos;
+    /** When the last renewal was sent. The lease lasts at least its TTL from then. */
+    long sentNanos() {
+        return sentNanos;
     }
 
-    /** Waits until a third of the lease's time has passed, or the stream ends. */
-    void rest(long ttlSeconds) throws InterruptedException {
-        long left = TimeUnit.SECONDS.toNanos(ttlSeconds) / 3 - (System.nanoTime() - askedNanos);
-        Object end = heard.poll(left, TimeUnit.NANOSECONDS);
+    /** Waits until a third of the TTL has passed, or the stream ends. */
+    void awaitNextRenewal(long ttlSeconds) throws InterruptedException {
+        long left = TimeUnit.SECONDS.toNanos(ttlSeconds) / 3 - (System.nanoTime() - sentNanos);
+        Object end = received.poll(left, TimeUnit.NANOSECONDS);
         if (end != null) {
-            heard.add(end);
+            received.add(end);
         }
     }
 

@@ -53,9 +53,9 @@ final class KeyCommands {
                     Flag.bool("stream", "receive the range piece by piece"))
             .examples(
                     "get foo", "one key",
-                    "get --prefix foo/ --keys-only", "what keys there are",
-                    "get foo --rev=7", "the value that it had then",
-                    "get --prefix '' --count-only -w fields", "how many keys there are");
+                    "get --prefix foo/ --keys-only", "list keys",
+                    "get foo --rev=7", "the value at revision 7",
+                    "get --prefix '' --count-only -w fields", "count all keys");
 
     static final Command<Session> PUT = Command.<Session>of(
                     "put",
@@ -81,7 +81,7 @@ final class KeyCommands {
                     FROM_KEY,
                     Flag.bool("prev-kv", "return deleted key-value pairs"),
                     Flag.bool("range", "delete range of keys without a warning"))
-            .examples("del foo", "one key", "del --prefix foo/", "all keys that begin so");
+            .examples("del foo", "one key", "del --prefix foo/", "all keys with this prefix");
 
     static final Command<Session> COMPACTION = Command.<Session>of(
                     "compaction",
@@ -89,7 +89,7 @@ final class KeyCommands {
                     "Compacts the event history in etcd",
                     KeyCommands::compact,
                     Flag.bool("physical", "wait for compaction to physically remove all old revisions"))
-            .examples("compaction 1000", "forget what was before revision 1000");
+            .examples("compaction 1000", "discard history before revision 1000");
 
     private KeyCommands() {}
 
@@ -111,7 +111,7 @@ final class KeyCommands {
         printer.get(response);
     }
 
-    /** The whole range, put together of its pieces. */
+    /** Reads a range with RangeStream and merges the pieces. */
     private static RangeResponse stream(Session session, RangeRequest request) throws Failure, InterruptedException {
         RangeResponse.Builder whole = RangeResponse.newBuilder();
         AtomicReference<RpcException> failure = new AtomicReference<>();
@@ -197,7 +197,7 @@ final class KeyCommands {
             case "VERSION" -> RangeRequest.SortTarget.VERSION;
             default -> throw new Failure(Failure.BAD_FEATURE, "bad sort target " + by);
         };
-        // Keys come in their order anyway: a server need not sort them.
+        // Ascending by key is the natural order, so spare the server the sort.
         boolean isNatural = target == RangeRequest.SortTarget.KEY && sortOrder == RangeRequest.SortOrder.ASCEND;
         request.setSortTarget(target).setSortOrder(isNatural ? RangeRequest.SortOrder.NONE : sortOrder);
     }
@@ -245,13 +245,13 @@ final class KeyCommands {
 
     private static void delete(Session session) throws Failure, InterruptedException {
         DeleteRangeRequest request = delete(session.words(), session.flags());
-        boolean isUnasked = session.words().size() > 1 && !session.flags().isSet("range");
-        if (isUnasked) {
+        boolean isImplicitRange = session.words().size() > 1 && !session.flags().isSet("range");
+        if (isImplicitRange) {
             session.io()
                     .err()
                     .println("Warning: a second argument is the end of a range: all keys from "
                             + GoText.quote(session.word(0)) + " up to " + GoText.quote(session.word(1))
-                            + " are deleted. --range says that this is meant.");
+                            + " are deleted. Pass --range if this is intended.");
         }
         session.printer().delete(session.call(KvCalls.DELETE, request));
     }

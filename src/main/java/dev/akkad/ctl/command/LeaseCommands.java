@@ -36,9 +36,9 @@ final class LeaseCommands {
                                     "Get lease information",
                                     LeaseCommands::timeToLive,
                                     Flag.bool("keys", "get keys attached to this lease"))
-                            .examples("lease timetolive 694d5765fc71500b --keys", "what is left of it, and its keys"),
+                            .examples("lease timetolive 694d5765fc71500b --keys", "remaining time and attached keys"),
                     Command.<Session>of("list", "", "List all active leases", LeaseCommands::list)
-                            .examples("lease list", "all of them"),
+                            .examples("lease list", "list all"),
                     Command.<Session>of(
                                     "keep-alive",
                                     "[options] <leaseID>",
@@ -116,7 +116,7 @@ final class LeaseCommands {
                 if (!isOnce) {
                     session.flush();
                     deadline = Deadline.after(Duration.ofSeconds(response.getTTL()));
-                    keepAlive.rest(response.getTTL());
+                    keepAlive.awaitNextRenewal(response.getTTL());
                 }
             }
         } catch (RpcException e) {

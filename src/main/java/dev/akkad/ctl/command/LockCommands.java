@@ -30,7 +30,7 @@ final class LockCommands {
                     "Acquires a named lock",
                     LockCommands::lock,
                     Flag.integer("ttl", 10, "timeout for session"),
-                    Flag.bool("stop-on-loss", "send SIGTERM to the command and its children once the lock may be lost"))
+                    Flag.bool("stop-on-loss", "send SIGTERM to the command and its children if the lock may be lost"))
             .examples(
                     "lock mutex", "held until Ctrl-C",
                     "lock mutex -- tar -xf file.tar", "held while the command runs");
@@ -51,42 +51,43 @@ final class LockCommands {
         }
         List<String> command = session.words().subList(1, session.words().size());
         try (Interrupts interrupts = new Interrupts();
-                Seat seat = new Seat(session, session.flags().number("ttl"))) {
-            if (!seat.waitUntilFirst(ByteString.EMPTY)) {
+                Contender contender = new Contender(session, session.flags().number("ttl"))) {
+            if (!contender.waitUntilFirst(ByteString.EMPTY)) {
                 throw new Failure(Failure.ERROR, "mutex: session is expired");
             }
             if (command.isEmpty()) {
-                hold(session, seat, "session expired");
+                hold(session, contender, "session expired");
             } else if (interrupts.ignoreFromNow()) {
                 throw new InterruptedException();
             } else {
-                run(session, seat, command);
+                run(session, contender, command);
             }
         } catch (InterruptedException e) {
             throw new Failure(Failure.ERROR, CANCELLED);
         }
     }
 
-    /** Until Ctrl-C. */
-    private static void hold(Session session, Seat seat, String loss) throws Failure, InterruptedException {
-        RangeResponse held = seat.read();
+    /** Prints the key and holds it until a signal arrives or the lease may have expired. */
+    private static void hold(Session session, Contender contender, String loss) throws Failure, InterruptedException {
+        RangeResponse held = contender.read();
         if (held.getKvsCount() == 0) {
             throw new Failure(Failure.ERROR, "lock lost on init");
         }
         show(session, held);
         try {
-            seat.awaitLoss();
+            contender.awaitLoss();
         } catch (InterruptedException e) {
             return;
         }
         throw new Failure(Failure.ERROR, loss);
     }
 
-    private static void run(Session session, Seat seat, List<String> command) throws Failure, InterruptedException {
-        Map<String, String> variables =
-                Map.of("ETCD_LOCK_KEY", Arguments.text(seat.key()), "ETCD_LOCK_REV", Long.toString(seat.revision()));
+    private static void run(Session session, Contender contender, List<String> command)
+            throws Failure, InterruptedException {
+        Map<String, String> variables = Map.of(
+                "ETCD_LOCK_KEY", Arguments.text(contender.key()), "ETCD_LOCK_REV", Long.toString(contender.revision()));
         Process process = Programs.start(session.io(), command, variables);
-        Thread guard = new Thread(() -> guard(session, seat, process), "lock");
+        Thread guard = new Thread(() -> guard(session, contender, process), "lock");
         guard.setDaemon(true);
         guard.start();
         int exit = Programs.await(session.io(), process);
@@ -97,23 +98,23 @@ final class LockCommands {
         }
     }
 
-    private static void guard(Session session, Seat seat, Process command) {
+    private static void guard(Session session, Contender contender, Process command) {
         boolean stops = session.flags().isSet("stop-on-loss");
         try {
             if (stops) {
-                seat.awaitThreat();
+                contender.awaitImminentLoss();
             } else {
-                seat.awaitLoss();
+                contender.awaitLoss();
             }
         } catch (InterruptedException e) {
             return; // the command has ended
         }
-        session.warn("the lock may be lost; the command " + (stops ? "is stopped" : "goes on"));
+        session.warn("the lock may be lost; " + (stops ? "stopping the command" : "the command keeps running"));
         if (stops) {
             List<ProcessHandle> all = Stream.concat(Stream.of(command.toHandle()), command.descendants())
                     .toList();
             all.forEach(ProcessHandle::destroy);
-            // The lock may turn out to be ours still, and is not given up before them.
+            // We may still hold the lock: do not release it before these processes have exited.
             CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                     .completeOnTimeout(null, session.flags().number("ttl"), TimeUnit.SECONDS)
                     .join();
@@ -137,18 +138,18 @@ final class LockCommands {
         }
         Interrupts interrupts = new Interrupts();
         try (interrupts;
-                Seat seat = new Seat(session, ELECTION_TTL_SECONDS)) {
+                Contender contender = new Contender(session, ELECTION_TTL_SECONDS)) {
             String loss = "elect: session expired";
-            if (!seat.waitUntilFirst(session.bytes(1))) {
+            if (!contender.waitUntilFirst(session.bytes(1))) {
                 throw new Failure(Failure.ERROR, loss);
             }
-            hold(session, seat, loss);
+            hold(session, contender, loss);
         } catch (InterruptedException e) {
             throw new Failure(Failure.ERROR, CANCELLED);
         }
     }
 
-    /** The oldest key leads; what it says may change while it does. */
+    /** Prints each new leader, which is the oldest key, and each change of its value. */
     private static void observe(Session session) throws Failure, InterruptedException {
         ByteString prefix = Arguments.bytes(session.word(0) + "/");
         BlockingQueue<Object> changes = new LinkedBlockingQueue<>();
@@ -180,7 +181,7 @@ final class LockCommands {
                 if (!(changes.take() instanceof WatchResponse response) || response.getCanceled()) {
                     throw new Failure(Failure.ERROR, "elect: observer lost");
                 }
-                leader = session.insist(KvCalls.RANGE, first);
+                leader = session.callIdempotent(KvCalls.RANGE, first);
                 if (modified(leader) != shown) {
                     shown = modified(leader);
                     show(session, leader);

@@ -37,7 +37,7 @@ final class MaintenanceCommands {
                     "Defragments the storage of the etcd members with given endpoints",
                     MaintenanceCommands::defragment,
                     EndpointCommands.CLUSTER)
-            .examples("defrag --cluster", "of every member in turn");
+            .examples("defrag --cluster", "one member after the other");
 
     static final Command<Session> MOVE_LEADER = Command.<Session>of(
                     "move-leader",
@@ -55,7 +55,7 @@ final class MaintenanceCommands {
                                     "<TARGET_VERSION>",
                                     "Validate downgrade capability before starting downgrade",
                                     session -> downgrade(session, DowngradeRequest.DowngradeAction.VALIDATE))
-                            .examples("downgrade validate 3.6", "whether it would be possible"),
+                            .examples("downgrade validate 3.6", "check without starting"),
                     Command.<Session>of(
                                     "enable",
                                     "<TARGET_VERSION>",
@@ -67,7 +67,7 @@ final class MaintenanceCommands {
                                     "",
                                     "Cancel the ongoing downgrade action to cluster",
                                     session -> downgrade(session, DowngradeRequest.DowngradeAction.CANCEL))
-                            .examples("downgrade cancel", "as it was")));
+                            .examples("downgrade cancel", "keep the current version")));
 
     private MaintenanceCommands() {}
 

@@ -41,7 +41,7 @@ final class MemberCommands {
                                     "a member without a vote"),
                     Command.<Session>of(
                                     "remove", "<memberID>", "Removes a member from the cluster", MemberCommands::remove)
-                            .examples("member remove 8e9e05c52164694d", "it stops"),
+                            .examples("member remove 8e9e05c52164694d", "the member shuts down"),
                     Command.<Session>of(
                                     "update",
                                     "<memberID> [options]",
@@ -49,20 +49,21 @@ final class MemberCommands {
                                     MemberCommands::update,
                                     PEER_URLS)
                             .examples(
-                                    "member update 8e9e05c52164694d --peer-urls=http://10.0.0.9:2380", "it has moved"),
+                                    "member update 8e9e05c52164694d --peer-urls=http://10.0.0.9:2380",
+                                    "change its peer URL"),
                     Command.<Session>of(
                                     "list",
                                     "",
                                     "Lists all members in the cluster",
                                     MemberCommands::list,
                                     Flag.text("consistency", "l", "linearizable(l) or serializable(s)"))
-                            .examples("member list -w table", "all of them"),
+                            .examples("member list -w table", "list all"),
                     Command.<Session>of(
                                     "promote",
                                     "<memberID>",
                                     "Promotes a non-voting member in the cluster",
                                     MemberCommands::promote)
-                            .examples("member promote 8e9e05c52164694d", "it votes from now on")));
+                            .examples("member promote 8e9e05c52164694d", "make a learner a voter")));
 
     private MemberCommands() {}
 
@@ -72,12 +73,12 @@ final class MemberCommands {
             throw Failure.arguments("member name not provided");
         }
         if (words.size() > 1) {
-            StringBuilder complaint = new StringBuilder("too many arguments");
+            StringBuilder message = new StringBuilder("too many arguments");
             words.stream()
                     .filter(word -> word.toLowerCase(Locale.ROOT).startsWith("http"))
                     .forEach(word ->
-                            complaint.append(", did you mean --peer-urls=").append(word));
-            throw Failure.arguments(complaint.toString());
+                            message.append(", did you mean --peer-urls=").append(word));
+            throw Failure.arguments(message.toString());
         }
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addAllPeerURLs(peerUrls(session))
@@ -103,7 +104,7 @@ final class MemberCommands {
         return all;
     }
 
-    /** What no server would take is not sent, as by etcd's client. */
+    /** Rejects invalid URLs before sending, like etcd's client. */
     private static void requirePeerUrl(String url) throws Failure {
         int mark = url.indexOf("://");
         String scheme = mark < 0 ? "" : url.substring(0, mark);
@@ -122,7 +123,7 @@ final class MemberCommands {
         }
     }
 
-    /** What the new member is to be started with. */
+    /** Prints the environment variables to start the new member with. */
     private static void explain(Session session, String name, MemberAddResponse added)
             throws Failure, InterruptedException {
         long id = added.getMember().getID();

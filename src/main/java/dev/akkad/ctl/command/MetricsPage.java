@@ -11,9 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 import javax.net.ssl.HttpsURLConnection;
 
-/** The metrics of a member, read once; those of one name are added up. */
+/** One scrape of a member's metrics; series with the same name are summed. */
 final class MetricsPage {
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     private final Map<String, Double> values = new HashMap<>();
 
@@ -26,8 +26,8 @@ final class MetricsPage {
         if (connection instanceof HttpsURLConnection secure && settings.tls() != null) {
             secure.setSSLSocketFactory(settings.tls().getSocketFactory());
         }
-        connection.setConnectTimeout(PATIENCE_MILLIS);
-        connection.setReadTimeout(PATIENCE_MILLIS);
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
         MetricsPage page = new MetricsPage();
         try (InputStream in = connection.getInputStream()) {
             new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(page::line);
@@ -45,11 +45,11 @@ final class MetricsPage {
         try {
             values.merge(name, Double.parseDouble(line.substring(space + 1)), Double::sum);
         } catch (NumberFormatException e) {
-            // Not a number, such as +Inf: nothing that is asked for.
+            // A value such as +Inf, which none of the metrics we read has.
         }
     }
 
-    /** 0 if there is none of that name. */
+    /** 0 if the metric is absent. */
     double value(String name) {
         return values.getOrDefault(name, 0.0);
     }

@@ -28,7 +28,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
-/** make-mirror: copies what is there, then follows; what the source changes in one revision changes in one there. */
+/** make-mirror: copies the existing keys, then applies each source revision as a transaction at the destination. */
 final class MirrorCommand {
 
     private static final long REPORT_SECONDS = 30;
@@ -51,7 +51,7 @@ final class MirrorCommand {
                     Flag.on("dest-insecure-transport", "disable transport security for client connections"),
                     Flag.text("dest-user", "", "destination username[:password] for authentication"),
                     Flag.text("dest-password", "", "destination password for authentication"))
-            .examples("make-mirror 10.0.0.7:2379 --prefix=foo/", "goes on until Ctrl-C");
+            .examples("make-mirror 10.0.0.7:2379 --prefix=foo/", "runs until Ctrl-C");
 
     private final Session session;
     private final Client target;
@@ -130,7 +130,7 @@ final class MirrorCommand {
         follow(from);
     }
 
-    /** Everything as it is at one revision, which is returned. */
+    /** Copies all keys as of one revision, and returns that revision. */
     private long copy() throws Failure, InterruptedException {
         Progress progress = new Progress(session.io(), "mirroring");
         Pages.Source source = request -> Session.slowCall(session.client(), KvCalls.RANGE, request);
@@ -145,15 +145,15 @@ final class MirrorCommand {
 
     private void follow(long from) throws Failure, InterruptedException {
         Arguments.Keys all = Arguments.Keys.withPrefix(Arguments.bytes(prefix));
-        BlockingQueue<Object> heard = new LinkedBlockingQueue<>(1);
-        try (WatchStream watch = session.watchInto(heard)) {
+        BlockingQueue<Object> received = new LinkedBlockingQueue<>(1);
+        try (WatchStream watch = session.watchInto(received)) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(all.key())
                     .setRangeEnd(all.end())
                     .setStartRevision(from)
                     .build());
             while (true) {
-                Object next = heard.poll(REPORT_SECONDS, TimeUnit.SECONDS);
+                Object next = received.poll(REPORT_SECONDS, TimeUnit.SECONDS);
                 if (next instanceof RpcException failure) {
                     throw Session.failure(Failure.ERROR, failure);
                 }
@@ -198,21 +198,21 @@ final class MirrorCommand {
         if (event.getType() == Event.EventType.DELETE) {
             return RequestOp.newBuilder()
                     .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
-                            .setKey(there(event.getKv().getKey())))
+                            .setKey(destinationKey(event.getKv().getKey())))
                     .build();
         }
         return RequestOp.newBuilder().setRequestPut(put(event.getKv())).build();
     }
 
-    /** Leases are not mirrored: they would end what the source keeps. */
+    /** Leases are not mirrored: they would expire at the destination while the source keeps the key. */
     private PutRequest put(KeyValue keyValue) {
         return PutRequest.newBuilder()
-                .setKey(there(keyValue.getKey()))
+                .setKey(destinationKey(keyValue.getKey()))
                 .setValue(keyValue.getValue())
                 .build();
     }
 
-    private ByteString there(ByteString key) {
+    private ByteString destinationKey(ByteString key) {
         return targetPrefix.concat(key.substring(Arguments.bytes(prefix).size()));
     }
 

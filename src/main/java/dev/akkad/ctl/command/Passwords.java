@@ -8,7 +8,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Asks for passwords: without an echo where there is a terminal, by lines of the input where there is none. */
+/** Reads passwords: without echo from a terminal, otherwise as lines of standard input. */
 final class Passwords {
     private final Io io;
 
@@ -28,7 +28,7 @@ final class Passwords {
         return line(io.in());
     }
 
-    /** Two times, which must be the same. */
+    /** Asks twice and fails unless both entries match. */
     String askTwice(String user) throws Failure {
         String password = ask("Password of " + user + ": ");
         if (password.isEmpty()) {
@@ -40,7 +40,7 @@ final class Passwords {
         return password;
     }
 
-    /** The next line, without its end. */
+    /** Reads a password from the next line. */
     static String line(InputStream in) throws Failure {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Other programs that a command runs. They share our output, and get no input: it may be a loop's around us. */
+/** Runs child processes. They share our output but get no input, which may belong to an enclosing shell loop. */
 final class Programs {
     private Programs() {}
 
-    /** Runs to the end. @return its exit code */
+    /** Runs a command and returns its exit code. */
     static int run(Io io, List<String> command, Map<String, String> variables) throws Failure, InterruptedException {
         return await(io, start(io, command, variables));
     }
@@ -22,7 +22,7 @@ final class Programs {
         boolean isSpelled = Typed.isSpelled(String.join("", command) + String.join("", variables.values()));
         ProcessBuilder builder = new ProcessBuilder(isSpelled ? command : throughShell(command, variables));
         builder.environment().putAll(isSpelled ? variables : Map.of());
-        String locale = System.getProperty("akkad.locale"); // the user's own, where the launcher has replaced it
+        String locale = System.getProperty("akkad.locale"); // the user's LC_ALL, which the launcher has replaced
         if (locale != null) {
             builder.environment().compute("LC_ALL", (name, ours) -> locale.isEmpty() ? null : locale);
         }
@@ -38,7 +38,7 @@ final class Programs {
         }
     }
 
-    /** The shell's printf makes the bytes that the JDK cannot pass on. */
+    /** The JDK cannot pass arbitrary bytes as arguments or variables, so the shell's printf produces them. */
     private static List<String> throughShell(List<String> command, Map<String, String> variables) {
         List<String> line = new ArrayList<>(List.of(
                 "/bin/sh",

@@ -3,7 +3,7 @@ package dev.akkad.ctl.command;
 import dev.akkad.ctl.cli.Ticker;
 import java.util.function.LongSupplier;
 
-/** A bar on a terminal while something takes long; nothing anywhere else. */
+/** A progress bar, shown on a terminal only. */
 public final class Progress {
     private static final int WIDTH = 40;
     private static final long PAUSE_NANOS = 100_000_000;
@@ -18,7 +18,7 @@ public final class Progress {
         this(io, title, System::nanoTime);
     }
 
-    /** @param nanoClock monotonic: what is done before one looks needs no bar */
+    /** @param nanoClock monotonic; work that ends within 100 ms shows no bar */
     public Progress(Io io, String title, LongSupplier nanoClock) {
         this.io = io;
         this.title = title;
@@ -42,7 +42,7 @@ public final class Progress {
         io.err().flush();
     }
 
-    /** Takes the bar away. */
+    /** Erases the bar. */
     public void end() {
         if (isShown) {
             isShown = false;

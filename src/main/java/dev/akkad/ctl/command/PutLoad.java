@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Puts by many clients, each with a connection of its own and one put at a time. */
+/** A put load from many clients, each with its own connection and one request in flight. */
 final class PutLoad implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** @param errors how often each text came */
+    /** @param errors the number of failures by message */
     record Result(
             long count, double seconds, double slowestSeconds, double deviationSeconds, Map<String, Long> errors) {}
 
@@ -48,7 +48,7 @@ final class PutLoad implements AutoCloseable {
         return new PutLoad(connected);
     }
 
-    /** @param perSecond at most that many; 0 = as many as there can be */
+    /** @param perSecond rate limit; 0 for none */
     Result run(String prefix, int keyBytes, int valueBytes, long total, int perSecond, Progress progress)
             throws Failure, InterruptedException {
         SplittableRandom random = new SplittableRandom();
@@ -85,7 +85,7 @@ final class PutLoad implements AutoCloseable {
         }
     }
 
-    /** A random number at the beginning, as etcd's tool makes keys. */
+    /** A random varint padded with zeros, like etcdctl's keys. */
     private static ByteString key(SplittableRandom random, int bytes) {
         byte[] key = new byte[bytes];
         long number = random.nextLong() >>> 1;
@@ -108,7 +108,7 @@ final class PutLoad implements AutoCloseable {
                     Runnable::run,
                     answer -> {},
                     end -> ended(client, end, (System.nanoTime() - beginNanos) / 1e9),
-                    Deadline.after(PATIENCE));
+                    Deadline.after(TIMEOUT));
         } catch (RpcException e) {
             throw Session.failure(Failure.ERROR, e);
         }

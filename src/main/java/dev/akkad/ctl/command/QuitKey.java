@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Hears {@code q} at a terminal without a line's end. The JDK cannot set a terminal's mode, so stty does. */
+/** Detects {@code q} on a terminal without Enter. Uses stty, because the JDK cannot set terminal modes. */
 final class QuitKey implements AutoCloseable {
     private final CountDownLatch pressed = new CountDownLatch(1);
     private final String mode;
@@ -33,7 +33,7 @@ final class QuitKey implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // The terminal is gone, and a signal follows.
+            // The terminal is gone; SIGHUP will follow.
         }
     }
 
@@ -42,13 +42,13 @@ final class QuitKey implements AutoCloseable {
         return pressed.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** What it prints; nothing where there is no terminal or no stty. */
+    /** Runs stty and returns its output, which is empty without a terminal or without stty. */
     private static String stty(String... arguments) {
         ProcessBuilder stty = new ProcessBuilder(
                 Stream.concat(Stream.of("stty"), Stream.of(arguments)).toList());
-        try (InputStream said =
+        try (InputStream output =
                 stty.redirectInput(ProcessBuilder.Redirect.INHERIT).start().getInputStream()) {
-            return new String(said.readAllBytes(), UTF_8).strip();
+            return new String(output.readAllBytes(), UTF_8).strip();
         } catch (IOException e) {
             return "";
         }

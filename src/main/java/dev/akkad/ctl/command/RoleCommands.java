@@ -29,13 +29,13 @@ final class RoleCommands {
             "Role related commands",
             List.of(
                     Command.<Session>of("add", "<role name>", "Adds a new role", RoleCommands::add)
-                            .examples("role add readers", "a role that permits nothing yet"),
+                            .examples("role add readers", "a role without permissions"),
                     Command.<Session>of("delete", "<role name>", "Deletes a role", RoleCommands::delete)
-                            .examples("role delete readers", "nobody has it any more"),
+                            .examples("role delete readers", "also revokes it from all users"),
                     Command.<Session>of("get", "<role name>", "Gets detailed information of a role", RoleCommands::get)
-                            .examples("role get readers", "what it permits"),
+                            .examples("role get readers", "its permissions"),
                     Command.<Session>of("list", "", "Lists all roles", RoleCommands::list)
-                            .examples("role list", "by name"),
+                            .examples("role list", "sorted by name"),
                     Command.<Session>of(
                                     "grant-permission",
                                     "[options] <role name> <permission type> <key> [endkey]",
@@ -49,7 +49,7 @@ final class RoleCommands {
                                     "Revokes a key from a role",
                                     RoleCommands::revoke,
                                     RANGE)
-                            .examples("role revoke-permission --prefix readers foo/", "no longer")));
+                            .examples("role revoke-permission --prefix readers foo/", "undo the grant")));
 
     private RoleCommands() {}
 

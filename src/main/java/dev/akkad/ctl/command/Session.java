@@ -23,7 +23,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** One run of one command: what it was given, and what it needs to do its work, made when it is first asked for. */
+/** The context of one akkadctl command: its arguments, and a lazily created client and printer. */
 public final class Session implements AutoCloseable {
     private static final int REQUEST_BYTES_MAX = 2 << 20;
     private static final Duration SLOW_CALL_TIMEOUT = Duration.ofSeconds(30);
@@ -68,7 +68,7 @@ public final class Session implements AutoCloseable {
         return line.words().get(index);
     }
 
-    /** An argument as the bytes it is. */
+    /** An argument's exact bytes. */
     ByteString bytes(int index) {
         return Arguments.bytes(word(index));
     }
@@ -76,14 +76,14 @@ public final class Session implements AutoCloseable {
     Client client() throws Failure {
         if (client == null) {
             readEnvironment();
-            // Before anything is sent: a format that does not exist must not be found out afterwards.
+            // Reject an unknown output format before any request can take effect.
             Printer unused = printer();
             client = newClient(new Client(GlobalFlags.settings(flags(), new Passwords(io)), loops()));
         }
         return client;
     }
 
-    /** One for a single endpoint of those that are given. */
+    /** A client for one endpoint, closed with the session. */
     Client at(Address address) throws Failure {
         return newClient(client().at(List.of(address)));
     }
@@ -116,21 +116,21 @@ public final class Session implements AutoCloseable {
         return printer;
     }
 
-    /** Shows what was printed. A command that goes on for ever ends here when its reader has, as by SIGPIPE. */
+    /** Flushes the output. Ends the command, as SIGPIPE would, if the reader has closed the pipe. */
     void flush() throws Failure {
         if (io.out().checkError()) {
             throw Failure.silent(Failure.BROKEN_PIPE);
         }
     }
 
-    /** The time that a short command has from now on. */
+    /** A deadline {@code --command-timeout} from now. */
     Deadline deadline() throws Failure {
         readEnvironment();
         Duration limit = flags().duration("command-timeout");
         return limit.isZero() ? Deadline.NEVER : Deadline.after(limit);
     }
 
-    /** One request within the time of a short command. */
+    /** Makes a call within {@code --command-timeout} and the message size limits. */
     <A extends MessageLite> A call(Rpc<A> rpc, MessageLite request) throws Failure, InterruptedException {
         Client ready = client();
         long sent = flags().number("max-request-bytes");
@@ -174,10 +174,10 @@ public final class Session implements AutoCloseable {
         io.err().println("akkadctl: " + text);
     }
 
-    /** For a command that goes on for ever: see {@link Client#insist}. */
-    <A extends MessageLite> A insist(Rpc<A> rpc, MessageLite request) throws Failure, InterruptedException {
+    /** Retries an idempotent call without a deadline; see {@link Client#callIdempotent}. */
+    <A extends MessageLite> A callIdempotent(Rpc<A> rpc, MessageLite request) throws Failure, InterruptedException {
         try {
-            return client().insist(rpc, request, Deadline.NEVER);
+            return client().callIdempotent(rpc, request, Deadline.NEVER);
         } catch (RpcException e) {
             throw failure(Failure.ERROR, e);
         }
@@ -193,7 +193,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Why something that was waited for has failed. */
+    /** The message of the exception's cause. */
     static String reason(ExecutionException e) {
         Throwable cause = e.getCause();
         return String.valueOf(cause == null ? e.getMessage() : cause.getMessage());
@@ -203,22 +203,22 @@ public final class Session implements AutoCloseable {
         return failure(exitCode, String.valueOf(e.getMessage()), e);
     }
 
-    /** @param text instead of the exception's own */
+    /** @param text replaces the exception's message, unless the login failed */
     static Failure failure(int exitCode, String text, RpcException e) {
-        Failure failure = e.isOfAuthentication()
+        Failure failure = e.isLoginFailure()
                 ? new Failure(Failure.BAD_CONNECTION, String.valueOf(e.getMessage()))
                 : new Failure(exitCode, text);
         return e.tried().isEmpty() ? failure : failure.withHint("akkadctl: no connection: " + e.tried());
     }
 
     /** @throws Failure with {@code complaint} unless there are that many arguments */
-    void requireWords(int count, String complaint) throws Failure {
+    void requireWords(int count, String message) throws Failure {
         if (words().size() != count) {
-            throw Failure.arguments(complaint);
+            throw Failure.arguments(message);
         }
     }
 
-    /** A lease's id among the arguments. */
+    /** Parses an argument as a lease id. */
     long lease(int index) throws Failure {
         try {
             return GoParse.signedHex(word(index));
@@ -227,7 +227,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** A member's id among the arguments. */
+    /** Parses an argument as a member id. */
     long member(int index) throws Failure {
         try {
             return GoParse.hex(word(index));

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** snapshot save: to a file beside the one that is named, which is there only once it is whole and on disk. */
+/** snapshot save: the file appears under its name only once it is complete and synced. */
 final class SnapshotCommand {
     private static final int PAGE_BYTES = 512;
     private static final int HASH_BYTES = 32;
@@ -65,7 +65,7 @@ final class SnapshotCommand {
         }
     }
 
-    /** Writes what comes, on the thread it comes on: the server is held up by a slow disk. */
+    /** Writes on the event loop, so that a slow disk slows the server instead of filling memory. */
     private static final class Receiver {
         private final PrivateFile part;
         private final Progress progress;

@@ -29,11 +29,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** top: members, prefixes, leases and watchers, shown again and again. */
+/** top: a live view of members, prefixes, leases and watchers. */
 final class TopCommand {
     private static final int ROWS = 10;
 
-    /** Of a terminal's 24, what headings leave to members and prefixes. */
+    /** The lines of a 24-line terminal left for members and prefixes after the headings. */
     private static final int LINES = 17;
 
     private static final int COLUMNS = 80;
@@ -46,11 +46,11 @@ final class TopCommand {
                     "Shows members, prefixes, leases and watchers, live",
                     TopCommand::top,
                     EndpointCommands.CLUSTER,
-                    Flag.duration("interval", "2s", "time between two looks"),
-                    Flag.integer("count", 0, "how many looks (0 = until q; one where there is no terminal)"),
-                    Flag.text("separator", "/", "what separates the parts of a key"),
+                    Flag.duration("interval", "2s", "refresh interval"),
+                    Flag.integer("count", 0, "number of refreshes (0 = until q is pressed; 1 without a terminal)"),
+                    Flag.text("separator", "/", "separator between the parts of a key"),
                     Flag.integer("depth", 2, "how many parts of a key make a prefix"))
-            .examples("top --cluster", "who is behind, what is large, what is busy");
+            .examples("top --cluster", "lagging members, large and busy prefixes");
 
     private final Session session;
     private final String separator;
@@ -92,8 +92,8 @@ final class TopCommand {
                         keyValue.getKey(),
                         keyValue.getKey().size() + keyValue.getValue().size(),
                         0));
-        long looks = session.flags().number("count");
-        looks = looks == 0 && !session.io().isTerminal() ? 1 : looks;
+        long refreshes = session.flags().number("count");
+        refreshes = refreshes == 0 && !session.io().isTerminal() ? 1 : refreshes;
         long millis = session.flags().duration("interval").toMillis();
         try (WatchStream watch = WatchStream.open(session.client(), this::changed, failure -> {}, warning -> {});
                 QuitKey quit = new QuitKey(session.io())) {
@@ -103,7 +103,7 @@ final class TopCommand {
                     .setStartRevision(revision + 1)
                     .build());
 
-            for (long look = 1; (looks == 0 || look <= looks) && !quit.await(millis); look++) {
+            for (long refresh = 1; (refreshes == 0 || refresh <= refreshes) && !quit.await(millis); refresh++) {
 
                 show(addresses, millis);
             }
@@ -161,8 +161,8 @@ final class TopCommand {
     }
 
     private void members(PrintStream out, List<Address> addresses) throws Failure, InterruptedException {
-        Paint paint = new Paint(session.io());
-        out.println(paint.bold(String.format(
+        Colours colours = new Colours(session.io());
+        out.println(colours.bold(String.format(
                 "%-21s %-16s %-8s %7s %10s %4s %8s",
                 "ENDPOINT", "MEMBER", "ROLE", "DB SIZE", "RAFT INDEX", "LAG", "WATCHERS")));
         List<String> unreachable = new ArrayList<>();
@@ -196,7 +196,7 @@ final class TopCommand {
             }
         }
         unreachable.forEach(
-                line -> out.println(paint.red(session.io().isTerminal() ? shortened(line, COLUMNS) : line)));
+                line -> out.println(colours.red(session.io().isTerminal() ? shortened(line, COLUMNS) : line)));
     }
 
     private String watchers(Address address) throws Failure {
@@ -209,8 +209,8 @@ final class TopCommand {
     }
 
     private synchronized void prefixes(PrintStream out, long millis) {
-        Paint paint = new Paint(session.io());
-        out.println(paint.bold(String.format("%-40s %10s %10s", "LARGEST PREFIXES", "KEYS", "SIZE")));
+        Colours colours = new Colours(session.io());
+        out.println(colours.bold(String.format("%-40s %10s %10s", "LARGEST PREFIXES", "KEYS", "SIZE")));
         top(Comparator.comparingLong((Prefix prefix) -> prefix.bytes), prefix -> prefix.bytes > 0)
                 .forEach(entry -> out.println(String.format(
                         "%-40s %10d %10s",
@@ -218,7 +218,7 @@ final class TopCommand {
                         entry.getValue().keys,
                         Sizes.text(entry.getValue().bytes))));
         out.println();
-        out.println(paint.bold(String.format("%-40s %10s", "BUSIEST PREFIXES", "CHANGES/S")));
+        out.println(colours.bold(String.format("%-40s %10s", "BUSIEST PREFIXES", "CHANGES/S")));
         top(Comparator.comparingLong((Prefix prefix) -> prefix.changes), prefix -> prefix.changes > 0)
                 .forEach(entry -> out.println(String.format(
                         "%-40s %10.1f",

@@ -15,10 +15,10 @@ final class TreeCommand {
                     "[options] [prefix]",
                     "Shows keys as a tree, with numbers of keys and bytes",
                     TreeCommand::tree,
-                    Flag.text("separator", "/", "what separates the parts of a key"),
+                    Flag.text("separator", "/", "separator between the parts of a key"),
                     Flag.integer("depth", 0, "how many levels are shown (0 = all)"),
                     Flag.integer("rev", 0, "specify the kv revision"))
-            .examples("tree /registry/ --depth 1", "what takes the space");
+            .examples("tree /registry/ --depth 1", "size of each top-level prefix");
 
     private TreeCommand() {}
 

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** txn: compares, then what to do if they hold, then what if not; each block ends with an empty line. */
+/** txn: reads compares, success requests and failure requests; an empty line ends each block. */
 final class TxnCommand {
     static final Command<Session> TXN = Command.<Session>of(
                     "txn",

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** The lines of a transaction: {@code mod("key") > "7"}, and {@code get}, {@code put} or {@code del} with flags. */
 final class TxnGrammar {
-    // Possessive: a group that may backtrack takes a frame of the stack for each character.
+    // Possessive quantifiers: a group that can backtrack uses a stack frame per character.
     private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
     private static final String QUOTED = "(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`)";
     private static final Pattern KEY = Pattern.compile(QUOTED + "\\s*\\)\\s*(.*)");
@@ -28,7 +28,7 @@ final class TxnGrammar {
 
     private TxnGrammar() {}
 
-    /** Words between blanks, some in quotes. */
+    /** Splits a line at whitespace, honouring quotes. */
     static List<String> words(String line) throws Failure {
         List<String> words = new ArrayList<>();
         Matcher matcher = WORD.matcher(line);

@@ -35,16 +35,16 @@ final class UserCommands {
                                     Flag.bool("no-password", "create a user without password (CN based auth only)"))
                             .examples("user add root", "asks for a password"),
                     Command.<Session>of("delete", "<user name>", "Deletes a user", UserCommands::delete)
-                            .examples("user delete alice", "she is out at once"),
+                            .examples("user delete alice", "takes effect immediately"),
                     Command.<Session>of(
                                     "get",
                                     "<user name> [options]",
                                     "Gets detailed information of a user",
                                     UserCommands::get,
                                     Flag.bool("detail", "show permissions of roles granted to the user"))
-                            .examples("user get alice --detail", "her roles, and what they permit"),
+                            .examples("user get alice --detail", "roles and their permissions"),
                     Command.<Session>of("list", "", "Lists all users", UserCommands::list)
-                            .examples("user list", "by name"),
+                            .examples("user list", "sorted by name"),
                     Command.<Session>of(
                                     "passwd",
                                     "<user name>",
@@ -57,13 +57,13 @@ final class UserCommands {
                                     "<user name> <role name>",
                                     "Grants a role to a user",
                                     UserCommands::grant)
-                            .examples("user grant-role alice readers", "what readers may, she may"),
+                            .examples("user grant-role alice readers", "alice gets the role's permissions"),
                     Command.<Session>of(
                                     "revoke-role",
                                     "<user name> <role name>",
                                     "Revokes a role from a user",
                                     UserCommands::revoke)
-                            .examples("user revoke-role alice readers", "no longer")));
+                            .examples("user revoke-role alice readers", "alice loses the role")));
 
     private UserCommands() {}
 

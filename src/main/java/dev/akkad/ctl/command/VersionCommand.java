@@ -11,14 +11,14 @@ final class VersionCommand {
                         session.io().out().println("etcdctl version: " + EtcdVersion.RELEASE);
                         session.io().out().println("API version: " + EtcdVersion.MINOR);
                     })
-            .examples("version", "that of etcd's tool which this one takes the place of");
+            .examples("version", "the etcd version that this tool matches");
 
     static final Command<Session> OPTIONS = Command.<Session>of(
                     "options",
                     "",
                     "Prints the global command line options",
                     session -> session.io().out().print(Help.options(GlobalFlags.ALL)))
-            .examples("options", "what every command understands");
+            .examples("options", "flags accepted by every command");
 
     private VersionCommand() {}
 }

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** watch: one watch, or with {@code -i} many of one stream. */
+/** watch: a single watch, or with {@code -i} several on one stream. */
 final class WatchCommand {
     private static final List<Flag> FLAGS = List.of(
             Flag.bool("interactive", "interactive mode").or('i'),
@@ -42,7 +42,7 @@ final class WatchCommand {
                     FLAGS.toArray(Flag[]::new))
             .examples(
                     "watch foo", "each change of a key",
-                    "watch --prefix foo/ --rev=1", "from the beginning on",
+                    "watch --prefix foo/ --rev=1", "replay from revision 1",
                     "watch foo -- sh -c 'echo $ETCD_WATCH_VALUE'", "a command for each event",
                     "watch -i", "reads watches from stdin");
 
@@ -50,9 +50,9 @@ final class WatchCommand {
 
     private WatchCommand() {}
 
-    /** One watch as it is asked for. */
-    private record Wanted(WatchCreateRequest request, List<String> command) {
-        private Wanted {
+    /** A watch request and the command to run for each event. */
+    private record Watch(WatchCreateRequest request, List<String> command) {
+        private Watch {
             command = List.copyOf(command);
         }
     }
@@ -62,24 +62,24 @@ final class WatchCommand {
             interactive(session);
             return;
         }
-        Wanted wanted = wanted(session.line(), session.environment());
-        BlockingQueue<Object> heard = new LinkedBlockingQueue<>(1);
-        WatchStream stream = session.watchInto(heard);
-        stream.create(wanted.request());
+        Watch requested = parse(session.line(), session.environment());
+        BlockingQueue<Object> received = new LinkedBlockingQueue<>(1);
+        WatchStream stream = session.watchInto(received);
+        stream.create(requested.request());
         try (stream) {
             while (true) {
-                show(session, heard.take(), List.of(wanted));
+                show(session, received.take(), List.of(requested));
             }
         }
     }
 
     /** Prints a response and runs its watch's command; throws if the watch has ended. */
-    private static void show(Session session, Object heard, List<Wanted> watches)
+    private static void show(Session session, Object received, List<Watch> watches)
             throws Failure, InterruptedException, IOException {
-        if (heard instanceof RpcException failure) {
+        if (received instanceof RpcException failure) {
             canceled(session, String.valueOf(failure.getMessage()));
         }
-        WatchResponse response = (WatchResponse) heard;
+        WatchResponse response = (WatchResponse) received;
         if (response.getCanceled()) {
             String reason = response.getCompactRevision() != 0
                     ? "etcdserver: mvcc: required revision has been compacted"
@@ -119,8 +119,8 @@ final class WatchCommand {
         }
     }
 
-    /** @throws Failure in etcdctl's words */
-    private static Wanted wanted(Parsed<Session> line, Map<String, String> environment) throws Failure {
+    /** @throws Failure worded like etcdctl's error */
+    private static Watch parse(Parsed<Session> line, Map<String, String> environment) throws Failure {
         int dash = line.dash();
         List<String> words = dash < 0 ? line.words() : line.words().subList(0, dash);
         List<String> command =
@@ -142,7 +142,7 @@ final class WatchCommand {
         if (words.isEmpty()) {
             throw Failure.arguments(BAD_NUMBER);
         }
-        return new Wanted(request(words, line.values()), command);
+        return new Watch(request(words, line.values()), command);
     }
 
     private static WatchCreateRequest request(List<String> words, Values flags) throws Failure {
@@ -164,19 +164,19 @@ final class WatchCommand {
     // ---- interactive
 
     private static void interactive(Session session) throws Failure, InterruptedException, IOException {
-        // Of the client's making, so that what is wrong with it is said at once.
-        BlockingQueue<Object> heard = new LinkedBlockingQueue<>(1);
-        WatchStream stream = session.watchInto(heard);
-        List<Wanted> watches = new ArrayList<>();
-        Thread reader = new Thread(() -> read(session, heard), "stdin");
+        // Holds responses and input lines alike, so that one thread handles both in order.
+        BlockingQueue<Object> received = new LinkedBlockingQueue<>(1);
+        WatchStream stream = session.watchInto(received);
+        List<Watch> watches = new ArrayList<>();
+        Thread reader = new Thread(() -> read(session, received), "stdin");
         reader.setDaemon(true);
         reader.start();
         try (stream) {
             while (true) {
-                Object next = heard.take();
-                if (next instanceof Wanted wanted) {
-                    watches.add(wanted);
-                    stream.create(wanted.request());
+                Object next = received.take();
+                if (next instanceof Watch requested) {
+                    watches.add(requested);
+                    stream.create(requested.request());
                 } else if (next instanceof String word) {
                     if (word.isEmpty()) {
                         throw new Failure(Failure.INVALID_INPUT, "error reading watch request line: EOF");
@@ -189,22 +189,22 @@ final class WatchCommand {
         }
     }
 
-    private static void read(Session session, BlockingQueue<Object> heard) {
+    private static void read(Session session, BlockingQueue<Object> received) {
         BufferedReader in =
                 new BufferedReader(new InputStreamReader(session.io().in(), StandardCharsets.ISO_8859_1));
         try {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                order(session, line.strip(), heard);
+                handleLine(session, line.strip(), received);
             }
         } catch (IOException e) {
             session.io().err().println("Error: " + e.getMessage());
         }
-        Session.enqueue(heard, "");
+        Session.enqueue(received, "");
     }
 
-    private static void order(Session session, String line, BlockingQueue<Object> heard) {
+    private static void handleLine(Session session, String line, BlockingQueue<Object> received) {
         if (line.equals("progress")) {
-            Session.enqueue(heard, line);
+            Session.enqueue(received, line);
             return;
         }
         try {
@@ -223,7 +223,7 @@ final class WatchCommand {
             }
             Command<Session> program = Command.group("", "", List.of(WATCH));
             Parsed<Session> parsed = new Parser<>(program, List.of()).parse(words);
-            Session.enqueue(heard, wanted(parsed, session.environment()));
+            Session.enqueue(received, parse(parsed, session.environment()));
         } catch (Failure e) {
             session.io().err().println("Invalid command " + line + " (" + e.text() + ")");
         }

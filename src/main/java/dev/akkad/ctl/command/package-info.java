@@ -1,9 +1,15 @@
 /**
- * The commands of {@code akkadctl}, by what they are about; {@link dev.akkad.ctl.command.Tree} puts them together.
+ * The commands of {@code akkadctl}.
  *
- * <p>Each is a method that takes a {@link dev.akkad.ctl.command.Session}: its flags and arguments, a client, a printer
- * for the format that is asked for. What goes wrong is a {@link dev.akkad.ctl.cli.Failure} with etcdctl's words and
- * exit code. They speak etcd's API and nothing else, so they work on etcd as well.
+ * <p>Start with {@link dev.akkad.ctl.command.Tree}, which lists them, and {@link dev.akkad.ctl.command.Session}, which
+ * gives each its arguments, client and printer. {@code Contender} and {@code HeldLease} decide when {@code lock} may
+ * run its command.
+ *
+ * <ul>
+ *   <li>Commands use only etcd's API, so they also work against etcd.
+ *   <li>Output, error texts and exit codes are etcdctl's; {@code ParityIT} compares the two.
+ *   <li>Keys and values keep every byte: convert them with {@code Arguments}, never as UTF-8.
+ * </ul>
  */
 @NullMarked
 package dev.akkad.ctl.command;

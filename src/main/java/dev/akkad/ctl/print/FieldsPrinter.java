@@ -30,7 +30,7 @@ import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.PrintStream;
 import java.util.List;
 
-/** One field in a line, texts in quotes. */
+/** {@code -w fields}: one field per line, with strings quoted. */
 final class FieldsPrinter extends Printer {
     private final boolean hex;
 
@@ -63,7 +63,7 @@ final class FieldsPrinter extends Printer {
     private void header(ResponseHeader header) {
         id("ClusterID", header.getClusterId());
         id("MemberID", header.getMemberId());
-        // Only what is about keys has one.
+        // Cluster responses carry no revision.
         if (header.getRevision() > 0) {
             field("Revision", header.getRevision());
         }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * JSON as Go's encoder makes it of etcd's messages, which is not that of the gateway: numbers are numbers, enums too,
- * names are those of the schema, and what a message says of one of several is inside an object of its own.
+ * JSON as Go's encoding/json writes etcd's messages. Unlike the gateway's JSON, integers and enums are numbers, and a
+ * oneof field is wrapped in an object of its own.
  */
 final class GoJson {
     private static final Set<String> IDS = Set.of("cluster_id", "member_id", "ID");
@@ -36,7 +36,7 @@ final class GoJson {
         return json.text.toString();
     }
 
-    /** A string with quotes. */
+    /** A quoted string, escaped as Go does it. */
     static String string(String value) {
         StringBuilder text = new StringBuilder(value.length() + 2).append('"');
         for (int i = 0; i < value.length(); i++) {

@@ -14,7 +14,7 @@ import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.io.PrintStream;
 import java.util.List;
 
-/** One JSON object in a line. */
+/** {@code -w json}: one JSON value per line. */
 final class JsonPrinter extends Printer {
     private final boolean hex;
 

@@ -2,14 +2,14 @@ package dev.akkad.ctl.print;
 
 import com.google.protobuf.ByteString;
 
-/** Keys that begin alike, as a range. */
+/** Key prefixes as ranges. */
 public final class Prefixes {
-    /** A range's end, or its beginning: that of all keys. */
+    /** As a range's start, the smallest key; as its end, no upper bound. */
     public static final ByteString ALL = ByteString.copyFrom(new byte[] {0});
 
     private Prefixes() {}
 
-    /** The first key after all that begin with {@code prefix}; {@link #ALL} if there is none. */
+    /** The range end for {@code prefix}; {@link #ALL} if no key follows that range. */
     public static ByteString end(ByteString prefix) {
         byte[] bytes = prefix.toByteArray();
         for (int i = bytes.length - 1; i >= 0; i--) {

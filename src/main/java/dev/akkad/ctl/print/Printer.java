@@ -23,7 +23,7 @@ import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.io.PrintStream;
 import java.util.List;
 
-/** One format. What it has no form for ends the command: {@code table not supported as output format}. */
+/** One output format. A response that it cannot print fails with {@code ... not supported as output format}. */
 public abstract class Printer {
     protected final PrintStream out;
 
@@ -31,13 +31,13 @@ public abstract class Printer {
         this.out = out;
     }
 
-    /** How a member does. @param error empty if it is well */
+    /** The result of a health check; {@code error} is empty for a healthy member. */
     public record Health(String endpoint, boolean healthy, String took, String error) {}
 
-    /** @param endpoint whose answer it is */
+    /** A response and the endpoint that sent it. */
     public record At<A>(String endpoint, A answer) {}
 
-    /** The format by its name. @param hex whether ids and bytes are shown in hexadecimal */
+    /** Returns the printer for a format; {@code hex} prints ids and bytes in hexadecimal. */
     public static Printer of(String format, boolean hex, PrintStream out, PrintStream err) throws Failure {
         return switch (format) {
             case "simple" -> new SimplePrinter(out, err, hex);
@@ -53,7 +53,7 @@ public abstract class Printer {
         return new Failure(Failure.BAD_FEATURE, format + " not supported as output format");
     }
 
-    /** Whatever has no form of its own. */
+    /** The fallback for responses that the format has no special layout for. */
     protected abstract void message(Message response) throws Failure;
 
     public abstract void health(List<Health> members) throws Failure;

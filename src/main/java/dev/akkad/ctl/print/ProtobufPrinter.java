@@ -11,7 +11,7 @@ import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import java.io.PrintStream;
 import java.util.List;
 
-/** The bytes of the answer. Of leases etcd's tool shows the header only. */
+/** {@code -w protobuf}: the serialized response. For lease responses etcdctl writes only the header. */
 final class ProtobufPrinter extends Printer {
     ProtobufPrinter(PrintStream out) {
         super(out);

@@ -7,7 +7,7 @@ import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import java.util.List;
 
-/** What is shown in columns, in a table or between commas. */
+/** The rows that the table and simple formats share. */
 final class Rows {
     static final List<String> MEMBER = List.of("ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner");
     static final List<String> HEALTH = List.of("endpoint", "health", "took", "error");
@@ -70,7 +70,7 @@ final class Rows {
 
     private static List<String> status(String endpoint, StatusResponse status) {
         long size = status.getDbSize();
-        // A server that has no file yet must not end the tool, as it ends etcd's.
+        // The size may be 0 on a new member; etcdctl divides by it and crashes.
         long unused = size == 0 ? 0 : 100 - status.getDbSizeInUse() * 100 / size;
         return List.of(
                 endpoint,

@@ -32,7 +32,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a person wants to read. Keys and values come out as the bytes they are. */
+/** {@code -w simple}, the default. Keys and values are written as raw bytes. */
 public final class SimplePrinter extends Printer {
     private final PrintStream err;
     private final boolean hex;
@@ -44,7 +44,7 @@ public final class SimplePrinter extends Printer {
         this.hex = hex;
     }
 
-    /** From now on keys are left out. */
+    /** Omits keys from all further output. */
     public void printValuesOnly() {
         valuesOnly = true;
     }

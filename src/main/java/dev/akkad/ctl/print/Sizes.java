@@ -2,7 +2,7 @@ package dev.akkad.ctl.print;
 
 import java.util.Locale;
 
-/** Numbers of bytes as etcd's tools show them: 2.1 MB, 25 kB. */
+/** Formats byte counts like etcd's tools: 2.1 MB, 25 kB. */
 public final class Sizes {
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB"};
     private static final int UNIT = 1000;
@@ -16,7 +16,7 @@ public final class Sizes {
             value /= UNIT;
         }
         double rounded = Math.floor(value * 10 + 0.5) / 10;
-        // Go rounds a half to the even number: 20.5 kB is 20 kB.
+        // Go rounds half to even: 20.5 kB is 20 kB.
         String number = unit > 0 && rounded < 10
                 ? String.format(Locale.ROOT, "%.1f", rounded)
                 : Long.toString((long) Math.rint(rounded));

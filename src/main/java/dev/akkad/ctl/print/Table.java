@@ -3,7 +3,7 @@ package dev.akkad.ctl.print;
 import java.util.List;
 import java.util.Locale;
 
-/** A table in a box: names centred, values to the right, as etcd 3.7 draws it. */
+/** A table as etcd 3.7 draws it: boxed, with centred headings and right-aligned cells. */
 public final class Table {
     private Table() {}
 

@@ -8,7 +8,7 @@ import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Tables, of members only. */
+/** {@code -w table}, which exists for member lists and endpoint commands only. */
 final class TablePrinter extends Printer {
     TablePrinter(PrintStream out) {
         super(out);

@@ -1,6 +1,8 @@
 /**
- * Answers as etcd's tools print them: {@link dev.akkad.ctl.print.Printer} has a method for each, and a subclass
- * for each format. Where etcd's versions differ, it is 3.7 that is followed.
+ * The output formats of etcd's tools ({@code --write-out}).
+ *
+ * <p>Start with {@link dev.akkad.ctl.print.Printer}, which has one subclass per format. Scripts parse this output, so
+ * it must match etcdctl 3.7 byte for byte; {@code ParityIT} compares the two.
  */
 @NullMarked
 package dev.akkad.ctl.print;

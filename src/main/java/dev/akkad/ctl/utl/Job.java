@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** One run of one command: what it was given. */
+/** The streams and the parsed command line of one akkadutl command. */
 public record Job(Io io, Parsed<Job> line) {
     Values flags() {
         return line.values();
@@ -22,7 +22,7 @@ public record Job(Io io, Parsed<Job> line) {
         return line.words();
     }
 
-    /** The only argument. */
+    /** Returns the only argument, as a path. */
     Path onlyFile(String command) throws Failure {
         if (words().size() != 1) {
             throw Failure.arguments(command + " requires exactly one argument");
@@ -30,7 +30,7 @@ public record Job(Io io, Parsed<Job> line) {
         return TypedPaths.of(words().get(0));
     }
 
-    /** A flag that must be there. */
+    /** Returns the value of a required flag. */
     String required(String flag) throws Failure {
         if (!flags().isGiven(flag)) {
             throw new Failure(Failure.ERROR, "required flag(s) \"" + flag + "\" not set")
@@ -53,15 +53,15 @@ public record Job(Io io, Parsed<Job> line) {
         T open() throws IOException;
     }
 
-    /** Waits for the lock as long as {@code --timeout} says; 0 = for ever. */
+    /** Retries while the data directory is locked, for up to {@code --timeout}; 0 waits indefinitely. */
     <T> T whenUnlocked(Opening<T> opening) throws IOException {
-        long patience = flags().duration("timeout").toNanos();
+        long timeoutNanos = flags().duration("timeout").toNanos();
         long began = System.nanoTime();
         while (true) {
             try {
                 return opening.open();
             } catch (DataDirLockedException e) {
-                if (patience != 0 && System.nanoTime() - began >= patience) {
+                if (timeoutNanos != 0 && System.nanoTime() - began >= timeoutNanos) {
                     throw e;
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));

@@ -25,9 +25,9 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 
 /**
- * log dump: the Raft log as JSON lines, in the order in which it was written, as far back as it is on disk: to its
- * beginning if the member has always kept it. An entry that a later line with the same index replaces was never
- * committed. The last line is what all of it comes to: hard state and commit index, as the member would start with.
+ * log dump: prints the Raft log as JSON lines in the order written, as far back as it is on disk. An entry replaced by
+ * a later line with the same index was never committed. The last line gives the hard state and commit index that the
+ * member would start with.
  */
 final class LogDump {
     private final PrintStream out;
@@ -59,7 +59,7 @@ final class LogDump {
         try {
             EventCodec.decode(payload).forEach(this::event);
         } catch (CodecException e) {
-            throw new IllegalStateException("a record that cannot be read: " + e.getMessage(), e);
+            throw new IllegalStateException("unreadable journal record: " + e.getMessage(), e);
         }
     }
 
@@ -96,7 +96,7 @@ final class LogDump {
         commitIndex = Math.max(commitIndex, index);
     }
 
-    /** Only what is committed is applied, and the store holds what was. */
+    /** The store holds only applied entries, so its index is a lower bound of the commit index. */
     private void end(long storedIndex) {
         committed(storedIndex);
         line("{\"type\":\"end\"," + hardState() + ",\"commit\":" + commitIndex + "}");

@@ -5,14 +5,14 @@ import dev.akkad.ctl.command.Progress;
 import dev.akkad.store.ReadProgress;
 import java.util.function.LongSupplier;
 
-/** How far a restore is, as bars on a terminal; to be closed before anything else is printed. */
+/** Progress bars of a restore. Close them before printing anything else. */
 public final class RestoreBars implements ReadProgress, AutoCloseable {
     private final Progress verifying;
     private final Progress copying;
 
     /** @param nanoClock monotonic */
     public RestoreBars(Io io, LongSupplier nanoClock) {
-        // Of one length, so that the second covers the first.
+        // The titles have the same length, so the second bar overwrites the first.
         this.verifying = new Progress(io, "verifying", nanoClock);
         this.copying = new Progress(io, "restoring", nanoClock);
     }

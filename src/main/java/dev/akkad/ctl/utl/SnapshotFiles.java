@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** snapshot status, save, restore, hashkv; defrag and version. */
+/** The actions of akkadutl's commands, except {@code log dump}. */
 final class SnapshotFiles {
     private static final int PIECE_BYTES = 1 << 20;
 
@@ -70,7 +70,7 @@ final class SnapshotFiles {
             job.io()
                     .err()
                     .println("it holds the log up to index " + offline.store().durableIndex()
-                            + "; later writes, if there were any, are in the journal alone");
+                            + "; later writes, if any, are only in the journal");
         }
     }
 
@@ -91,7 +91,7 @@ final class SnapshotFiles {
         to.write(ByteBuffer.wrap(sha.digest()));
     }
 
-    /** Of a data directory as it is, or of a snapshot file: the hash is that of a running member. */
+    /** Hashes a data directory or a snapshot file; the result equals that of a running member. */
     static void hashKv(Job job) throws Failure, IOException {
         Path file = job.onlyFile(
                 job.line().title().substring(job.line().path().get(0).name().length() + 1));
@@ -165,7 +165,7 @@ final class SnapshotFiles {
 
     static void requireDataDir(Path directory) throws Failure {
         if (!DataDir.isFounded(directory)) {
-            throw new Failure(Failure.ERROR, directory + " is no data directory of akkad");
+            throw new Failure(Failure.ERROR, directory + " is not an akkad data directory");
         }
     }
 
@@ -174,7 +174,7 @@ final class SnapshotFiles {
         job.io().out().println("API version: " + EtcdVersion.MINOR);
     }
 
-    /** The form of akkad's directories is its own, and the same for all versions of etcd it speaks for. */
+    /** Only validates: akkad's storage format does not depend on the etcd version. */
     static void migrate(Job job) throws Failure, IOException {
         Path directory = TypedPaths.of(job.required("data-dir"));
         String target = job.required("target-version");
@@ -186,7 +186,7 @@ final class SnapshotFiles {
         DataDir.inspect(directory);
         job.io()
                 .out()
-                .println("nothing to migrate: the storage of akkad is the same for every version of the protocol; a"
-                        + " snapshot is what another version, or etcd, can be started from");
+                .println("nothing to migrate: akkad's storage does not depend on the etcd version;"
+                        + " use a snapshot to move to etcd");
     }
 }

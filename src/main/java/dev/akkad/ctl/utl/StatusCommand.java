@@ -19,11 +19,11 @@ public final class StatusCommand {
     public static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "status",
                     "<file>",
-                    "Checks a snapshot file, or the database of a member of etcd, and says what is in it",
+                    "Verifies a snapshot file or an etcd member's database, and prints a summary",
                     StatusCommand::status,
                     Flag.text("write-out", "simple", "set the output format (fields, json, simple, table)")
                             .or('w'))
-            .examples("snapshot status backup.db -w table", "checks it, and says what is in it");
+            .examples("snapshot status backup.db -w table", "verify and summarize");
 
     private StatusCommand() {}
 

@@ -17,7 +17,7 @@ public final class UtlTree {
     private static final Flag REV = Flag.integer("rev", 0, "maximum revision to hash (default: latest revision)");
 
     private static final Flag WHOLE =
-            Flag.bool("whole", "add each entry's bytes in base64: a command is etcd's InternalRaftRequest");
+            Flag.bool("whole", "add each entry's bytes in base64 (for a command, etcd's InternalRaftRequest)");
 
     private UtlTree() {}
 
@@ -30,10 +30,10 @@ public final class UtlTree {
                         Command.<Job>of(
                                         "defrag",
                                         "",
-                                        "Defragments the storage of a member that does not run",
+                                        "Defragments the storage of a stopped member",
                                         SnapshotFiles::defragment,
                                         Flag.text("data-dir", "", "Required. A data directory not in use"))
-                                .examples("defrag --data-dir default.etcd", "gives space back"),
+                                .examples("defrag --data-dir default.etcd", "frees unused space"),
                         Command.<Job>of(
                                         "hashkv",
                                         "<filename>",
@@ -41,11 +41,11 @@ public final class UtlTree {
                                         SnapshotFiles::hashKv,
                                         REV)
                                 .examples(
-                                        "hashkv backup.db", "what endpoint hashkv would say",
-                                        "hashkv default.etcd", "of a member that does not run"),
+                                        "hashkv backup.db", "the same hash as endpoint hashkv",
+                                        "hashkv default.etcd", "of a stopped member"),
                         Command.<Job>group(
                                 "log",
-                                "Looks into the Raft log of a member",
+                                "Inspects the Raft log of a member",
                                 List.of(Command.<Job>of(
                                                 "dump",
                                                 "<data directory>",
@@ -54,7 +54,7 @@ public final class UtlTree {
                                                 WHOLE)
                                         .examples(
                                                 "log dump default.etcd",
-                                                "of a member that does not run; all of it if it kept its log"))),
+                                                "of a stopped member; complete with --keep-log"))),
                         Command.<Job>of(
                                         "migrate",
                                         "",
@@ -63,10 +63,10 @@ public final class UtlTree {
                                         Flag.text("data-dir", "", "Required. A data directory not in use"),
                                         Flag.text("target-version", "", "Required. Such as 3.6"),
                                         Flag.bool("force", "ignore migration failures"))
-                                .examples("migrate --data-dir default.etcd --target-version 3.6", "needs nothing"),
+                                .examples("migrate --data-dir default.etcd --target-version 3.6", "changes nothing"),
                         completion(),
                         Command.<Job>of("version", "", "Prints the version of etcdutl", SnapshotFiles::version)
-                                .examples("version", "that of etcd's tool which this one takes the place of")));
+                                .examples("version", "the etcd version that this tool matches")));
     }
 
     private static Command<Job> snapshot() {
@@ -79,16 +79,16 @@ public final class UtlTree {
                                         "<filename>",
                                         "Gets backend snapshot status of a given file",
                                         SnapshotFiles::status)
-                                .examples("snapshot status backup.db -w table", "checks it, and says what is in it"),
+                                .examples("snapshot status backup.db -w table", "verify and summarize"),
                         Command.<Job>of(
                                         "save",
                                         "<data directory> <filename>",
-                                        "Stores a snapshot of a member that does not run, whatever its journal is like",
+                                        "Saves a snapshot of a stopped member, even if its journal is damaged",
                                         SnapshotFiles::save,
                                         Flag.text(
                                                 "cluster-version",
                                                 "",
-                                                "version of the etcd that is to restore it, such as 3.6"))
+                                                "etcd version that will restore it, such as 3.6"))
                                 .examples("snapshot save default.etcd backup.db", "writes nothing to default.etcd"),
                         Command.<Job>of(
                                         "restore",
@@ -104,7 +104,7 @@ public final class UtlTree {
                                         "Prints the KV history hash of a given file",
                                         SnapshotFiles::hashKv,
                                         REV)
-                                .examples("snapshot hashkv backup.db", "what endpoint hashkv would say")));
+                                .examples("snapshot hashkv backup.db", "the same hash as endpoint hashkv")));
     }
 
     private static Command<Job> completion() {
@@ -122,6 +122,6 @@ public final class UtlTree {
                         job -> job.io()
                                 .out()
                                 .print(Completion.script(name, job.line().path().get(0), GLOBALS)))
-                .examples("completion " + name, "to be sourced");
+                .examples("completion " + name, "source the output");
     }
 }

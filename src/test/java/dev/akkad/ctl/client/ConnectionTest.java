@@ -177,7 +177,7 @@ class ConnectionTest {
         assertThat(heads).extracting(Sent::streamId).containsExactly(1, 3, 5);
         assertThat(heads.get(0).payload()).hasSizeGreaterThan(heads.get(1).payload().length);
         assertThat(heads.get(1).payload()).hasSize(7).isEqualTo(heads.get(2).payload());
-        assertThat(RequestHeaders.onlyNamesPlaces(heads.get(1).payload())).isTrue();
+        assertThat(RequestHeaders.isOnlyIndexes(heads.get(1).payload())).isTrue();
     }
 
     @Test
@@ -396,7 +396,7 @@ class ConnectionTest {
         for (int i = 0; i < 100 && connection.isOpen(); i++) {
             receive(frame(Frame.CONTINUATION, 0, 1, Unpooled.EMPTY_BUFFER));
         }
-        assertThat(call.heard).containsExactly("UNAVAILABLE headers without an end");
+        assertThat(call.heard).containsExactly("UNAVAILABLE too many CONTINUATION frames");
     }
 
     @Test

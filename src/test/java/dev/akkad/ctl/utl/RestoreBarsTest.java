@@ -36,7 +36,7 @@ final class RestoreBarsTest {
                 .isEqualTo(RealFiles.REVISION);
     }
 
-    /** What a restore prints on the way, when every look at the clock finds it a second later. */
+    /** What a restore prints with a clock that advances one second per reading. */
     private String printed(boolean isTerminal) throws IOException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(err, true, StandardCharsets.UTF_8);

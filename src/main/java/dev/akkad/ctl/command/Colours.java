@@ -1,12 +1,12 @@
 package dev.akkad.ctl.command;
 
-/** Colours, on a terminal only. */
-final class Paint {
+/** ANSI colours, used on a terminal only. */
+final class Colours {
     private static final String END = "\u001b[0m";
 
     private final boolean isOn;
 
-    Paint(Io io) {
+    Colours(Io io) {
         isOn = io.isTerminal();
     }
 

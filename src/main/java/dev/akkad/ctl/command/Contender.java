@@ -28,11 +28,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
- * A place in a queue, as locks and elections of etcd's clients have it: a key {@code name/lease}, held by a lease; the
- * oldest key is first. Other clients of the same name wait in the same queue.
+ * A contender for a lock or an election, compatible with etcd's concurrency package: it owns the key {@code
+ * name/lease}, attached to its lease, and the oldest key under {@code name/} wins.
  */
-final class Seat implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+final class Contender implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Client client;
     private final ByteString prefix;
@@ -42,33 +42,33 @@ final class Seat implements AutoCloseable {
     private final Session session;
     private long revision;
 
-    /** Grants a lease for it and keeps that alive, but does not sit down yet. */
-    Seat(Session session, long ttlSeconds) throws Failure, InterruptedException {
+    /** Grants a lease and keeps it alive; {@link #waitUntilFirst} creates the key. */
+    Contender(Session session, long ttlSeconds) throws Failure, InterruptedException {
         this.client = session.client();
         this.session = session;
-        long askedNanos = System.nanoTime();
+        long sentNanos = System.nanoTime();
         var granted = session.call(
                 LeaseCalls.GRANT,
                 LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build());
         this.lease = granted.getID();
         this.prefix = Arguments.bytes(session.word(0) + "/");
         this.key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
-        this.held = new HeldLease(session.newClient(client.another()), lease, granted.getTTL(), askedNanos);
+        this.held = new HeldLease(session.newClient(client.copy()), lease, granted.getTTL(), sentNanos);
     }
 
     ByteString key() {
         return key;
     }
 
-    /** Of the cluster when this seat became the first. */
+    /** The cluster's revision when this contender won. */
     long revision() {
         return revision;
     }
 
-    /** Sits down, and waits until nobody is ahead. @return false when the seat was lost meanwhile */
+    /** Creates the key and waits until it is the oldest; returns false if the key or the lease was lost. */
     boolean waitUntilFirst(ByteString value) throws Failure, InterruptedException {
         RangeRequest own = RangeRequest.newBuilder().setKey(key).build();
-        TxnResponse sat = session.insist(
+        TxnResponse created = session.callIdempotent(
                 KvCalls.TXN,
                 TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder()
@@ -83,9 +83,9 @@ final class Seat implements AutoCloseable {
                                         .setLease(lease)))
                         .addFailure(RequestOp.newBuilder().setRequestRange(own))
                         .build());
-        long createdAt = sat.getSucceeded()
-                ? sat.getHeader().getRevision()
-                : sat.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+        long createdAt = created.getSucceeded()
+                ? created.getHeader().getRevision()
+                : created.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
         while (!held.gone().isDone()) {
             RangeResponse last = lastTwo(createdAt);
             revision = last.getHeader().getRevision();
@@ -100,9 +100,9 @@ final class Seat implements AutoCloseable {
         return false;
     }
 
-    /** This seat and the one right before it, in one read: nobody is ahead of a seat that is gone, either. */
+    /** Reads our key and its predecessor together: having no predecessor means nothing if our key is gone. */
     private RangeResponse lastTwo(long createdAt) throws Failure, InterruptedException {
-        return session.insist(
+        return session.callIdempotent(
                 KvCalls.RANGE,
                 RangeRequest.newBuilder()
                         .setKey(prefix)
@@ -117,7 +117,10 @@ final class Seat implements AutoCloseable {
     private void awaitDeletion(ByteString other, long since) throws Failure, InterruptedException {
         CompletableFuture<Boolean> deleted = new CompletableFuture<>();
         try (WatchStream watch = WatchStream.open(
-                client, response -> judge(response, deleted), deleted::completeExceptionally, warning -> {})) {
+                client,
+                response -> completeIfDeleted(response, deleted),
+                deleted::completeExceptionally,
+                warning -> {})) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(other)
                     .setStartRevision(since)
@@ -128,7 +131,7 @@ final class Seat implements AutoCloseable {
         }
     }
 
-    private static void judge(WatchResponse response, CompletableFuture<Boolean> deleted) {
+    private static void completeIfDeleted(WatchResponse response, CompletableFuture<Boolean> deleted) {
         boolean isGone = response.getEventsList().stream().anyMatch(event -> event.getType() == Event.EventType.DELETE);
         if (isGone || response.getCanceled()) {
             deleted.complete(true);
@@ -136,17 +139,17 @@ final class Seat implements AutoCloseable {
     }
 
     RangeResponse read() throws Failure, InterruptedException {
-        return session.insist(
+        return session.callIdempotent(
                 KvCalls.RANGE, RangeRequest.newBuilder().setKey(key).build());
     }
 
-    /** Waits until the lease is gone, or may be. */
+    /** Waits until the lease may have expired. */
     void awaitLoss() throws InterruptedException {
-        held.awaitDoubt(false);
+        held.awaitPossibleExpiry(false);
     }
 
-    /** The same in time to stop what needs the seat, and also when somebody deletes its key. */
-    void awaitThreat() throws InterruptedException {
+    /** Like {@link #awaitLoss}, but returns early enough to stop the command, and also if the key is deleted. */
+    void awaitImminentLoss() throws InterruptedException {
         Consumer<WatchResponse> onDeletion = response -> {
             if (response.getEventsCount() > 0) {
                 held.close();
@@ -159,22 +162,22 @@ final class Seat implements AutoCloseable {
                     .setProgressNotify(true)
                     .addFilters(WatchCreateRequest.FilterType.NOPUT)
                     .build());
-            held.awaitDoubt(true);
+            held.awaitPossibleExpiry(true);
         }
     }
 
-    /** Stands up, so that the next one need not wait for the lease to end. */
+    /** Revokes the lease, so that the next contender need not wait for it to expire. */
     @Override
     public void close() {
         held.close();
         try {
-            client.insist(
+            client.callIdempotent(
                     LeaseCalls.REVOKE,
                     LeaseRevokeRequest.newBuilder().setID(lease).build(),
-                    Deadline.after(PATIENCE));
+                    Deadline.after(TIMEOUT));
         } catch (RpcException e) {
             if (e.code() != GrpcStatus.NOT_FOUND) {
-                session.warn(key.toStringUtf8() + " stays until its lease ends: " + e.getMessage());
+                session.warn(key.toStringUtf8() + " remains until its lease expires: " + e.getMessage());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
