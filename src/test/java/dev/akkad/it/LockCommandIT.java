@@ -102,6 +102,21 @@ final class LockCommandIT {
     }
 
     @Test
+    void aWaiterThatWasStoppedBeyondItsTtlRunsNothing() throws IOException {
+        try (Etcdctl.Running holder = hold("stopped", "--ttl=60");
+                Etcdctl.Running waiter = akkadctl.start("lock", "--ttl=5", "stopped", "echo", "ran")) {
+            awaitSeats("stopped", 2);
+            Shell.signal("STOP", waiter.process().pid());
+            awaitSeats("stopped", 1);
+            finish();
+            assertThat(exit(holder)).isEqualTo(7);
+            Shell.signal("CONT", waiter.process().pid());
+            assertThat(exit(waiter)).isOne();
+            assertThat(waiter.output()).startsWith("Error: ").doesNotContain("ran\n");
+        }
+    }
+
+    @Test
     void aSignalEndsAWaiterAndLeavesTheLockToARunningCommand() throws IOException {
         try (Etcdctl.Running holder = hold("b", "--ttl=60")) {
             Shell.signal("TERM", holder.process().pid());

@@ -1,0 +1,26 @@
+package dev.akkad.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.member.MemberContexts;
+import java.time.Duration;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+final class JournalMeterTest {
+    @RegisterExtension
+    final LoggedLines lines = new LoggedLines(JournalMeter.class);
+
+    @Test
+    void aSyncOfMoreThanASecondIsLoggedInEtcdsWords() {
+        JournalMeter meter =
+                new JournalMeter(MemberContexts.of(1, new ArrayList<>()).env());
+
+        meter.written(100, Duration.ofSeconds(1).toNanos());
+        assertThat(lines.all()).isEmpty();
+
+        meter.written(100, Duration.ofMillis(1001).toNanos());
+        assertThat(lines.all()).containsExactly("slow fdatasync");
+    }
+}
