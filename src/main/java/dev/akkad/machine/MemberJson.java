@@ -1,6 +1,7 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.JsonStrings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +18,7 @@ final class MemberJson {
         }
         if (!member.name().isEmpty()) {
             json.append(",\"name\":");
-            appendString(json, member.name());
+            json.append(JsonStrings.quoteAsGo(member.name()));
         }
         if (!member.clientUrls().isEmpty()) {
             json.append(",\"clientURLs\":");
@@ -66,39 +67,8 @@ final class MemberJson {
             if (i > 0) {
                 json.append(',');
             }
-            appendString(json, strings.get(i));
+            json.append(JsonStrings.quoteAsGo(strings.get(i)));
         }
         json.append(']');
-    }
-
-    /** Escapes exactly as Go's encoder does, including the characters that are unsafe in HTML and JavaScript. */
-    private static void appendString(StringBuilder json, String text) {
-        json.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> json.append("\\\"");
-                case '\\' -> json.append("\\\\");
-                case '\n' -> json.append("\\n");
-                case '\r' -> json.append("\\r");
-                case '\t' -> json.append("\\t");
-                case '\b' -> json.append("\\b");
-                case '\f' -> json.append("\\f");
-                default -> appendPlain(json, c);
-            }
-        }
-        json.append('"');
-    }
-
-    private static void appendPlain(StringBuilder json, char c) {
-        boolean escaped = c < 0x20 || c == '<' || c == '>' || c == '&' || c == '\u2028' || c == '\u2029';
-        if (!escaped) {
-            json.append(c);
-            return;
-        }
-        json.append("\\u");
-        for (int shift = 12; shift >= 0; shift -= 4) {
-            json.append(Character.forDigit(c >> shift & 0xf, 16));
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.base.JsonStrings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,13 +17,13 @@ public final class TraceFile implements Trace, Closeable {
     public TraceFile(Writer out, Options options) {
         this.out = out;
         line("{\"schema\":%d,\"seed\":%d,\"options\":%s}"
-                .formatted(SCHEMA, options.seed(), quoted(options.describe())));
+                .formatted(SCHEMA, options.seed(), JsonStrings.quote(options.describe())));
     }
 
     @Override
     public void tell(long nanos, String what, String who, Supplier<String> text) {
         line("{\"at\":%d,\"what\":%s,\"who\":%s,\"text\":%s}"
-                .formatted(nanos, quoted(what), quoted(who), quoted(text.get())));
+                .formatted(nanos, JsonStrings.quote(what), JsonStrings.quote(who), JsonStrings.quote(text.get())));
     }
 
     private void line(String json) {
@@ -32,21 +33,6 @@ public final class TraceFile implements Trace, Closeable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String quoted(String text) {
-        StringBuilder json = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char each = text.charAt(i);
-            if (each == '"' || each == '\\') {
-                json.append('\\').append(each);
-            } else if (each < ' ') {
-                json.append("\\u%04x".formatted((int) each));
-            } else {
-                json.append(each);
-            }
-        }
-        return json.append('"').toString();
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import dev.akkad.base.JsonStrings;
 import dev.akkad.input.GoText;
 import java.util.Base64;
 import java.util.List;
@@ -34,28 +35,6 @@ final class GoJson {
         GoJson json = new GoJson(hexIds);
         json.message(message);
         return json.text.toString();
-    }
-
-    /** A quoted string, escaped as Go does it. */
-    static String string(String value) {
-        StringBuilder text = new StringBuilder(value.length() + 2).append('"');
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            switch (c) {
-                case '"' -> text.append("\\\"");
-                case '\\' -> text.append("\\\\");
-                case '\n' -> text.append("\\n");
-                case '\r' -> text.append("\\r");
-                case '\t' -> text.append("\\t");
-                case '\b' -> text.append("\\b");
-                case '\f' -> text.append("\\f");
-                default -> {
-                    boolean isEscaped = c < ' ' || c == '<' || c == '>' || c == '&' || c == 0x2028 || c == 0x2029;
-                    text.append(isEscaped ? String.format("\\u%04x", (int) c) : String.valueOf(c));
-                }
-            }
-        }
-        return text.append('"').toString();
     }
 
     static String bytes(ByteString value) {
@@ -114,11 +93,11 @@ final class GoJson {
         } else if (value instanceof ByteString bytes) {
             text.append(bytes(bytes));
         } else if (value instanceof String string) {
-            text.append(string(string));
+            text.append(JsonStrings.quoteAsGo(string));
         } else if (value instanceof EnumValueDescriptor constant) {
             text.append(constant.getNumber());
         } else if (hexIds && IDS.contains(field.getName())) {
-            text.append(string(GoText.hex((Long) value)));
+            text.append(JsonStrings.quoteAsGo(GoText.hex((Long) value)));
         } else {
             switch (field.getType()) {
                 case UINT64, FIXED64 -> text.append(Long.toUnsignedString((Long) value));

@@ -3,6 +3,7 @@ package dev.akkad.ctl.print;
 import static java.util.stream.Collectors.joining;
 
 import com.google.protobuf.Message;
+import dev.akkad.base.JsonStrings;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -49,7 +50,7 @@ final class JsonPrinter extends Printer {
     @Override
     public void grant(LeaseGrantResponse response) {
         out.println("{" + flat(response.getHeader()) + "\"ID\":" + response.getID() + ",\"TTL\":" + response.getTTL()
-                + ",\"Error\":" + GoJson.string(response.getError()) + "}");
+                + ",\"Error\":" + JsonStrings.quoteAsGo(response.getError()) + "}");
     }
 
     @Override
@@ -78,9 +79,10 @@ final class JsonPrinter extends Printer {
     @Override
     public void health(List<Health> members) {
         out.println(members.stream()
-                .map(member -> "{\"endpoint\":" + GoJson.string(member.endpoint()) + ",\"health\":" + member.healthy()
-                        + ",\"took\":" + GoJson.string(member.took())
-                        + (member.error().isEmpty() ? "" : ",\"error\":" + GoJson.string(member.error())) + "}")
+                .map(member -> "{\"endpoint\":" + JsonStrings.quoteAsGo(member.endpoint()) + ",\"health\":"
+                        + member.healthy()
+                        + ",\"took\":" + JsonStrings.quoteAsGo(member.took())
+                        + (member.error().isEmpty() ? "" : ",\"error\":" + JsonStrings.quoteAsGo(member.error())) + "}")
                 .collect(joining(",", "[", "]")));
     }
 
@@ -99,8 +101,8 @@ final class JsonPrinter extends Printer {
                 members.isEmpty()
                         ? "null"
                         : members.stream()
-                                .map(member -> "{\"Endpoint\":" + GoJson.string(member.endpoint()) + ",\"" + name
-                                        + "\":" + GoJson.of(member.answer()) + "}")
+                                .map(member -> "{\"Endpoint\":" + JsonStrings.quoteAsGo(member.endpoint()) + ",\""
+                                        + name + "\":" + GoJson.of(member.answer()) + "}")
                                 .collect(joining(",", "[", "]")));
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.utl;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.JsonStrings;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.input.GoText;
 import dev.akkad.member.codec.CodecException;
@@ -134,25 +135,10 @@ final class LogDump {
     private static String command(Bytes data) {
         try {
             EntryCodec.Decoded decoded = EntryCodec.decode(data);
-            return "\"request\":" + string(RequestText.of(decoded.requestId(), decoded.request()));
+            return "\"request\":" + JsonStrings.quote(RequestText.of(decoded.requestId(), decoded.request()));
         } catch (IllegalArgumentException e) {
             return "\"bytes\":\"" + HexFormat.of().formatHex(data.unsafeArray()) + "\"";
         }
-    }
-
-    private static String string(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                quoted.append('\\').append(c);
-            } else if (c < ' ') {
-                quoted.append(String.format("\\u%04x", (int) c));
-            } else {
-                quoted.append(c);
-            }
-        }
-        return quoted.append('"').toString();
     }
 
     private void line(String json) {
