@@ -1,7 +1,6 @@
-# An image of one member: Debian with akkad's own package in it. In the checkout:
+# An image of one member: Debian with the akkad package installed. Build it in the checkout:
 #   docker build -f deploy/docker/Dockerfile -t akkad:0.1.0 .
-# The steps are those that DeployIT runs on each build: build the package, install it, make the class-data archive,
-# start the installed launcher. The image itself is not built there: that takes a container engine and the network.
+# DeployIT runs the same steps without a container engine; no test builds the image itself.
 FROM debian:12-slim AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless curl unzip ca-certificates
 COPY . /akkad
@@ -9,7 +8,7 @@ WORKDIR /akkad
 RUN ./mvnw --quiet -DskipTests verify
 
 FROM debian:12-slim
-# A fixed user, so that volumes keep their owner; the package finds it there. curl asks for the health.
+# A fixed uid, so that volumes keep their owner; the package reuses this user. curl is for the health check.
 RUN groupadd --system --gid 10001 akkad \
     && useradd --system --uid 10001 --gid akkad --home-dir /var/lib/akkad --shell /usr/sbin/nologin akkad
 RUN --mount=type=bind,from=build,source=/akkad/target/akkad.deb,target=/tmp/akkad.deb \
@@ -20,13 +19,13 @@ RUN --mount=type=bind,from=build,source=/akkad/target/akkad.deb,target=/tmp/akka
 
 USER 10001:10001
 ENV AKKAD_CACHE_DIR=/var/cache/akkad
-# Made with the Java that will run it, so that a member starts in about a second.
+# The class-data archive speeds up starts, and must be built by the JVM that will use it.
 RUN akkad --make-archive
-# A member keeps its data in NAME.etcd here unless --data-dir says where.
+# Without --data-dir, the data goes to NAME.etcd in this directory.
 WORKDIR /var/lib/akkad
 VOLUME /var/lib/akkad
 EXPOSE 2379 2380
 STOPSIGNAL SIGTERM
-# Alive, not ready: without a majority of its members no restart of this one would help.
+# Liveness, not readiness: restarting this member would not restore a lost majority.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=30s CMD ["curl", "-fsS", "http://127.0.0.1:2379/livez"]
 ENTRYPOINT ["/usr/bin/akkad"]

@@ -1,7 +1,6 @@
-# Three members on one machine, for a try: clients find them on 2379, 22379 and 32379. In the checkout:
+# Three members on one machine, for experiments, on client ports 2379, 22379 and 32379. Run in the checkout:
 #   docker compose -f deploy/docker/compose.yaml up --build
-# A member that dies takes nothing along: each has a volume of its own. All three on one machine survive no machine, so
-# a cluster that matters runs each member on another one.
+# Each member has its own volume. In production, run each on its own machine.
 name: akkad
 
 x-member: &member
@@ -10,7 +9,7 @@ x-member: &member
     context: ../..
     dockerfile: deploy/docker/Dockerfile
   restart: on-failure
-  # SIGTERM hands leadership over; two seconds are enough.
+  # On SIGTERM a member transfers leadership and exits within two seconds.
   stop_grace_period: 10s
   read_only: true
   tmpfs: [/tmp:exec]

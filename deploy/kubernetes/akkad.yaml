@@ -1,8 +1,8 @@
 # Three members in a Kubernetes cluster: kubectl apply -f deploy/kubernetes/akkad.yaml
-# The image is that of deploy/docker/Dockerfile; put the name under which your registry has it. Clients use
-# http://akkad-client:2379. docs/OPERATIONS.md says how to size it, upgrade it, and replace a member whose disk is lost.
+# Build the image from deploy/docker/Dockerfile and enter its name in your registry below. Clients use
+# http://akkad-client:2379. See docs/KUBERNETES.md.
 
-# A name for each pod, ready or not: members must find each other before a majority of them can be ready.
+# A DNS name for each pod, ready or not: members must find each other before a majority of them can be ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -17,7 +17,7 @@ spec:
     - {name: peer, port: 2380}
     - {name: metrics, port: 2381}
 ---
-# Members that are ready, for clients.
+# For clients: only the ready members.
 apiVersion: v1
 kind: Service
 metadata:
@@ -46,9 +46,9 @@ metadata:
   labels: {app.kubernetes.io/name: akkad}
 spec:
   serviceName: akkad
-  # As many as --initial-cluster names. To grow, add a member first, then a replica.
+  # Must match --initial-cluster. To grow, run `akkadctl member add` before adding a replica.
   replicas: 3
-  # None is ready before a majority runs, so they must not wait for each other. Updates still go one by one.
+  # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
   podManagementPolicy: Parallel
   minReadySeconds: 5
   selector:
@@ -69,7 +69,7 @@ spec:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
-      # No node may take two members along.
+      # One member per node, so that a node failure keeps the majority.
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -90,6 +90,7 @@ spec:
             - --listen-peer-urls=http://0.0.0.0:2380
             - --listen-client-urls=http://0.0.0.0:2379
             - --listen-metrics-urls=http://0.0.0.0:2381
+            # Remove this flag if the cluster is the store of a kube-apiserver, which compacts by itself.
             - --auto-compaction-retention=1h
           env:
             - name: POD_NAME
@@ -104,13 +105,13 @@ spec:
           resources:
             requests: {cpu: "1", memory: 2Gi}
             limits: {memory: 2Gi}
-          # Long enough for a member that first takes a snapshot from the leader.
+          # Long enough for a member that must first receive a snapshot from the leader.
           startupProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 300
-          # Local only: a restart would not bring a majority back.
+          # Checks only this member: a restart would not restore a lost majority.
           livenessProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 10
@@ -122,7 +123,7 @@ spec:
             timeoutSeconds: 5
           lifecycle:
             preStop:
-              # A leader hands over while it still serves, so that clients notice nothing; then Services forget the pod.
+              # Transfer leadership while still serving, then wait for Services to drop the pod.
               exec:
                 command: [/usr/share/akkad/bin/hand-over, --linger, "5"]
           securityContext:

@@ -1,10 +1,10 @@
 # Alert rules for a cluster of akkad members that Prometheus scrapes as job "akkad" (see prometheus.yml).
-# Rules written for etcd work too: the names of the metrics are etcd's, except for those that begin with akkad_.
+# Rules written for etcd work too: all metrics except akkad_* and jvm_* have etcd's names.
 groups:
   - name: akkad-cluster
     rules:
       - alert: MembersDown
-        # A member that cannot be scraped, or that another one gets no answer from.
+        # A member that cannot be scraped, or that does not answer its peers.
         expr: |
           max without (endpoint) (
             sum without (instance) (up{job="akkad"} == bool 0)

@@ -1,5 +1,5 @@
 # Scrapes three members and loads the rules beside this file. With --listen-metrics-urls, scrape that port instead:
-# it is plain HTTP and serves nothing else.
+# it serves only metrics and health checks.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
