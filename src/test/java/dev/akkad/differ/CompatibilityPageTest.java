@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The page for users lists exactly what the comparison tolerates. */
 final class CompatibilityPageTest {
     private static final Path PAGE = Path.of("docs/COMPATIBILITY.md");
-    private static final String HEADING = "## Answers";
+    private static final String HEADING = "## Responses";
 
     @Test
     void thePageListsTheIntendedDifferences() throws IOException {

@@ -5,18 +5,13 @@ package dev.akkad.differ;
  * be met in a run; {@code docs/COMPATIBILITY.md} lists those that concern etcd 3.7.
  */
 enum Intended {
-    UNSTABLE_SORT(
-            Judge.ETCD_3_7,
-            "semantics 2.3, 6",
-            "keys that sort alike come in the order of keys; etcd's order of them is open"),
+    UNSTABLE_SORT(Judge.ETCD_3_7, "semantics 2.3, 6", "ties in a sort are ordered by key"),
     SORTED_STREAM(
             Judge.ETCD_3_7,
             "semantics 3",
-            "RangeStream with a sort target but no order answers as Range; etcd's leaves keys out and repeats others"),
+            "RangeStream with a sort target but no order answers like Range; etcd omits and repeats keys"),
     HASH_OF_CURRENT(
-            Judge.ETCD_3_7,
-            "semantics 14",
-            "HashKV at 0 is that of the current revision, also after a compaction at 0"),
+            Judge.ETCD_3_7, "semantics 14", "HashKV at 0 hashes the current revision, even after a compaction at 0"),
     COMPACTED_WATCH_FORGOTTEN(
             Judge.ETCD_3_7, "semantics 7.3", "progress does not wait for a watch that compaction cancelled"),
     INVALID_SORT_OPTION(

@@ -6,7 +6,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The executable parts of a page: blocks marked {@code sh}, each with the block marked {@code text} that follows it.
+ * The executable parts of a page: blocks marked {@code sh}, each with the block marked {@code text} that follows it,
+ * and comments {@code <!-- run: COMMAND -->}, which do what the page asks of its reader in prose.
+ *
+ * <p>In a text block, {@code ...} matches any lines and {@code <name>} any text within a line. Runs of blanks or dashes
+ * count as one.
  */
 final class Guide {
     /**
@@ -17,12 +21,17 @@ final class Guide {
     record Step(int line, String script, List<String> expected) {}
 
     private static final Pattern FENCE = Pattern.compile("```(\\w*)");
+    private static final Pattern HIDDEN = Pattern.compile("<!-- run: (.*) -->");
 
     private Guide() {}
 
     static List<Step> parse(List<String> page) {
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < page.size(); i++) {
+            var hidden = HIDDEN.matcher(page.get(i));
+            if (hidden.matches()) {
+                steps.add(new Step(i + 1, hidden.group(1) + "\n", List.of()));
+            }
             var fence = FENCE.matcher(page.get(i));
             if (!fence.matches()) {
                 continue;

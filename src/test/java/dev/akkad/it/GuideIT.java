@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Does what the pages of docs tell a newcomer to do, and sees what they say one will see. */
+/** Runs the commands of the introductory pages, and longer scenarios in the same format: see {@link Guide}. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class GuideIT {
@@ -22,5 +22,13 @@ final class GuideIT {
     @ValueSource(strings = {"docs/GUIDE.md", "docs/KUBERNETES.md", "docs/SECURITY.md"})
     void thePageDoesWhatItSays(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failures", "pod", "security"})
+    void theScenarioHolds(String name) throws IOException {
+        String file = "src/test/resources/walks/" + name + ".md";
+
+        GuideRun.run(file, Files.readAllLines(Program.CHECKOUT.resolve(file)), directory);
     }
 }

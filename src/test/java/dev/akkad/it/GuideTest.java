@@ -16,6 +16,12 @@ final class GuideTest {
     }
 
     @Test
+    void aCommentCanHoldACommand() {
+        assertThat(Guide.parse(List.of("<!-- a remark -->", "<!-- run: stop n1 -->")))
+                .containsExactly(new Guide.Step(2, "stop n1\n", List.of()));
+    }
+
+    @Test
     void otherBlocksAreNotRun() {
         assertThat(Guide.parse(List.of("```console", "$ rm -r /", "```"))).isEmpty();
     }

@@ -6,47 +6,51 @@ import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Does what the page for operators says, each part on its own. */
+/** Runs the commands of the operators' manual, and longer scenarios in the same format: see {@link Guide}. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class OperationsIT {
     private static final String PAGE = "docs/OPERATIONS.md";
+    private static final String WALKS = "src/test/resources/walks/";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "## Members",
-                "## Space",
-                "## Corruption",
-                "## Snapshots",
-                "## Metrics and logs",
-                "## Flags and configuration file"
-            })
-    void thePartDoesWhatItSays(String title) throws IOException {
-        GuideRun.run(PAGE, only(title, Files.readAllLines(Program.CHECKOUT.resolve(PAGE))), directory);
+    @Test
+    void thePageDoesWhatItSays() throws IOException {
+        List<String> lines = Files.readAllLines(Program.CHECKOUT.resolve(PAGE)).stream()
+                .map(OperationsIT::onLoopback)
+                .toList();
+        assertThat(Guide.parse(lines))
+                .as("commands, none of which may leave this machine")
+                .isNotEmpty()
+                .noneMatch(step -> step.script().contains("10.0.0."));
+        Files.copy(Program.CHECKOUT.resolve(WALKS + "hosts.sh"), directory.resolve("hosts.sh"));
+
+        GuideRun.run(PAGE, lines, directory);
     }
 
-    /** All lines of a part, at their numbers in the page. */
-    private static List<String> only(String title, List<String> page) {
-        List<String> lines = new ArrayList<>();
-        boolean isWanted = false;
-        for (String line : page) {
-            isWanted = line.startsWith("## ") ? line.equals(title) : isWanted;
-            lines.add(isWanted ? line : "");
-        }
-        assertThat(lines).contains(title);
-        return lines;
+    @ParameterizedTest
+    @ValueSource(strings = {"members", "space", "corruption", "snapshots", "metrics", "flags"})
+    void theScenarioHolds(String name) throws IOException {
+        String file = WALKS + name + ".md";
+
+        GuideRun.run(file, Files.readAllLines(Program.CHECKOUT.resolve(file)), directory);
+    }
+
+    /** Maps the page's three hosts to three pairs of loopback ports, which {@link GuideRun} replaces by free ones. */
+    private static String onLoopback(String line) {
+        return line.replace("10.0.0.1:", "127.0.0.1:")
+                .replace("10.0.0.2:", "127.0.0.1:2")
+                .replace("10.0.0.3:", "127.0.0.1:3");
     }
 }

@@ -17,23 +17,23 @@ import java.util.stream.Collectors;
 @SuppressWarnings("ImmutableEnumChecker") // Functions without state.
 enum ParityRule {
     CLIENT_LOG(
-            "what etcd's client logs about failed calls",
+            "no client log of failed calls",
             (line, judge) -> judge.stderr().contains("{\"level\":"),
             judge -> judge.withStderr(withoutLines(judge.stderr(), "\\{\"level\":.*")),
             UnaryOperator.identity()),
     USAGE_WITH_ERRORS(
-            "usage beside an error",
+            "no usage text after an error",
             (line, judge) -> judge.exit() == 1
                     && (judge.stdout().startsWith("NAME:") || judge.stderr().contains("\nUsage:\n")),
             judge -> judge.withStdout("").withStderr(once(judge.stderr().replaceAll("(?s)\nUsage:\n.*", "\n"))),
             ParityRule::withoutHint),
     UNKNOWN_COMMAND(
-            "an error twice, with a hint between",
+            "the error is printed once",
             (line, judge) -> judge.stderr().contains("unknown command"),
             judge -> judge.withStderr(once(withoutLines(judge.stderr(), "(Run '|Did you mean|\\t).*"))),
             ParityRule::withoutHint),
     HELP(
-            "the form of help texts",
+            "layout of help",
             (line, judge) -> judge.exit() == 0
                     && (judge.stdout().startsWith("NAME:")
                             || judge.stdout().contains("\nUsage:\n")
@@ -41,12 +41,12 @@ enum ParityRule {
             judge -> judge.withStdout("help\n"),
             ours -> ours.withStdout(ours.stdout().startsWith("NAME:") ? "help\n" : ours.stdout())),
     NO_CONNECTION(
-            "the endpoint and what was in the way",
+            "names the endpoint and the cause",
             (line, judge) -> judge.stderr().contains("context deadline exceeded"),
             UnaryOperator.identity(),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "akkadctl: no connection: .*"))),
     VARIABLE_AND_FLAG(
-            "the log line about a variable beside its flag",
+            "wording when both are set",
             (line, judge) -> line.text().startsWith("ETCDCTL_ENDPOINTS"),
             judge -> judge.withStderr(""),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "Error: conflicting environment variable .*"))),
@@ -61,12 +61,12 @@ enum ParityRule {
             judge -> judge.withStdout(StatusColumns.ofOld(judge.stdout())),
             ours -> ours.withStdout(StatusColumns.ofNew(ours.stdout()))),
     COMPLETION(
-            "completion without a shell shows its help; in etcdctl it fails",
+            "without a shell, prints help",
             (line, judge) -> judge.stderr().contains("accepts 1 arg(s), received 0"),
             judge -> new ParityRun(0, "", ""),
             ours -> ours.withStdout(ours.stdout().startsWith("NAME:") ? "" : ours.stdout())),
     STATUS_INDEXES(
-            "how far the log is, which a status tells",
+            "Raft indexes",
             (line, judge) -> !Judges.isEtcd35() && line.isOf("endpoint status"),
             judge -> judge.withStdout(StatusColumns.withoutIndexes(judge.stdout())),
             ours -> ours.withStdout(StatusColumns.withoutIndexes(ours.stdout()))),
@@ -97,23 +97,23 @@ enum ParityRule {
             judge -> judge.withStdout(judge.stdout().replace("\"Revision\" : 0\n", "")),
             UnaryOperator.identity()),
     TABLE_WIDTH(
-            "how wide a table is for the time that something took, or for a hash",
+            "column widths",
             (line, judge) -> (line.isOf("endpoint health") || line.isOf("endpoint hashkv"))
                     && judge.stdout().contains("\u2502"),
             judge -> judge.withStdout(cells(judge.stdout())),
             ours -> ours.withStdout(cells(ours.stdout()))),
     ROOT_ROLE(
-            "how it is said that the role root may do anything",
+            "display of root's permissions",
             (line, judge) -> line.isOf("root:pw role get root"),
             judge -> judge.withStdout(withoutLines(judge.stdout(), "\\t\\[, <open ended>.*")),
             ours -> ours.withStdout(withoutLines(ours.stdout(), "\\t\\[, <open ended>.*"))),
     HEX_IDS(
-            "--hex shows ids too",
+            "ids under `--hex`",
             (line, judge) -> line.words().contains("--hex"),
             judge -> judge.withStdout(hexIds(judge.stdout())),
             ours -> ours.withStdout(hexIds(ours.stdout()))),
     RANGE_WARNING(
-            "del with two keys warns",
+            "`del` with two keys warns without pausing",
             (line, judge) -> line.isOf("del p/1 p/3"),
             judge -> judge.withStderr(withoutLines(judge.stderr(), "(In etcd v3\\.6, |Warning: ).*")),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "Warning: .*")));

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page for those who judge akkad's security names tests that there are, for every published hole that there is. */
+/** The security page names an existing test for each of etcd's advisories, and omits none that a test covers. */
 final class SecurityPageTest {
-    private static final String HEADING = "## Published holes of etcd";
+    private static final String HEADING = "## Published vulnerabilities of etcd";
     private static final Pattern TEST_NAME = Pattern.compile("`(\\w+(?:Test|IT))`");
     private static final Pattern ADVISORY = Pattern.compile("CVE-[0-9]{4}-[0-9]+|GHSA(?:-[0-9a-z]{4}){3}");
 
@@ -36,7 +36,7 @@ final class SecurityPageTest {
     }
 
     @Test
-    void everyRowNamesTestsThatThereAre() throws IOException {
+    void everyRowNamesExistingTests() throws IOException {
         Set<String> classes = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
             files.forEach(file -> classes.add(file.getFileName().toString().replaceAll("\\.java$", "")));
