@@ -1,44 +1,59 @@
 package dev.akkad.api.metrics;
 
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
-/** The metrics of the checks behind /livez and /readyz. A check that has not run has no result. */
+/** The metrics of the checks behind /livez and /readyz. As in etcd, a check has no result until it has run. */
 public final class CheckMetrics {
-    private static final String SUCCESS = "success";
-    private static final String ERROR = "error";
+    private final Map<String, Check> byPath = new ConcurrentHashMap<>();
 
-    private final Gauge last;
-    private final Counter runs;
+    private static final class Check {
+        private final String type;
+        private final String name;
+        private final LongAdder successes = new LongAdder();
+        private final LongAdder errors = new LongAdder();
+        private volatile @Nullable Boolean wasHealthy;
 
-    CheckMetrics(PrometheusRegistry registry) {
-        last = Gauge.builder()
-                .name("etcd_server_healthcheck")
-                .help("Result of each check, the last time it ran.")
-                .labelNames("type", "name")
-                .register(registry);
-        runs = Counter.builder()
-                .name("etcd_server_healthchecks_total")
-                .help("Checks run.")
-                .labelNames("type", "name", "status")
-                .register(registry);
-        start("livez", HealthCheckNames.LIVEZ);
-        start("readyz", HealthCheckNames.READYZ);
+        Check(String type, String name) {
+            this.type = type;
+            this.name = name;
+        }
     }
 
-    private void start(String type, List<String> names) {
-        for (String name : names) {
+    CheckMetrics() {
+        Map.of("livez", HealthCheckNames.LIVEZ, "readyz", HealthCheckNames.READYZ)
+                .forEach(this::startAtZero);
+    }
 
-            runs.labelValues(type, name, SUCCESS);
-            runs.labelValues(type, name, ERROR);
-        }
+    private void startAtZero(String type, List<String> names) {
+        names.forEach(name -> check(type, name));
+    }
+
+    private Check check(String type, String name) {
+        return byPath.computeIfAbsent(type + "/" + name, absent -> new Check(type, name));
     }
 
     /** @param type livez or readyz */
     public void onCheck(String type, String name, boolean isHealthy) {
-        last.labelValues(type, name).set(isHealthy ? 1 : 0);
-        runs.labelValues(type, name, isHealthy ? SUCCESS : ERROR).inc();
+        Check check = check(type, name);
+        check.wasHealthy = isHealthy;
+        (isHealthy ? check.successes : check.errors).increment();
+    }
+
+    void write(MetricFamilies families) {
+        MetricFamilies.Family runs = families.counters("etcd_server_healthchecks_total", "Checks run.");
+        MetricFamilies.Family last =
+                families.gauges("etcd_server_healthcheck", "Result of each check, the last time it ran.");
+        for (Check check : byPath.values()) {
+            runs.add(check.successes, "type", check.type, "name", check.name, "status", "success");
+            runs.add(check.errors, "type", check.type, "name", check.name, "status", "error");
+            Boolean wasHealthy = check.wasHealthy;
+            if (wasHealthy != null) {
+                last.add(wasHealthy ? 1 : 0, "type", check.type, "name", check.name);
+            }
+        }
     }
 }

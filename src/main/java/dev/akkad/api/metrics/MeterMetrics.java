@@ -1,10 +1,9 @@
 package dev.akkad.api.metrics;
 
-import static dev.akkad.api.metrics.MetricFamilies.AS_IT_IS;
 import static dev.akkad.api.metrics.MetricFamilies.MILLISECONDS;
 import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
+import static dev.akkad.api.metrics.MetricFamilies.UNSCALED;
 
-import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.KeyMeters;
 import dev.akkad.member.meter.LeaseMeters;
 import dev.akkad.member.meter.MemberMeters;
@@ -12,11 +11,9 @@ import dev.akkad.member.meter.RaftMeters;
 import dev.akkad.member.meter.ReadMeters;
 import dev.akkad.member.meter.StoreMeters;
 import dev.akkad.member.meter.WatchMeters;
-import io.prometheus.metrics.model.snapshots.Labels;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a member counts, under etcd's names, and under {@code akkad_} where etcd has none. */
+/** The member's meters under etcd's metric names, or under {@code akkad_*} where etcd has no equivalent. */
 final class MeterMetrics {
     private final MetricFamilies families;
 
@@ -24,7 +21,7 @@ final class MeterMetrics {
         this.families = families;
     }
 
-    void bind(MemberMeters meters) {
+    void write(MemberMeters meters) {
         keys(meters.keys());
         applies(meters.keys());
         compactions(meters.keys());
@@ -36,36 +33,27 @@ final class MeterMetrics {
     }
 
     private void keys(KeyMeters keys) {
-        for (String prefix : new String[] {"etcd_mvcc_", "etcd_debugging_mvcc_"}) { // the second in etcd 3.4
+        for (String prefix : new String[] {"etcd_mvcc_", "etcd_debugging_mvcc_"}) { // the second is etcd 3.4's
             families.counter(prefix + "put_total", "Puts, those in transactions among them.", keys.puts);
             families.counter(prefix + "delete_total", "Deletes, those in transactions among them.", keys.deletes);
             families.counter(prefix + "txn_total", "Requests of several operations.", keys.txns);
             families.counter(prefix + "range_total", "Ranges, those in transactions among them.", keys.ranges);
         }
-        families.gauge("etcd_debugging_mvcc_keys_total", "Keys.", () -> keys.live.getAsLong());
-        families.gauge(
-                "etcd_debugging_auth_revision", "Revision of users and roles.", () -> keys.authRevision.getAsLong());
-        families.gauge(
-                "etcd_debugging_mvcc_total_put_size_in_bytes", "Bytes of keys and values put.", keys.putBytes::sum);
+        families.gauge("etcd_debugging_mvcc_keys_total", "Keys.", keys.live.getAsLong());
+        families.gauge("etcd_debugging_auth_revision", "Revision of users and roles.", keys.authRevision.getAsLong());
+        families.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Bytes of keys and values put.", keys.putBytes);
     }
 
     private void applies(KeyMeters keys) {
         families.counter("etcd_server_slow_apply_total", "Requests whose applying took too long.", keys.slowApplies);
-        families.histograms(
-                "etcd_server_apply_duration_seconds",
-                "Seconds it took to apply one request.",
-                SECONDS,
-                () -> applies(keys.applied.all(), keys.refused.all()));
+        MetricFamilies.Family durations =
+                families.histograms("etcd_server_apply_duration_seconds", "Seconds it took to apply one request.");
+        Map.of("true", keys.applied, "false", keys.refused)
+                .forEach((success, byOp) -> byOp.all()
+                        .forEach((op, values) -> durations.addHistogram(
+                                SECONDS, values, "version", "v3", "op", op, "success", success)));
         families.histogram(
-                "akkad_apply_batch_entries", "Entries handed to the machine at once.", AS_IT_IS, keys.batchEntries);
-    }
-
-    private static Map<Labels, Distribution> applies(
-            Map<String, Distribution> applied, Map<String, Distribution> refused) {
-        Map<Labels, Distribution> all = new LinkedHashMap<>();
-        applied.forEach((op, values) -> all.put(Labels.of("version", "v3", "op", op, "success", "true"), values));
-        refused.forEach((op, values) -> all.put(Labels.of("version", "v3", "op", op, "success", "false"), values));
-        return all;
+                "akkad_apply_batch_entries", "Entries handed to the machine at once.", UNSCALED, keys.batchEntries);
     }
 
     private void compactions(KeyMeters keys) {
@@ -76,7 +64,7 @@ final class MeterMetrics {
         families.gauge(
                 "etcd_debugging_mvcc_db_compaction_last",
                 "When the last compaction was through, in seconds since 1970; 0 = none since the start.",
-                keys.lastCompactionSeconds::get);
+                keys.lastCompactionSeconds.get());
         families.histogram(
                 "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
                 "Milliseconds that one step of a compaction held up requests.",
@@ -100,9 +88,9 @@ final class MeterMetrics {
                 "Seconds it took to read one range.",
                 SECONDS,
                 "success",
-                () -> Map.of("true", reads.served, "false", reads.refused));
+                Map.of("true", reads.served, "false", reads.refused));
         families.gauge(
-                "etcd_mvcc_db_open_read_transactions", "Reads under way.", () -> reads.began.sum() - reads.ended.sum());
+                "etcd_mvcc_db_open_read_transactions", "Reads under way.", reads.began.sum() - reads.ended.sum());
         families.counter(
                 "etcd_server_slow_read_indexes_total",
                 "Rounds of linearizable reads that were not confirmed in time.",
@@ -117,7 +105,7 @@ final class MeterMetrics {
         families.histogram(
                 "akkad_read_batch_requests",
                 "Linearizable reads that shared one confirmation by the leader.",
-                AS_IT_IS,
+                UNSCALED,
                 reads.batchReads);
     }
 
@@ -127,18 +115,18 @@ final class MeterMetrics {
         families.counter("etcd_debugging_lease_renewed_total", "Renewals, seen by the leader.", leases.renewed);
         families.counter("etcd_debugging_server_lease_expired_total", "Leases that ran out.", leases.expired);
         families.histogram(
-                "etcd_debugging_lease_ttl_total", "Seconds of the leases granted.", AS_IT_IS, leases.ttlSeconds);
+                "etcd_debugging_lease_ttl_total", "Seconds of the leases granted.", UNSCALED, leases.ttlSeconds);
     }
 
     private void watches(WatchMeters watches) {
-        families.gauge("akkad_watch_sessions", "Watch streams that the member serves.", watches.sessions::sum);
-        families.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", watches.sessions::sum);
-        families.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", watches.watchers::sum);
-        families.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that catch up.", watches.slowWatchers::sum);
+        families.gauge("akkad_watch_sessions", "Watch streams that the member serves.", watches.sessions);
+        families.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", watches.sessions);
+        families.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", watches.watchers);
+        families.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that catch up.", watches.slowWatchers);
         families.gauge(
                 "etcd_debugging_mvcc_pending_events_total",
                 "Events that wait for a client to take them.",
-                watches.pendingEvents::sum);
+                watches.pendingEvents);
         families.counter("etcd_debugging_mvcc_events_total", "Events sent to watchers.", watches.sentEvents);
         watchSends(watches);
     }
@@ -173,13 +161,15 @@ final class MeterMetrics {
                 "Seconds one synced write of the journal took.",
                 SECONDS,
                 raft.journalSyncs);
+        families.gauge(
+                "etcd_server_proposals_pending", "Proposals not answered yet.", raft.proposalsPending.getAsLong());
         families.counter("etcd_server_proposals_failed_total", "Proposals that failed.", raft.proposalsFailed);
         families.counter("etcd_server_heartbeat_send_failures_total", "Heartbeats sent too late.", raft.lateHeartbeats);
         families.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
                 "Whether a received snapshot is being put in the store's place.",
-                raft.adopting::sum);
-        families.gauge("etcd_disk_wal_write_bytes_total", "Bytes written to the journal.", raft.journalBytes::sum);
+                raft.adopting);
+        families.gauge("etcd_disk_wal_write_bytes_total", "Bytes written to the journal.", raft.journalBytes);
         families.histogram(
                 "etcd_disk_wal_write_duration_seconds",
                 "Seconds a write of the journal took, encoding and sync included.",
@@ -188,20 +178,20 @@ final class MeterMetrics {
         families.histogram(
                 "akkad_journal_batch_entries",
                 "Log entries in one write of the journal.",
-                AS_IT_IS,
+                UNSCALED,
                 raft.journalEntries);
         families.counters(
                 "akkad_actor_starts_total",
                 "Lives of the actors that are rebuilt when they die; the first is one of them.",
                 "actor",
-                raft.lives::all);
+                raft.lives.all());
     }
 
     private void store(StoreMeters store) {
         families.gauge(
                 "etcd_disk_defrag_inflight",
                 "Whether the store is being defragmented; it serves meanwhile.",
-                () -> store.isDefragmenting ? 1 : 0);
+                store.isDefragmenting ? 1 : 0);
         families.histogram(
                 "etcd_disk_backend_defrag_duration_seconds",
                 "Seconds one defragmentation took.",

@@ -1,82 +1,117 @@
 package dev.akkad.api.metrics;
 
+import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
+
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.Distributions;
 import dev.akkad.wire.GrpcCode;
-import io.prometheus.metrics.core.datapoints.CounterDataPoint;
-import io.prometheus.metrics.core.metrics.Counter;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code grpc_server_*} counters of one method, looked up once and all there from the start, at 0. */
+/** The {@code grpc_server_*} counters of one method. As in etcd, all series exist from the start, at 0. */
 public final class MethodMetrics {
     private static final Set<String> TIMED =
             Set.of("Range", "Put", "DeleteRange", "Txn", "LeaseGrant", "LeaseRevoke", "Alarm");
-    /** What never came to be proposed; whatever is refused later counts as carried out, but for reads. */
+    /** A write that ends with one of these failed. Any other error came from applying it, which etcd calls success. */
     private static final Set<GrpcCode> NOT_PROPOSED = EnumSet.of(
             GrpcCode.CANCELLED, GrpcCode.DEADLINE_EXCEEDED, GrpcCode.RESOURCE_EXHAUSTED, GrpcCode.UNAVAILABLE);
 
     private static final Map<String, String> STREAMS =
             Map.of("etcdserverpb.Watch", "watch", "etcdserverpb.Lease", "lease-keepalive");
 
-    private final CounterDataPoint started;
-    private final CounterDataPoint received;
-    private final CounterDataPoint sent;
-    private final CounterDataPoint[] handled = new CounterDataPoint[GrpcCode.values().length];
+    private static final long[] HANDLING_MILLIS = {5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000};
+
+    private final String[] labels;
+    private final LongAdder started = new LongAdder();
+    private final LongAdder received = new LongAdder();
+    private final LongAdder sent = new LongAdder();
+    private final LongAdder[] handled = new LongAdder[GrpcCode.values().length];
     private final @Nullable Distribution handling;
-    private final Families families;
+    private final Shared shared;
     private final boolean isRead;
+    private final boolean isPromotion;
     private final @Nullable Distribution succeeded;
     private final @Nullable Distribution failed;
-    private final @Nullable Promotions promotions;
     private final @Nullable LongAdder streamFailures;
 
-    /**
-     * The families, by etcd's names.
-     *
-     * @param handling seconds by method, null = not wanted
-     * @param streamFailures by API, in receiving
-     */
-    record Families(
-            Counter started,
-            Counter handled,
-            Counter received,
-            Counter sent,
-            @Nullable Distributions handling,
-            Distributions succeeded,
-            Distributions failed,
-            Promotions promotions,
-            Counts streamFailures) {}
+    /** The series that are not labelled by gRPC method. */
+    static final class Shared {
+        private static final long FIRST_LATENCY_NANOS = 1_000_000;
+        private static final int LATENCY_BUCKETS = 14;
 
-    /** Learners that became voters, and those that did not by the reason. */
-    record Promotions(LongAdder successes, Counts failures) {}
+        private final Distributions succeeded = new Distributions(Shared::latencies);
+        private final Distributions failed = new Distributions(Shared::latencies);
+        private final LongAdder promotions = new LongAdder();
+        private final Counts promotionFailures = new Counts();
+        private final Counts streamFailures = new Counts();
 
-    /** @param type unary, client_stream, server_stream or bidi_stream */
-    MethodMetrics(Families families, String type, String service, String method) {
-        this.families = families;
-        started = families.started().labelValues(type, service, method);
-        received = families.received().labelValues(type, service, method);
-        sent = families.sent().labelValues(type, service, method);
-        for (GrpcCode code : GrpcCode.values()) {
-            handled[code.ordinal()] = families.handled().labelValues(type, service, method, code.spelling());
+        private static Distribution latencies() {
+            return Distribution.doubling(FIRST_LATENCY_NANOS, LATENCY_BUCKETS);
         }
-        Distributions durations = families.handling();
-        handling = durations == null ? null : durations.of(type + " " + service + " " + method);
-        String request = request(service, method);
-        isRead = method.equals("Range");
-        succeeded = request == null ? null : families.succeeded().of(request);
-        failed = request == null ? null : families.failed().of(request);
-        promotions = method.equals("MemberPromote") ? families.promotions() : null;
-        String stream = type.equals("unary") ? null : STREAMS.get(service);
-        streamFailures = stream == null ? null : families.streamFailures().of(stream);
+
+        void write(MetricFamilies families) {
+            MetricFamilies.Family durations = families.histograms(
+                    "etcd_server_request_duration_seconds", "Seconds until a request was answered.");
+            Map.of("true", succeeded, "false", failed)
+                    .forEach((success, byType) -> byType.all()
+                            .forEach((type, values) ->
+                                    durations.addHistogram(SECONDS, values, "type", type, "success", success)));
+            families.counter("etcd_server_learner_promote_successes", "Learners that became voters.", promotions);
+            families.counters(
+                    "etcd_server_learner_promote_failures",
+                    "Learners that could not become voters.",
+                    "Reason",
+                    promotionFailures.all());
+            MetricFamilies.Family streams = families.counters(
+                    "etcd_network_server_stream_failures_total",
+                    "Streams on which the client could not be understood.");
+            streamFailures.all().forEach((api, count) -> streams.add(count, "Type", "receive", "API", api));
+        }
     }
 
-    /** etcd's name of what it times, null for all that it does not. */
+    /** @param type unary, client_stream, server_stream or bidi_stream */
+    MethodMetrics(Shared shared, boolean extensive, String type, String service, String method) {
+        this.shared = shared;
+        labels = new String[] {"grpc_type", type, "grpc_service", service, "grpc_method", method};
+        Arrays.setAll(handled, code -> new LongAdder());
+        handling = extensive
+                ? Distribution.of(Arrays.stream(HANDLING_MILLIS)
+                        .map(TimeUnit.MILLISECONDS::toNanos)
+                        .toArray())
+                : null;
+        String request = request(service, method);
+        isRead = method.equals("Range");
+        isPromotion = method.equals("MemberPromote");
+        succeeded = request == null ? null : shared.succeeded.of(request);
+        failed = request == null ? null : shared.failed.of(request);
+        String stream = type.equals("unary") ? null : STREAMS.get(service);
+        streamFailures = stream == null ? null : shared.streamFailures.of(stream);
+    }
+
+    void write(MetricFamilies families) {
+        families.counter("grpc_server_started_total", "Calls started.", started, labels);
+        families.counter("grpc_server_msg_received_total", "Messages received.", received, labels);
+        families.counter("grpc_server_msg_sent_total", "Messages sent.", sent, labels);
+        String[] withCode = Arrays.copyOf(labels, labels.length + 2);
+        withCode[labels.length] = "grpc_code";
+        for (GrpcCode code : GrpcCode.values()) {
+            withCode[labels.length + 1] = code.spelling();
+            families.counter("grpc_server_handled_total", "Calls ended.", handled[code.ordinal()], withCode);
+        }
+        if (handling != null) {
+            families.histogram(
+                    "grpc_server_handling_seconds", "Seconds until a call was answered.", SECONDS, handling, labels);
+        }
+    }
+
+    /** The {@code type} label under which etcd times this method; null if it does not. */
     private static @Nullable String request(String service, String method) {
         if (service.equals("etcdserverpb.Auth")) {
             return method.startsWith("Auth") ? method : "Auth" + method;
@@ -85,19 +120,19 @@ public final class MethodMetrics {
     }
 
     public void onStarted() {
-        started.inc();
+        started.increment();
     }
 
     public void onReceived() {
-        received.inc();
+        received.increment();
     }
 
     public void onSent() {
-        sent.inc();
+        sent.increment();
     }
 
     public void onHandled(GrpcCode code, long tookNanos, boolean isReadOnlyTxn) {
-        handled[code.ordinal()].inc();
+        handled[code.ordinal()].increment();
         Distribution all = handling;
         if (all != null) {
             all.add(tookNanos);
@@ -105,24 +140,22 @@ public final class MethodMetrics {
         boolean isSuccess = isRead || isReadOnlyTxn ? code == GrpcCode.OK : !NOT_PROPOSED.contains(code);
         Distribution requests = isSuccess ? succeeded : failed;
         if (isReadOnlyTxn) {
-            (isSuccess ? families.succeeded() : families.failed())
-                    .of("ReadonlyTxn")
-                    .add(tookNanos);
+            (isSuccess ? shared.succeeded : shared.failed).of("ReadonlyTxn").add(tookNanos);
         } else if (requests != null) {
             requests.add(tookNanos);
         }
-        if (promotions != null && code == GrpcCode.OK) {
-            promotions.successes().increment();
+        if (isPromotion && code == GrpcCode.OK) {
+            shared.promotions.increment();
         }
     }
 
     public void onRefused(EtcdError error) {
-        if (promotions != null && error != EtcdError.NOT_LEADER && error != EtcdError.NO_LEADER) {
-            promotions.failures().of(error.text()).increment();
+        if (isPromotion && error != EtcdError.NOT_LEADER && error != EtcdError.NO_LEADER) {
+            shared.promotionFailures.of(error.text()).increment();
         }
     }
 
-    /** What the client sent on a stream could not be read. */
+    /** A message that the client sent on a stream could not be parsed. */
     public void onStreamFailure() {
         if (streamFailures != null) {
             streamFailures.increment();

@@ -1,152 +1,124 @@
 package dev.akkad.api.metrics;
 
 import dev.akkad.member.meter.Distribution;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.CounterWithCallback;
-import io.prometheus.metrics.core.metrics.Gauge;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.model.registry.Collector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
-import java.util.LinkedHashMap;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.DoubleSupplier;
-import java.util.function.Supplier;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** Puts families of metrics under their names; what they show is looked up at each scrape. */
+/**
+ * The page of one scrape, in Prometheus text format 0.0.4. Families are sorted by name and series by labels; a family
+ * without series is left out.
+ *
+ * <p>Our own code because the Prometheus client appends {@code _total} to counters that etcd names without it, and
+ * writes {@code le="1.0"} where rules written for etcd expect {@code le="1"}.
+ */
 final class MetricFamilies {
-    /** A distribution of nanoseconds is shown in these. */
-    static final double SECONDS = 1e-9;
+    /** Divisors that convert what a {@link Distribution} holds to the unit on the page. */
+    static final double SECONDS = 1e9;
 
-    static final double MILLISECONDS = 1e-6;
-    static final double AS_IT_IS = 1;
+    static final double MILLISECONDS = 1e6;
+    static final double UNSCALED = 1;
 
-    private final PrometheusRegistry registry;
-    private final Set<String> bareCounters = ConcurrentHashMap.newKeySet();
+    private final SortedMap<String, Family> families = new TreeMap<>();
 
-    MetricFamilies(PrometheusRegistry registry) {
-        this.registry = registry;
-    }
+    /** The series under one name. Labels are passed as name, value, name, value. */
+    static final class Family {
+        private final String name;
+        private final String head;
+        private final SortedMap<String, String> linesByLabels = new TreeMap<>();
 
-    /** Names of counters that do not end in {@code _total}. */
-    Set<String> bareCounters() {
-        return bareCounters;
-    }
-
-    private String noted(String counter) {
-        if (!counter.endsWith("_total")) {
-            bareCounters.add(counter);
+        private Family(String name, String help, String type) {
+            this.name = name;
+            this.head = "# HELP " + name + " " + TextFormat.help(help) + "\n# TYPE " + name + " " + type + "\n";
         }
-        return counter;
-    }
 
-    /** One that its owner counts up. */
-    Counter counter(String name, String help, String... labels) {
-        return Counter.builder().name(name).help(help).labelNames(labels).register(registry);
-    }
-
-    /** One that its owner sets. */
-    Gauge gauge(String name, String help, String... labels) {
-        return Gauge.builder().name(name).help(help).labelNames(labels).register(registry);
-    }
-
-    void counter(String name, String help, LongAdder count) {
-        CounterWithCallback.builder()
-                .name(noted(name))
-                .help(help)
-                .callback(counter -> counter.call((double) count.sum()))
-                .register(registry);
-    }
-
-    void counter(String name, String help, DoubleSupplier value) {
-        CounterWithCallback.builder()
-                .name(noted(name))
-                .help(help)
-                .callback(counter -> counter.call(value.getAsDouble()))
-                .register(registry);
-    }
-
-    /** One for each value of a label. */
-    void counters(String name, String help, String label, Supplier<Map<String, Long>> values) {
-        CounterWithCallback.builder()
-                .name(noted(name))
-                .help(help)
-                .labelNames(label)
-                .callback(counter -> values.get().forEach((value, count) -> counter.call((double) count, value)))
-                .register(registry);
-    }
-
-    void gauge(String name, String help, DoubleSupplier value) {
-        GaugeWithCallback.builder()
-                .name(name)
-                .help(help)
-                .callback(gauge -> gauge.call(value.getAsDouble()))
-                .register(registry);
-    }
-
-    void gauges(String name, String help, String label, Supplier<Map<String, Long>> values) {
-        GaugeWithCallback.builder()
-                .name(name)
-                .help(help)
-                .labelNames(label)
-                .callback(gauge -> values.get().forEach((value, count) -> gauge.call((double) count, value)))
-                .register(registry);
-    }
-
-    /** That something is the case, in its labels: always 1. */
-    void fact(String name, String help, String label, String value) {
-        gauge(name, help, label).labelValues(value).set(1);
-    }
-
-    /** @param unit what one of the distribution's units is in those that are shown */
-    void histogram(String name, String help, double unit, Distribution values) {
-        histograms(name, help, unit, () -> Map.of(Labels.EMPTY, values));
-    }
-
-    /** One for each value of a label. */
-    void histograms(String name, String help, double unit, String label, Supplier<Map<String, Distribution>> values) {
-        histograms(name, help, unit, () -> labelled(label, values.get()));
-    }
-
-    static Map<Labels, Distribution> labelled(String label, Map<String, Distribution> values) {
-        Map<Labels, Distribution> labelled = new LinkedHashMap<>();
-        values.forEach((value, distribution) -> labelled.put(Labels.of(label, value), distribution));
-        return labelled;
-    }
-
-    void histograms(String name, String help, double unit, Supplier<Map<Labels, Distribution>> values) {
-        Collector collector = () -> {
-            HistogramSnapshot.Builder snapshot =
-                    HistogramSnapshot.builder().name(name).help(help);
-            values.get().forEach((labels, distribution) -> snapshot.dataPoint(point(labels, unit, distribution)));
-            return snapshot.build();
-        };
-        registry.register(collector);
-    }
-
-    private static HistogramDataPointSnapshot point(Labels labels, double unit, Distribution values) {
-        double[] bounds = new double[values.buckets()];
-        long[] counts = new long[values.buckets()];
-        for (int i = 0; i < bounds.length; i++) {
-            long bound = values.upperBound(i);
-            bounds[i] = bound == Long.MAX_VALUE ? Double.POSITIVE_INFINITY : scaled(bound, unit);
-            counts[i] = values.count(i);
+        /** Adds a series to a counter or a gauge. */
+        void add(Number value, String... labels) {
+            String key = TextFormat.labels(labels);
+            linesByLabels.put(key, line("", key, value));
         }
-        return HistogramDataPointSnapshot.builder()
-                .labels(labels)
-                .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, counts))
-                .sum(scaled(values.sum(), unit))
-                .build();
+
+        void addSummary(double sum, long count, String... labels) {
+            String key = TextFormat.labels(labels);
+            linesByLabels.put(key, line("_sum", key, sum) + line("_count", key, count));
+        }
+
+        void addHistogram(double unit, Distribution values, String... labels) {
+            String key = TextFormat.labels(labels);
+            String bucket = key.isEmpty() ? "le=\"" : key + ",le=\"";
+            StringBuilder lines = new StringBuilder();
+            long count = 0;
+            for (int i = 0; i < values.buckets(); i++) {
+                long bound = values.upperBound(i);
+                // Division gives the nearest double: 0.0003, where multiplying by 1e-9 gives 0.00030000000000000003.
+                String le = bound == Long.MAX_VALUE ? "+Inf" : TextFormat.number(bound / unit);
+                count += values.count(i);
+                lines.append(line("_bucket", bucket + le + '"', count));
+            }
+            linesByLabels.put(key, lines + line("_sum", key, values.sum() / unit) + line("_count", key, count));
+        }
+
+        private String line(String suffix, String labels, Number value) {
+            String braces = labels.isEmpty() ? "" : "{" + labels + "}";
+            return name + suffix + braces + " " + TextFormat.number(value.doubleValue()) + "\n";
+        }
     }
 
-    /** By dividing, so that a bound is the decimal number nearest to what is meant. */
-    private static double scaled(long value, double unit) {
-        return unit == AS_IT_IS ? value : value / Math.rint(1 / unit);
+    /** Returns the family of this name, which the first call creates. */
+    private Family family(String name, String help, String type) {
+        return families.computeIfAbsent(name, absent -> new Family(name, help, type));
+    }
+
+    Family counters(String name, String help) {
+        return family(name, help, "counter");
+    }
+
+    Family gauges(String name, String help) {
+        return family(name, help, "gauge");
+    }
+
+    Family histograms(String name, String help) {
+        return family(name, help, "histogram");
+    }
+
+    Family summaries(String name, String help) {
+        return family(name, help, "summary");
+    }
+
+    void counter(String name, String help, Number value, String... labels) {
+        counters(name, help).add(value, labels);
+    }
+
+    void gauge(String name, String help, Number value, String... labels) {
+        gauges(name, help).add(value, labels);
+    }
+
+    void histogram(String name, String help, double unit, Distribution values, String... labels) {
+        histograms(name, help).addHistogram(unit, values, labels);
+    }
+
+    /** One series for each value of {@code label}. */
+    void counters(String name, String help, String label, Map<String, Long> values) {
+        values.forEach((value, count) -> counter(name, help, count, label, value));
+    }
+
+    void gauges(String name, String help, String label, Map<String, Long> values) {
+        values.forEach((value, count) -> gauge(name, help, count, label, value));
+    }
+
+    void histograms(String name, String help, double unit, String label, Map<String, Distribution> values) {
+        values.forEach((value, distribution) -> histogram(name, help, unit, distribution, label, value));
+    }
+
+    byte[] page() {
+        StringBuilder page = new StringBuilder(128 * 1024);
+        for (Family family : families.values()) {
+            if (!family.linesByLabels.isEmpty()) {
+                page.append(family.head);
+                family.linesByLabels.values().forEach(page::append);
+            }
+        }
+        return page.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

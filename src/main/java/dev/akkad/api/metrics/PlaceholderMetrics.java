@@ -1,11 +1,10 @@
 package dev.akkad.api.metrics;
 
 import dev.akkad.member.meter.Distribution;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Metrics of etcd that name what akkad does not have: the pages of bbolt, files of raft snapshots, the proxy. They are
- * there, so that rules that mention them find them, and stay 0.
+ * etcd's metrics for things that akkad does not have: bbolt pages, raft snapshot files, the gRPC proxy. They exist, at
+ * 0, so that rules and dashboards that name them still evaluate.
  */
 final class PlaceholderMetrics {
     private static final long FIRST_NANOS = 1_000_000;
@@ -13,18 +12,18 @@ final class PlaceholderMetrics {
 
     private PlaceholderMetrics() {}
 
-    static void register(MetricFamilies families) {
+    static void write(MetricFamilies families) {
         durations(
                 families, "etcd_debugging_disk_backend_commit_rebalance_duration_seconds", "No pages are rebalanced.");
         durations(families, "etcd_debugging_disk_backend_commit_spill_duration_seconds", "No pages are spilled.");
         durations(families, "etcd_debugging_snap_save_marshalling_duration_seconds", "There are no snapshot files.");
         durations(families, "etcd_debugging_snap_save_total_duration_seconds", "There are no snapshot files.");
         durations(families, "etcd_snap_fsync_duration_seconds", "There are no snapshot files.");
-        families.gauge("etcd_grpc_proxy_cache_hits_total", "There is no proxy.", () -> 0);
-        families.gauge("etcd_grpc_proxy_cache_keys_total", "There is no proxy.", () -> 0);
-        families.gauge("etcd_grpc_proxy_cache_misses_total", "There is no proxy.", () -> 0);
-        families.counter("etcd_grpc_proxy_events_coalescing_total", "There is no proxy.", new LongAdder());
-        families.gauge("etcd_grpc_proxy_watchers_coalescing_total", "There is no proxy.", () -> 0);
+        families.gauge("etcd_grpc_proxy_cache_hits_total", "There is no proxy.", 0);
+        families.gauge("etcd_grpc_proxy_cache_keys_total", "There is no proxy.", 0);
+        families.gauge("etcd_grpc_proxy_cache_misses_total", "There is no proxy.", 0);
+        families.counter("etcd_grpc_proxy_events_coalescing_total", "There is no proxy.", 0);
+        families.gauge("etcd_grpc_proxy_watchers_coalescing_total", "There is no proxy.", 0);
     }
 
     private static void durations(MetricFamilies families, String name, String help) {

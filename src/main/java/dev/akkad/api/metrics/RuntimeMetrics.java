@@ -1,85 +1,163 @@
 package dev.akkad.api.metrics;
 
 import com.sun.management.GarbageCollectionNotificationInfo;
+import com.sun.management.GcInfo;
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.Distributions;
 import dev.akkad.member.meter.Pauses;
-import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import javax.management.Notification;
 import javax.management.NotificationEmitter;
-import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 import org.slf4j.LoggerFactory;
 
-/** The process: {@code process_*}, {@code os_fd_*}, {@code jvm_*}, and how long collections of garbage held it up. */
+/**
+ * The metrics of the process: {@code process_*}, {@code os_fd_*}, and those that need notifications from the garbage
+ * collector. Loading the management beans takes a fraction of a second, so the constructor touches none of them.
+ */
 public final class RuntimeMetrics {
     private static final long FIRST_PAUSE_NANOS = 1_000_000;
     private static final int PAUSE_BUCKETS = 14;
+    private static final int BYTES_PER_KIB = 1024;
 
-    private final PrometheusRegistry registry;
-    private final MetricFamilies families;
     private final Distributions gcPauses =
             new Distributions(() -> Distribution.doubling(FIRST_PAUSE_NANOS, PAUSE_BUCKETS));
-    private final AtomicBoolean isRegistered = new AtomicBoolean();
-    private final AtomicBoolean isListening = new AtomicBoolean();
+    private final Counts allocatedByPool = new Counts();
+    private final Map<String, Long> usedAfterLastGc = new ConcurrentHashMap<>();
+    private final AtomicBoolean isCountingAllocations = new AtomicBoolean();
+    private final AtomicBoolean isTimingPauses = new AtomicBoolean();
 
-    RuntimeMetrics(PrometheusRegistry registry, MetricFamilies families) {
-        this.registry = registry;
-        this.families = families;
+    RuntimeMetrics() {}
+
+    void write(MetricFamilies families) {
+        if (isCountingAllocations.compareAndSet(false, true)) {
+            ManagementFactory.getGarbageCollectorMXBeans()
+                    .forEach(collector -> subscribe(collector, gc -> countAllocations(gc.getGcInfo())));
+        }
+        families.counters(
+                "jvm_memory_pool_allocated_bytes_total",
+                "Total bytes allocated in a given JVM memory pool. Only updated after GC, not continuously.",
+                "pool",
+                allocatedByPool.all());
         families.histograms(
                 "akkad_gc_pause_seconds",
                 "Seconds for which the collector of garbage stopped everything.",
                 MetricFamilies.SECONDS,
                 "gc",
-                gcPauses::all);
+                gcPauses.all());
+        new JvmMetrics(families).write();
+        process(families);
+        memory(families);
     }
 
-    /** Once, and not while the member starts: all this costs a part of a second. */
-    void register() {
-        if (isRegistered.compareAndSet(false, true)) {
-            JvmMetrics.builder().register(registry);
-            if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-                families.gauge("os_fd_used", "File descriptors in use.", system::getOpenFileDescriptorCount);
-                families.gauge("os_fd_limit", "File descriptors allowed.", system::getMaxFileDescriptorCount);
+    private static void process(MetricFamilies families) {
+        families.gauge(
+                "process_start_time_seconds",
+                "Start time of the process since unix epoch in seconds.",
+                ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3);
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
+            families.counter(
+                    "process_cpu_seconds_total",
+                    "Total user and system CPU time spent in seconds.",
+                    system.getProcessCpuTime() / MetricFamilies.SECONDS);
+        }
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
+            long open = system.getOpenFileDescriptorCount();
+            long max = system.getMaxFileDescriptorCount();
+            families.gauge("process_open_fds", "Number of open file descriptors.", open);
+            families.gauge("process_max_fds", "Maximum number of open file descriptors.", max);
+            families.gauge("os_fd_used", "File descriptors in use.", open);
+            families.gauge("os_fd_limit", "File descriptors allowed.", max);
+        }
+    }
+
+    private static void memory(MetricFamilies families) {
+        for (String line : processStatus()) {
+            if (line.startsWith("VmSize:")) {
+                families.gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.", bytes(line));
+            } else if (line.startsWith("VmRSS:")) {
+                families.gauge("process_resident_memory_bytes", "Resident memory size in bytes.", bytes(line));
             }
         }
     }
 
-    /** Measures every pause from now on; the same cost. */
+    private static List<String> processStatus() {
+        try {
+            return Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1);
+        } catch (IOException notLinux) {
+            return List.of();
+        }
+    }
+
+    /** Of a line such as {@code VmRSS: 1234 kB}. */
+    private static long bytes(String line) {
+        return Long.parseLong(line.replaceAll("\\D", "")) * BYTES_PER_KIB;
+    }
+
+    /** Counts what each pool grew by since the previous collection, and during this one (by promotion). */
+    private void countAllocations(GcInfo gc) {
+        Map<String, MemoryUsage> usageAfter = gc.getMemoryUsageAfterGc();
+        gc.getMemoryUsageBeforeGc().forEach((pool, usage) -> {
+            long before = usage.getUsed();
+            long after = usageAfter.getOrDefault(pool, usage).getUsed();
+            Long previous = usedAfterLastGc.put(pool, after);
+            long grown = Math.max(0, before - (previous == null ? 0 : previous)) + Math.max(0, after - before);
+            if (grown > 0) {
+                allocatedByPool.of(pool).add(grown);
+            }
+        });
+    }
+
+    /** Times every stop-the-world pause from now on. */
     void listen(Pauses pauses) {
-        if (!isListening.compareAndSet(false, true)) {
+        if (!isTimingPauses.compareAndSet(false, true)) {
             return;
         }
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            if (stops(collector.getName()) && collector instanceof NotificationEmitter emitter) {
+            if (stopsTheWorld(collector.getName())) {
                 Distribution durations = gcPauses.of(collector.getName());
-                NotificationListener listener = (event, nothing) -> onCollection(event, durations, pauses);
-                emitter.addNotificationListener(listener, null, null);
+                subscribe(collector, gc -> {
+                    long nanos = TimeUnit.MILLISECONDS.toNanos(gc.getGcInfo().getDuration());
+                    durations.add(nanos);
+                    pauses.note("garbage collection (" + gc.getGcCause() + ")", System.nanoTime(), nanos);
+                });
             }
         }
     }
 
-    /** Others work beside the program. */
-    private static boolean stops(String collector) {
+    private static boolean stopsTheWorld(String collector) {
         return !collector.contains("Concurrent") && !collector.endsWith("Cycles");
     }
 
-    private static void onCollection(Notification event, Distribution durations, Pauses pauses) {
-        if (event.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)
-                && event.getUserData() instanceof CompositeData data) {
-            GarbageCollectionNotificationInfo collection = GarbageCollectionNotificationInfo.from(data);
-            long nanos = TimeUnit.MILLISECONDS.toNanos(collection.getGcInfo().getDuration());
-            durations.add(nanos);
-            pauses.note("garbage collection (" + collection.getGcCause() + ")", System.nanoTime(), nanos);
+    private static void subscribe(GarbageCollectorMXBean collector, Consumer<GarbageCollectionNotificationInfo> onGc) {
+        if (collector instanceof NotificationEmitter emitter) {
+            emitter.addNotificationListener((event, nothing) -> onNotification(event, onGc), null, null);
         }
     }
 
+    private static void onNotification(Notification event, Consumer<GarbageCollectionNotificationInfo> onGc) {
+        if (event.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)
+                && event.getUserData() instanceof CompositeData data) {
+            onGc.accept(GarbageCollectionNotificationInfo.from(data));
+        }
+    }
+
+    /** Logs etcd's warning if four fifths of the allowed file descriptors are open. */
     public static void warnOfDescriptors() {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 && system.getOpenFileDescriptorCount() >= system.getMaxFileDescriptorCount() / 5 * 4) {

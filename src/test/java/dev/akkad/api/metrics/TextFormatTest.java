@@ -3,7 +3,6 @@ package dev.akkad.api.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.member.meter.Distribution;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,8 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TextFormatTest {
-    private final PrometheusRegistry registry = new PrometheusRegistry();
-    private final MetricFamilies families = new MetricFamilies(registry);
+    private final MetricFamilies families = new MetricFamilies();
 
     @ParameterizedTest
     @CsvSource({
@@ -22,6 +20,8 @@ class TextFormatTest {
         "-1, -1",
         "20480, 20480",
         "524288, 524288",
+        "999999, 999999",
+        "-0.0, 0",
         "1048576, 1.048576e+06",
         "1000000, 1e+06",
         "2147483648, 2.147483648e+09",
@@ -43,8 +43,8 @@ class TextFormatTest {
         one.increment();
         families.counter("a_success", "H.", one);
         families.counter("b_total", "Two\nlines.", one);
-        families.gauge("c_total", "H.", () -> 2);
-        families.counters("d_total", "H.", "To", () -> Map.of("a\"b", 3L));
+        families.gauge("c_total", "H.", 2);
+        families.counters("d_total", "H.", "To", Map.of("a\"b", 3L));
 
         assertThat(page()).isEqualTo("""
             # HELP a_success H.
@@ -82,6 +82,6 @@ class TextFormatTest {
     }
 
     private String page() {
-        return new String(TextFormat.write(registry.scrape(), families.bareCounters()), StandardCharsets.UTF_8);
+        return new String(families.page(), StandardCharsets.UTF_8);
     }
 }
