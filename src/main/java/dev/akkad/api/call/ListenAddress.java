@@ -3,8 +3,6 @@ package dev.akkad.api.call;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.tls.TlsContext;
-import java.net.URI;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,17 +39,6 @@ public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set
 
     public ListenAddress(String host, int port) {
         this(host, port, null);
-    }
-
-    /** From {@code http://host:port}. */
-    public static ListenAddress of(String url) {
-        URI uri = URI.create(url);
-        String scheme = uri.getScheme() == null ? "" : uri.getScheme().toLowerCase(Locale.ROOT);
-        require(scheme.equals("http"), "%s (expected: http://host:port)", url);
-        require(uri.getHost() != null && uri.getPort() >= 0, "%s (expected: http://host:port)", url);
-        String host = uri.getHost();
-        boolean isBracketed = host.startsWith("[") && host.endsWith("]");
-        return new ListenAddress(isBracketed ? host.substring(1, host.length() - 1) : host, uri.getPort());
     }
 
     public boolean has(Option option) {

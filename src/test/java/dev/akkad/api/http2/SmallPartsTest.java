@@ -1,12 +1,10 @@
 package dev.akkad.api.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.call.Deadline;
 import dev.akkad.api.call.LeaderGuard;
-import dev.akkad.api.call.ListenAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -97,19 +95,5 @@ final class SmallPartsTest {
 
             assertThat(ended).containsExactly("kept");
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"http://127.0.0.1:2379,127.0.0.1,2379", "http://[::1]:1,::1,1", "HTTP://localhost:0,localhost,0"})
-    void aListenAddressIsReadFromItsUrl(String url, String host, int port) {
-        assertThat(ListenAddress.of(url)).isEqualTo(new ListenAddress(host, port));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"https://a:1", "http://a", "a:1", "unix:///x"})
-    void otherUrlsAreRefusedByName(String url) {
-        assertThatThrownBy(() -> ListenAddress.of(url))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(url);
     }
 }
