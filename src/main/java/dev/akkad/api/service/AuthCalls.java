@@ -46,18 +46,17 @@ import java.util.function.Function;
 public final class AuthCalls {
     private AuthCalls() {}
 
+    /** A response that holds nothing but its header: the {@code setHeader} of a new builder. */
+    private interface HeaderOnly {
+        MessageLite.Builder with(ResponseHeader header);
+    }
+
     public static void enable(GrpcCall call, byte[] emptyMessage) {
-        submit(
-                call,
-                new AuthRequest.Enable(),
-                header -> AuthEnableResponse.newBuilder().setHeader(header).build());
+        submit(call, new AuthRequest.Enable(), AuthEnableResponse.newBuilder()::setHeader);
     }
 
     public static void disable(GrpcCall call, byte[] emptyMessage) {
-        submit(
-                call,
-                new AuthRequest.Disable(),
-                header -> AuthDisableResponse.newBuilder().setHeader(header).build());
+        submit(call, new AuthRequest.Disable(), AuthDisableResponse.newBuilder()::setHeader);
     }
 
     public static void status(GrpcCall call, byte[] emptyMessage) {
@@ -93,16 +92,8 @@ public final class AuthCalls {
             return;
         }
         boolean noPassword = request.getOptions().getNoPassword();
-        call.member()
-                .addUser(
-                        request.getName(),
-                        request.getPassword(),
-                        noPassword,
-                        done(
-                                call,
-                                header -> AuthUserAddResponse.newBuilder()
-                                        .setHeader(header)
-                                        .build()));
+        Reply<Outcome> reply = done(call, AuthUserAddResponse.newBuilder()::setHeader);
+        call.member().addUser(request.getName(), request.getPassword(), noPassword, reply);
     }
 
     public static void userGet(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
@@ -127,16 +118,13 @@ public final class AuthCalls {
     }
 
     public static void userDelete(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        submit(
-                call,
-                AuthMessages.of(AuthUserDeleteRequest.parseFrom(message)),
-                header -> AuthUserDeleteResponse.newBuilder().setHeader(header).build());
+        AuthUserDeleteRequest request = AuthUserDeleteRequest.parseFrom(message);
+        submit(call, AuthMessages.of(request), AuthUserDeleteResponse.newBuilder()::setHeader);
     }
 
     public static void userChangePassword(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         AuthUserChangePasswordRequest request = AuthUserChangePasswordRequest.parseFrom(message);
-        Function<ResponseHeader, MessageLite> response = header ->
-                AuthUserChangePasswordResponse.newBuilder().setHeader(header).build();
+        HeaderOnly response = AuthUserChangePasswordResponse.newBuilder()::setHeader;
         if (!request.getPassword().isEmpty() || request.getHashedPassword().isEmpty()) {
             call.member().changePassword(request.getName(), request.getPassword(), done(call, response));
             return;
@@ -150,27 +138,18 @@ public final class AuthCalls {
     }
 
     public static void userGrantRole(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        submit(
-                call,
-                AuthMessages.of(AuthUserGrantRoleRequest.parseFrom(message)),
-                header ->
-                        AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
+        AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.parseFrom(message);
+        submit(call, AuthMessages.of(request), AuthUserGrantRoleResponse.newBuilder()::setHeader);
     }
 
     public static void userRevokeRole(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        submit(
-                call,
-                AuthMessages.of(AuthUserRevokeRoleRequest.parseFrom(message)),
-                header -> AuthUserRevokeRoleResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        AuthUserRevokeRoleRequest request = AuthUserRevokeRoleRequest.parseFrom(message);
+        submit(call, AuthMessages.of(request), AuthUserRevokeRoleResponse.newBuilder()::setHeader);
     }
 
     public static void roleAdd(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        submit(
-                call,
-                AuthMessages.of(AuthRoleAddRequest.parseFrom(message)),
-                header -> AuthRoleAddResponse.newBuilder().setHeader(header).build());
+        AuthRoleAddRequest request = AuthRoleAddRequest.parseFrom(message);
+        submit(call, AuthMessages.of(request), AuthRoleAddResponse.newBuilder()::setHeader);
     }
 
     public static void roleGet(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
@@ -196,10 +175,8 @@ public final class AuthCalls {
     }
 
     public static void roleDelete(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        submit(
-                call,
-                AuthMessages.of(AuthRoleDeleteRequest.parseFrom(message)),
-                header -> AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
+        AuthRoleDeleteRequest request = AuthRoleDeleteRequest.parseFrom(message);
+        submit(call, AuthMessages.of(request), AuthRoleDeleteResponse.newBuilder()::setHeader);
     }
 
     public static void roleGrantPermission(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
@@ -208,29 +185,21 @@ public final class AuthCalls {
             call.refuse(EtcdError.PERMISSION_NOT_GIVEN);
             return;
         }
-        submit(
-                call,
-                AuthMessages.of(request),
-                header -> AuthRoleGrantPermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        submit(call, AuthMessages.of(request), AuthRoleGrantPermissionResponse.newBuilder()::setHeader);
     }
 
     public static void roleRevokePermission(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        submit(
-                call,
-                AuthMessages.of(AuthRoleRevokePermissionRequest.parseFrom(message)),
-                header -> AuthRoleRevokePermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.parseFrom(message);
+        submit(call, AuthMessages.of(request), AuthRoleRevokePermissionResponse.newBuilder()::setHeader);
     }
 
-    private static void submit(GrpcCall call, AuthRequest request, Function<ResponseHeader, MessageLite> message) {
+    private static void submit(GrpcCall call, AuthRequest request, HeaderOnly message) {
         call.member().submit(request, done(call, message));
     }
 
-    private static Reply<Outcome> done(GrpcCall call, Function<ResponseHeader, MessageLite> message) {
-        return call.reply((same, done) -> same.complete(message.apply(header(same, done))), Response.Done.class);
+    private static Reply<Outcome> done(GrpcCall call, HeaderOnly message) {
+        return call.reply(
+                (same, done) -> same.complete(message.with(header(same, done)).build()), Response.Done.class);
     }
 
     private static void names(GrpcCall call, AuthRequest.Query query, Function<Response.Names, MessageLite> message) {

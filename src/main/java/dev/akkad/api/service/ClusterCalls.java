@@ -5,9 +5,11 @@ import com.google.protobuf.MessageLite;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.machine.MemberChange.Kind;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Response;
 import dev.akkad.member.MemberInfo;
+import dev.akkad.member.Reply;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.MemberAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.MemberAddResponse;
@@ -21,7 +23,7 @@ import dev.akkad.wire.pb.etcdserverpb.MemberUpdateRequest;
 import dev.akkad.wire.pb.etcdserverpb.MemberUpdateResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** {@code etcdserverpb.Cluster}: who is a member. Headers carry no revision (api.md 12). */
 public final class ClusterCalls {
@@ -29,73 +31,58 @@ public final class ClusterCalls {
 
     public static void memberAdd(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         MemberAddRequest request = MemberAddRequest.parseFrom(message);
-        change(
-                call,
-                request.getIsLearner() ? Kind.ADD_LEARNER : Kind.ADD,
-                0,
-                List.copyOf(request.getPeerURLsList()),
-                (header, changed) -> MemberAddResponse.newBuilder()
-                        .setHeader(header)
-                        .setMember(protos(changed.members()).stream()
-                                .filter(member -> member.getID() == changed.memberId())
-                                .findFirst()
-                                .orElseGet(Member::getDefaultInstance))
-                        .addAllMembers(protos(changed.members()))
-                        .build());
+        Kind kind = request.getIsLearner() ? Kind.ADD_LEARNER : Kind.ADD;
+        Reply<Outcome> reply = call.reply(ClusterCalls::sendAdded, Response.Members.class);
+        call.member().changeMembers(kind, 0, List.copyOf(request.getPeerURLsList()), reply);
+    }
+
+    private static void sendAdded(GrpcCall call, Response.Members changed) {
+        List<Member> members = protos(changed.members());
+        Member added = members.stream()
+                .filter(member -> member.getID() == changed.memberId())
+                .findFirst()
+                .orElseGet(Member::getDefaultInstance);
+        call.complete(MemberAddResponse.newBuilder()
+                .setHeader(header(call))
+                .setMember(added)
+                .addAllMembers(members)
+                .build());
     }
 
     public static void memberRemove(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        change(
-                call,
-                Kind.REMOVE,
-                MemberRemoveRequest.parseFrom(message).getID(),
-                List.of(),
-                (header, changed) -> MemberRemoveResponse.newBuilder()
-                        .setHeader(header)
-                        .addAllMembers(protos(changed.members()))
-                        .build());
+        long id = MemberRemoveRequest.parseFrom(message).getID();
+        var response = MemberRemoveResponse.newBuilder();
+        Reply<Outcome> reply =
+                reply(call, members -> response.setHeader(header(call)).addAllMembers(members));
+        call.member().changeMembers(Kind.REMOVE, id, List.of(), reply);
     }
 
     public static void memberUpdate(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         MemberUpdateRequest request = MemberUpdateRequest.parseFrom(message);
-        change(
-                call,
-                Kind.UPDATE,
-                request.getID(),
-                List.copyOf(request.getPeerURLsList()),
-                (header, changed) -> MemberUpdateResponse.newBuilder()
-                        .setHeader(header)
-                        .addAllMembers(protos(changed.members()))
-                        .build());
+        var response = MemberUpdateResponse.newBuilder();
+        Reply<Outcome> reply =
+                reply(call, members -> response.setHeader(header(call)).addAllMembers(members));
+        call.member().changeMembers(Kind.UPDATE, request.getID(), List.copyOf(request.getPeerURLsList()), reply);
     }
 
     public static void memberPromote(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        change(
-                call,
-                Kind.PROMOTE,
-                MemberPromoteRequest.parseFrom(message).getID(),
-                List.of(),
-                (header, changed) -> MemberPromoteResponse.newBuilder()
-                        .setHeader(header)
-                        .addAllMembers(protos(changed.members()))
-                        .build());
+        long id = MemberPromoteRequest.parseFrom(message).getID();
+        var response = MemberPromoteResponse.newBuilder();
+        Reply<Outcome> reply =
+                reply(call, members -> response.setHeader(header(call)).addAllMembers(members));
+        call.member().changeMembers(Kind.PROMOTE, id, List.of(), reply);
     }
 
-    private static void change(
-            GrpcCall call,
-            Kind kind,
-            long memberId,
-            List<String> peerUrls,
-            BiFunction<ResponseHeader, Response.Members, MessageLite> answer) {
-        call.member()
-                .changeMembers(
-                        kind,
-                        memberId,
-                        peerUrls,
-                        call.reply(
-                                (same, changed) -> same.complete(
-                                        answer.apply(Origins.of(same).header(0), changed)),
-                                Response.Members.class));
+    /** @param response builds the response from the membership after the change */
+    private static Reply<Outcome> reply(GrpcCall call, Function<List<Member>, MessageLite.Builder> response) {
+        return call.reply(
+                (same, changed) ->
+                        same.complete(response.apply(protos(changed.members())).build()),
+                Response.Members.class);
+    }
+
+    private static ResponseHeader header(GrpcCall call) {
+        return Origins.of(call).header(0);
     }
 
     public static void memberList(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
@@ -115,8 +102,7 @@ public final class ClusterCalls {
     }
 
     private static void list(GrpcCall call) {
-        MemberListResponse.Builder response =
-                MemberListResponse.newBuilder().setHeader(Origins.of(call).header(0));
+        MemberListResponse.Builder response = MemberListResponse.newBuilder().setHeader(header(call));
         for (MemberInfo member : call.loop().member().members()) {
             response.addMembers(
                     proto(member.id(), member.name(), member.peerUrls(), member.clientUrls(), member.learner()));
