@@ -2,11 +2,11 @@ package dev.akkad.api.http2;
 
 import dev.akkad.base.PendingConnections;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
-import io.netty.channel.ServerChannel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.Map;
@@ -50,16 +50,15 @@ public final class ConnectionLimiter {
         this.limits = limits;
     }
 
-    /** Every connection that it accepts passes here, before anything else of it is made. */
-    <C extends ServerChannel> C guard(C listener) {
-        listener.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+    /** A handler for one listener: every accepted connection passes it before Vert.x sets up its pipeline. */
+    ChannelHandler acceptor() {
+        return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object accepted) {
                 ((Channel) accepted).pipeline().addLast(new Entry(), new FirstBytes());
                 ctx.fireChannelRead(accepted);
             }
-        });
-        return listener;
+        };
     }
 
     /** The connection speaks HTTP/2 and has sent a frame: it is no newcomer any more. */
