@@ -1,5 +1,8 @@
 package dev.akkad.member.remote;
 
+import static dev.akkad.tls.HandshakeFailures.reason;
+
+import dev.akkad.base.PerSecond;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -65,15 +68,5 @@ final class PeerRejections {
         }
         repeats.put(text, before + 1);
         return before % REPEATS_PER_LINE == 0 && lines.take();
-    }
-
-    /** The innermost cause names what was wrong with a certificate; the outer ones are generic. */
-    private static String reason(Throwable failure) {
-        Throwable inner = failure;
-        while (inner.getCause() != null && inner.getCause() != inner) {
-            inner = inner.getCause();
-        }
-        String text = inner.getMessage() == null ? inner.toString() : inner.getMessage();
-        return text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) : text;
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.member.remote;
 
 import akka.remote.artery.tcp.SSLEngineProvider;
+import dev.akkad.base.PerSecond;
 import dev.akkad.tls.TlsContext;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;

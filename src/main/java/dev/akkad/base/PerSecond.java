@@ -1,21 +1,21 @@
-package dev.akkad.member.remote;
+package dev.akkad.base;
 
 import java.util.function.LongSupplier;
 
-/** A rate limiter: at most {@code max} permits in each second of the clock. */
-final class PerSecond {
+/** A rate limit: {@link #take} succeeds at most {@code max} times in each second. Thread-safe. */
+public final class PerSecond {
     private final int max;
     private final LongSupplier clock;
     private long second;
     private int taken;
 
     /** @param clock in seconds */
-    PerSecond(int max, LongSupplier clock) {
+    public PerSecond(int max, LongSupplier clock) {
         this.max = max;
         this.clock = clock;
     }
 
-    synchronized boolean take() {
+    public synchronized boolean take() {
         long now = clock.getAsLong();
         if (now != second) {
             second = now;
