@@ -80,9 +80,13 @@ public final class RawHttp2 implements AutoCloseable {
 
     /** @param more headers as {@code name value} */
     void call(int stream, String path, List<String> more) {
+        post(stream, path, "application/grpc", more);
+    }
+
+    public void post(int stream, String path, String contentType, List<String> more) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         List<String> headers = new ArrayList<>(List.of(
-                ":method POST", ":scheme http", ":path " + path, ":authority x", "content-type application/grpc"));
+                ":method POST", ":scheme http", ":path " + path, ":authority x", "content-type " + contentType));
         headers.addAll(more);
         for (String header : headers) {
             block.write(0); // a literal that no table keeps

@@ -56,6 +56,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     private boolean isAdmitted;
     private boolean isFlushDue;
     private boolean isSentAway;
+    /** The last stream id in the GOAWAY of {@link #sendAway}, which the codec does not know of. */
+    private int lastAcceptedStream = Integer.MAX_VALUE;
 
     private GrpcConnection(
             Loop loop,
@@ -163,16 +165,12 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         Http2Stream stream = handler.connection().stream(streamId);
         GrpcExchange exchange = stream == null ? null : stream.getProperty(exchangeKey);
         if (exchange == null) {
-            if (stream != null && isOneTooMany(streamId)) {
+            if (stream != null && (streamId > lastAcceptedStream || isOneTooMany(streamId))) {
                 disown(stream);
                 return true;
             }
             if (stream == null || !isGrpc(headers)) {
                 return false;
-            }
-            if (isSentAway) {
-                disown(stream);
-                return true;
             }
             exchange = new GrpcExchange(this, stream, headers);
             stream.setProperty(exchangeKey, exchange);
@@ -287,11 +285,12 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
      * connection would be reset and the reason lost on its way.
      */
     private void sendAway() {
+        lastAcceptedStream = handler.connection().remote().lastStreamCreated();
         var unused = handler.encoder()
                 .frameWriter()
                 .writeGoAway(
                         context,
-                        handler.connection().remote().lastStreamCreated(),
+                        lastAcceptedStream,
                         Http2Error.ENHANCE_YOUR_CALM.code(),
                         ByteBufUtil.writeAscii(context.alloc(), "too_many_pings"),
                         context.newPromise());

@@ -15,6 +15,8 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -154,6 +156,30 @@ final class GracefulCloseTest {
             assertThat(refusal.number(0)).isEqualTo(REFUSED_STREAM);
 
             assertThat(waiting).isEmpty();
+            answer(first);
+            awaitAnswer(client, 1);
+        }
+    }
+
+    /** HTTP clients repeat such a request too. */
+    @Test
+    void aGatewayRequestAfterAFarewellIsNotCarriedOut() throws InterruptedException {
+        try (RawHttp2 client = new RawHttp2(fixture.number())) {
+            put(client, 1);
+            Reply<Outcome> first = asked();
+            for (int i = 0; i < 10; i++) {
+                client.send(RawHttp2.PING, 0, 0, new byte[8]);
+            }
+            assertThat(next(client, RawHttp2.GO_AWAY).number(0)).isEqualTo(1);
+
+            client.post(3, "/v3/kv/put", "application/json", List.of());
+            client.send(RawHttp2.DATA, END_STREAM, 3, "{\"key\":\"aw==\"}".getBytes(StandardCharsets.US_ASCII));
+            RawHttp2.Frame refusal = client.next(RawHttp2.RESET);
+
+            assertThat(waiting).isEmpty();
+            assertThat(refusal).isNotNull();
+            assertThat(refusal.stream()).isEqualTo(3);
+            assertThat(refusal.number(0)).isEqualTo(REFUSED_STREAM);
             answer(first);
             awaitAnswer(client, 1);
         }
