@@ -2,7 +2,7 @@ package dev.akkad.api.call;
 
 /** The header {@code grpc-timeout}: at most eight digits and a unit. */
 public final class Deadline {
-    public static final long MALFORMED = -1;
+    public static final long MALFORMED = -2;
 
     private static final int DIGITS_MAX = 8;
 
