@@ -6,6 +6,7 @@ import dev.akkad.api.call.ApiSettings;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,5 +72,20 @@ final class StreamLimitsTest {
         client.send(RawHttp2.DATA, 0, 1, LEASE_ONE);
 
         assertThat(client.next(RawHttp2.DATA)).isNotNull();
+    }
+
+    @Test
+    void dataThatCrossesTheResetOfItsStreamIsNoOffence() {
+        client.send(RawHttp2.DATA, 1, 1, new byte[0]);
+        client.next(RawHttp2.HEADERS);
+        for (int stream = 3; stream < 400; stream += 2) {
+            client.call(stream, "/etcdserverpb.KV/Put", List.of("grpc-timeout mine"));
+            if (stream % 4 == 3) {
+                assertThat(client.next(RawHttp2.RESET)).isNotNull();
+            }
+            client.send(RawHttp2.DATA, 1, stream, LEASE_ONE);
+            client.send(RawHttp2.PING, 0, 0, new byte[8]);
+            assertThat(client.next(RawHttp2.PING)).as("stream " + stream).isNotNull();
+        }
     }
 }
