@@ -20,8 +20,8 @@ import java.util.concurrent.Executors;
 /**
  * The port clients connect to: gRPC over HTTP/2 and plain HTTP on each listen address, with TLS or without.
  *
- * <p>Each event loop of the settings runs a {@code PortVerticle} that listens on every address; connections are dealt
- * out to them in turn. {@link #start} fails as a whole when one address cannot be had.
+ * <p>Each event loop runs a {@code PortVerticle} that listens on every address; connections are assigned round-robin.
+ * {@link #start} fails as a whole if one address cannot be bound.
  */
 public final class ClientPort {
     private static final long DESCRIPTORS_MILLIS = 600_000;
@@ -45,7 +45,7 @@ public final class ClientPort {
         this.metricsPorts = allPorts.subList(listenCount, allPorts.size());
     }
 
-    /** A Vert.x as the port wants it: native transport where there is one, strangers kept short, no files written. */
+    /** Creates a Vert.x for the port: native transport if available, pending connections limited, no file cache. */
     public static Vertx vertx(int eventLoops) {
         return vertx(eventLoops, ConnectionLimiter.Limits.DEFAULT);
     }
@@ -53,7 +53,7 @@ public final class ClientPort {
     static Vertx vertx(int eventLoops, ConnectionLimiter.Limits limits) {
         VertxOptions options = new VertxOptions()
                 .setEventLoopPoolSize(eventLoops)
-                // Handshakes are made here. More would only take turns with each other and with the event loops.
+                // TLS handshakes run here. More threads would only compete with the event loops.
                 .setInternalBlockingPoolSize(Math.max(2, eventLoops))
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
@@ -63,12 +63,12 @@ public final class ClientPort {
                 .build();
     }
 
-    /** With metrics of its own; a member that reports fsyncs and commits shares them through the other form. */
+    /** Starts the port with a new {@link Metrics}. */
     public static Future<ClientPort> start(Vertx vertx, ApiSettings settings, Member member) {
         return start(vertx, settings, member, new Metrics(settings.version()));
     }
 
-    /** @param metrics not used for another port before */
+    /** @param metrics must not be shared with another port */
     public static Future<ClientPort> start(Vertx vertx, ApiSettings settings, Member member, Metrics metrics) {
         member.answers().bytesMax(settings.limits().answerBytesMax());
         metrics.bind(member);
@@ -99,8 +99,8 @@ public final class ClientPort {
     }
 
     /**
-     * Serves no new client, sends the others elsewhere, and completes when what they had asked is answered; after
-     * {@code millisMax} at the latest. The member must still run. Watches and other streams stay until {@link #close}.
+     * Stops accepting clients, sends GOAWAY, and completes when the calls in flight are answered or after
+     * {@code millisMax}. The member must still be running. Watches and other streams stay open until {@link #close}.
      */
     public Future<Void> drain(long millisMax) {
         return Future.all(loops.stream().map(loop -> loop.drain(millisMax)).toList())

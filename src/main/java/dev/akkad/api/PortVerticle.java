@@ -51,7 +51,7 @@ final class PortVerticle extends VerticleBase {
     // Tokens and metadata are the only long headers.
     private static final int HEADER_LIST_BYTES_MAX = 256 * 1024;
     private static final int ACCEPT_BACKLOG = 1024;
-    /** Vert.x insists on some certificate; {@link ListenTls} has its own. */
+    /** Vert.x requires key material; {@link ListenTls} uses its own instead. */
     private static final KeyCertOptions NOT_USED = KeyCertOptions.wrap(keyManagerFactory());
 
     private static final AtomicInteger SHARED_PORTS = new AtomicInteger();
@@ -67,7 +67,7 @@ final class PortVerticle extends VerticleBase {
     private final List<HttpServer> clientServers = new ArrayList<>();
     private Drain drain = new Drain();
 
-    /** @param address the same for all loops, also where any free port will do */
+    /** @param address shared by all loops, even if the port is chosen at random */
     record Bind(SocketAddress address, ListenAddress listen) {}
 
     PortVerticle(
@@ -110,7 +110,7 @@ final class PortVerticle extends VerticleBase {
                 : SocketAddress.inetSocketAddress(address.port(), address.host());
     }
 
-    /** Of the listen addresses and then of the metrics addresses, once started. */
+    /** The bound ports: client addresses first, then metrics addresses. Empty until started. */
     List<Integer> ports() {
         return ports;
     }
@@ -144,7 +144,7 @@ final class PortVerticle extends VerticleBase {
                         .toList());
     }
 
-    /** Serves nobody new, and completes when what is under way has been answered, or after {@code millisMax}. */
+    /** Stops accepting, and completes when the calls in flight are answered or after {@code millisMax}. */
     Future<Void> drain(long millisMax) {
         Promise<Void> drained = Promise.promise();
         context.runOnContext(nothing -> {
@@ -157,7 +157,7 @@ final class PortVerticle extends VerticleBase {
         return drained.future();
     }
 
-    /** A unix socket's file outlives it otherwise. */
+    /** Deletes the files of unix sockets, which would otherwise remain. */
     @Override
     public Future<?> stop() throws Exception {
         for (Bind bind : Stream.concat(listen.stream(), metricsListen.stream()).toList()) {
@@ -199,7 +199,7 @@ final class PortVerticle extends VerticleBase {
                 .setMaxHeaderSize(HEADER_LIST_BYTES_MAX)
                 .setHandle100ContinueAutomatically(true)
                 .setMaxWebSocketFrameSize(limits.messageBytesMax())
-                // Nothing is inflated: a few bytes could become any number of them.
+                // No compression: a small frame could inflate without bound.
                 .setPerFrameWebSocketCompressionSupported(false)
                 .setPerMessageWebSocketCompressionSupported(false)
                 .addWebSocketSubProtocol(WebSocketChannel.TOKEN_PROTOCOL);
@@ -218,7 +218,7 @@ final class PortVerticle extends VerticleBase {
         }
     }
 
-    /** Pages over HTTP/2 are for few: they need no care of ours. */
+    /** For listeners without gRPC, where Vert.x handles HTTP/2 by itself. */
     private static void onPageConnection(HttpConnection connection) {
         if (connection instanceof ConnectionBase base) {
             ChannelPipeline pipeline = base.channelHandlerContext().pipeline();

@@ -24,7 +24,7 @@ import dev.akkad.api.service.SnapshotCall;
 import dev.akkad.api.service.WatchCall;
 import java.util.Map;
 
-/** What is served; every other method of the API answers UNIMPLEMENTED. */
+/** The handler of each method; any other method returns UNIMPLEMENTED. */
 final class Services {
     private Services() {}
 
@@ -32,7 +32,7 @@ final class Services {
         return new MethodTable(
                 metrics,
                 Map.ofEntries(
-                        // A learner answers ranges that ask for no more than its own state: the call itself looks.
+                        // A learner serves serializable ranges only; KvCalls.range checks that.
                         Map.entry("etcdserverpb.KV/Range", new Unary(KvCalls::range, Learners.SERVE)),
                         Map.entry("etcdserverpb.KV/RangeStream", new ServerStream(RangeStreamCall::open)),
                         unary("etcdserverpb.KV/Put", KvCalls::put),

@@ -1,15 +1,15 @@
 /**
- * The client port: gRPC and plain HTTP on one TCP port, on Vert.x event loops.
+ * The client port: gRPC and HTTP on one TCP port, served by Vert.x event loops.
  *
- * <p>A call lives on the event loop of its connection from the first byte to the last. A request is read, handed to
- * {@link dev.akkad.member.Member}, and forgotten until the member's thread completes the call's reply handle; that only
- * puts the call into the {@code Inbox} of its loop, which many answers share to wake the loop once. No call waits, no
- * lock is taken.
+ * <p>Start with {@link dev.akkad.api.ClientPort}, then {@code Services}, which maps each method to its handler. The
+ * subpackages are {@code call} (one call, on any transport), {@code http2} (gRPC and connections), {@code http} (JSON
+ * gateway and pages), {@code service} (the methods) and {@code metrics}.
  *
- * <p>gRPC's framing is our own, straight on Vert.x's HTTP/2 streams: etcd's exact refusals, deadlines, bounded
- * decompression, and answers that never stand in memory as one message are out of reach of the ready-made handlers.
- * Starting points: {@link dev.akkad.api.ClientPort}, {@code GrpcCall} for one call, {@code Services} for what is
- * served.
+ * <p>A call stays on the event loop of its connection. Its request goes to {@link dev.akkad.member.Member}, and the
+ * outcome comes back through the loop's {@code Inbox}. Nothing blocks a loop, and calls take no locks.
+ *
+ * <p>When a member stops, the port drains first, while the member still runs: it accepts no new connections, sends
+ * GOAWAY, and waits briefly for unary calls in flight. Streams are cut; clients reopen them on another member.
  */
 @NullMarked
 package dev.akkad.api;

@@ -8,13 +8,13 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked of every call before it is served: may a learner, is the client's version text, is there a leader. */
+/** The checks before every call: learner restrictions, a valid client version, and a leader if one is required. */
 final class Admission {
     private static final String UNKNOWN_VERSION = "unknown";
 
     private Admission() {}
 
-    /** Why the call is not served, or null. */
+    /** Returns the error that rejects the call, or null. */
     static @Nullable GrpcError refusal(Loop loop, Transport request, GrpcMethod method) {
         String version = request.header("client-api-version");
         if (version != null && !isUtf8(version)) {
@@ -28,7 +28,7 @@ final class Admission {
         return null;
     }
 
-    /** Whether this member is a learner, and the method not for those. */
+    /** Whether this member is a learner and the method is for voters only. */
     static boolean needsVoter(Loop loop, GrpcMethod method) {
         return !isForLearners(method) && loop.member().status().learner();
     }
@@ -43,7 +43,7 @@ final class Admission {
                         && stream.learners() == GrpcMethod.Learners.SERVE;
     }
 
-    /** Header values arrive as one character a byte. */
+    /** Header values are decoded as Latin-1, one character per byte. */
     private static boolean isUtf8(String latin1) {
         for (int i = 0; i < latin1.length(); i++) {
             if (latin1.charAt(i) >= 0x80) {

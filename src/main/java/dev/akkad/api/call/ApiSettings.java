@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the client port needs to know beyond the member itself.
+ * The settings of the client port.
  *
  * @param listen addresses for clients, at least one
  * @param metricsListen addresses that answer only /metrics, /health, /livez and /readyz
  * @param eventLoops event loops that share the connections of each address
  * @param electionTimeout three of these without a leader end a stream that requires one
- * @param notices what whoever asks for the status is told besides, among the errors
+ * @param notices extra texts for the {@code errors} field of Status
  */
 public record ApiSettings(
         List<ListenAddress> listen,
@@ -70,9 +70,9 @@ public record ApiSettings(
     /**
      * Plain HTTP.
      *
-     * @param gateway whether the JSON gateway is there, {@code --enable-grpc-gateway}
-     * @param corsOrigins whose scripts may use it, {@code --cors}; none or {@code *} = all
-     * @param hosts names the port answers to without TLS, {@code --host-whitelist}; none or {@code *} = all
+     * @param gateway whether the JSON gateway is enabled, {@code --enable-grpc-gateway}
+     * @param corsOrigins allowed origins, {@code --cors}; none or {@code *} = all
+     * @param hosts host names allowed without TLS, {@code --host-whitelist}; none or {@code *} = all
      */
     public record Http(boolean gateway, Set<String> corsOrigins, Set<String> hosts) {
         public static final Http DEFAULT = new Http(true, Set.of("*"), Set.of("*"));
@@ -86,15 +86,15 @@ public record ApiSettings(
     /**
      * Bounds on what clients may send.
      *
-     * @param requestBytesMax largest proposal, {@code --max-request-bytes}; a message may be {@link
-     *     #MESSAGE_OVERHEAD_BYTES} longer
+     * @param requestBytesMax largest proposal, {@code --max-request-bytes}; a message may be
+     *     {@link #MESSAGE_OVERHEAD_BYTES} longer
      * @param concurrentStreamsMax streams of one connection, at most 2^32 − 1
      * @param resetsMax RST_STREAM frames a connection may send within {@link #RESET_WINDOW_SECONDS}: every cancelled
      *     call is one, so a busy client needs thousands, a flood is millions
      * @param pingIntervalMin shortest time between a client's pings, {@code --grpc-keepalive-min-time}
-     * @param answerBytesMax memory that answers to clients may take together; beyond, long ones are refused
-     * @param idlePing a client that is silent for so long is pinged, {@code --grpc-keepalive-interval}; 0 = never
-     * @param pingTimeout and its connection closed when it does not answer, {@code --grpc-keepalive-timeout}
+     * @param answerBytesMax total memory for responses; beyond it, large ones are rejected
+     * @param idlePing idle time after which a client is pinged, {@code --grpc-keepalive-interval}; 0 = never
+     * @param pingTimeout wait for its reply before closing, {@code --grpc-keepalive-timeout}
      */
     public record Limits(
             int requestBytesMax,

@@ -10,15 +10,15 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a request body into messages.
+ * Splits a request body into gRPC messages.
  *
- * <p>A message that announces more than the limit is refused before any of it is kept, and room for a long one grows
- * with what has really arrived: an announcement alone costs nothing. After an error nothing more is read.
+ * <p>A declared length above the limit is rejected before anything is buffered. The buffer grows with the bytes
+ * received, so a large declared length alone costs no memory. After an error, further input is ignored.
  */
 public final class Deframer {
     private static final int FIRST_ROOM_BYTES = 64 * 1024;
 
-    /** Receives what was found, in order. */
+    /** Receives the messages in order. */
     public interface Sink {
         void onMessage(byte[] message);
 
@@ -46,7 +46,7 @@ public final class Deframer {
         return prefixFilled == 0;
     }
 
-    /** The body ended all the same. */
+    /** Reports that the body ended in the middle of a message. */
     public void onEndInside() {
         fail(GrpcErrors.internal("unexpected EOF"));
     }
@@ -133,7 +133,7 @@ public final class Deframer {
         return (prefix[1] & 0xffL) << 24 | (prefix[2] & 0xffL) << 16 | (prefix[3] & 0xffL) << 8 | prefix[4] & 0xffL;
     }
 
-    /** The JDK's calls itself for each empty member, until the stack is full. */
+    /** Bounds the recursion of the JDK's stream, which calls itself once for each empty gzip member. */
     private static final class Gunzip extends GZIPInputStream {
         private static final int EMPTY_MEMBERS_MAX = 100;
 

@@ -7,13 +7,13 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * What one event loop waits for before its port may close: calls that are answered soon, and clients that have yet to
- * hear that they must go elsewhere. Watches and other streams have no end of their own and are not waited for.
+ * What one event loop waits for before the port closes: unary calls in flight, and connections that have not had their
+ * final GOAWAY. Watches and other streams never end by themselves, so they are not awaited.
  *
  * <p>On the loop only.
  */
 public final class Drain {
-    private final Set<GracefulClose> untold = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<GracefulClose> awaitingGoAway = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Promise<Void> drained = Promise.promise();
     private int calls;
     private boolean hasBegun;
@@ -25,33 +25,33 @@ public final class Drain {
 
     void onCallEnded() {
         calls--;
-        look();
+        completeIfIdle();
     }
 
     public void onConnected(GracefulClose connection) {
-        untold.add(connection);
+        awaitingGoAway.add(connection);
         if (hasBegun) {
             connection.begin(millisMax); // it was accepted just before the port stopped listening
         }
     }
 
-    /** The client knows which of its calls are the last ones here, or is gone. */
-    void onTold(GracefulClose connection) {
-        if (untold.remove(connection)) {
-            look();
+    /** The connection has had its final GOAWAY, or is closed. */
+    void onFinalGoAway(GracefulClose connection) {
+        if (awaitingGoAway.remove(connection)) {
+            completeIfIdle();
         }
     }
 
-    /** Completes when nobody is left to wait for; {@code millisMax} is how long the port will wait. */
+    /** Completes when nothing is left to wait for; {@code millisMax} is how long the port will wait. */
     public Future<Void> begin(long millisMax) {
         this.millisMax = millisMax;
         hasBegun = true;
-        look();
+        completeIfIdle();
         return drained.future();
     }
 
-    private void look() {
-        if (hasBegun && calls == 0 && untold.isEmpty()) {
+    private void completeIfIdle() {
+        if (hasBegun && calls == 0 && awaitingGoAway.isEmpty()) {
             drained.tryComplete();
         }
     }

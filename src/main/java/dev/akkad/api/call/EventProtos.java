@@ -5,12 +5,12 @@ import dev.akkad.wire.KeyValues;
 import dev.akkad.wire.pb.mvccpb.Event;
 import org.jspecify.annotations.Nullable;
 
-/** The wire form of the event that was asked for last: one event goes to all its watchers in a row. One per loop. */
+/** Caches the protobuf of the latest event, because an event goes to all its watchers in a row. One per loop. */
 public final class EventProtos {
     private @Nullable WatchEvent last;
     private Event proto = Event.getDefaultInstance();
 
-    // The very same event, for comparing its bytes would cost what is saved here.
+    // By identity: comparing bytes would cost as much as the cache saves.
     @SuppressWarnings("ReferenceEquality")
     public Event of(WatchEvent event) {
         if (event != last) {

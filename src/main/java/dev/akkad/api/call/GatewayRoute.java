@@ -2,14 +2,14 @@ package dev.akkad.api.call;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
 
-/** A path of the JSON gateway: the method behind it, and what its messages are. */
+/** A route of the JSON gateway: its method and the descriptor of its messages. */
 public record GatewayRoute(GrpcMethod method, MethodDescriptor descriptor) {
-    /** Answers come as one JSON object a line, as many as there are. */
+    /** Whether the response is a stream, one JSON object per line. */
     public boolean isStream() {
         return descriptor.isServerStreaming();
     }
 
-    /** Requests come as any number of JSON objects; of other methods only the first counts. */
+    /** Whether the request is a stream of JSON objects; otherwise only the first is read. */
     public boolean takesMany() {
         return descriptor.isClientStreaming();
     }

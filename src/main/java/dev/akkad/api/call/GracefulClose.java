@@ -6,20 +6,20 @@ import io.vertx.core.net.impl.ShutdownEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a client elsewhere when the port closes, as grpc-go does: a first GOAWAY that rules out no call, a ping, and
- * with its answer a second GOAWAY that names the last call. Whatever the client had sent by then is served; what comes
- * later was never begun, and the client knows it. Then the codec closes the connection behind the last answer.
+ * Shuts a connection down as grpc-go does: a first GOAWAY that excludes no stream, a ping, and after its ack a final
+ * GOAWAY with the last stream id. Calls up to that id are served; the client knows that later ones were never started.
+ * The codec closes the connection after the last response.
  *
- * <p>Stands before the codec, which closes at once when Vert.x asks it to.
+ * <p>Sits before the codec in the pipeline, because the codec closes at once when Vert.x shuts down.
  */
 public final class GracefulClose extends ChannelInboundHandlerAdapter {
     private static final long PING = 0x616b_6b61_6420_6279L;
-    /** Of the time there is to close: a client that answers no ping, or is far away, is told all the same. */
+    /** The share of the shutdown time after which the final GOAWAY is sent even without a ping ack. */
     private static final double PONG_SHARE = 0.25;
 
-    /** The connection, as this class needs it. */
+    /** The operations that this class needs from the connection. */
     public interface Line {
-        /** From now on no call beyond {@code lastStream} is begun. */
+        /** Sends GOAWAY; no stream beyond {@code lastStream} is started afterwards. */
         void goAway(int lastStream);
 
         void ping(long data);
@@ -30,7 +30,7 @@ public final class GracefulClose extends ChannelInboundHandlerAdapter {
     private final Loop loop;
     private final Line line;
     private boolean hasBegun;
-    private boolean isTold;
+    private boolean isFinalSent;
     private @Nullable Runnable then;
 
     public GracefulClose(Loop loop, Line line) {
@@ -43,23 +43,23 @@ public final class GracefulClose extends ChannelInboundHandlerAdapter {
             hasBegun = true;
             line.goAway(Integer.MAX_VALUE);
             line.ping(PING);
-            loop.vertx().setTimer(Math.max(1, Math.round(PONG_SHARE * millisMax)), id -> tell());
+            loop.vertx().setTimer(Math.max(1, Math.round(PONG_SHARE * millisMax)), id -> sendFinalGoAway());
         }
     }
 
     public void onPong(long data) {
         if (data == PING) {
-            tell();
+            sendFinalGoAway();
         }
     }
 
-    private void tell() {
-        if (isTold) {
+    private void sendFinalGoAway() {
+        if (isFinalSent) {
             return;
         }
-        isTold = true;
+        isFinalSent = true;
         line.goAway(line.lastStream());
-        loop.drain().onTold(this);
+        loop.drain().onFinalGoAway(this);
         Runnable close = then;
         if (close != null) {
             then = null;
@@ -69,7 +69,7 @@ public final class GracefulClose extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-        if (event instanceof ShutdownEvent shutdown && shutdown.timeout() > 0 && !isTold) {
+        if (event instanceof ShutdownEvent shutdown && shutdown.timeout() > 0 && !isFinalSent) {
             then = () -> ctx.fireUserEventTriggered(event);
             begin(shutdown.timeUnit().toMillis(shutdown.timeout()));
         } else {
@@ -79,9 +79,9 @@ public final class GracefulClose extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        isTold = true;
+        isFinalSent = true;
         then = null;
-        loop.drain().onTold(this);
+        loop.drain().onFinalGoAway(this);
         super.channelInactive(ctx);
     }
 }

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call, on the event loop of its connection, whatever carries it.
+ * One call over any transport, confined to the event loop of its connection.
  *
- * <p>It ends exactly once: by an answer, a refusal, its deadline, or the client going away. Whatever arrives
- * afterwards, an outcome from the member above all, is dropped.
+ * <p>It ends exactly once: with a response, an error, its deadline, or a disconnect. Anything that arrives later, such
+ * as an outcome from the member, is dropped.
  */
 public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
@@ -38,25 +38,24 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
     private @Nullable Runnable onEnd;
-    private @Nullable Member asked;
+    private @Nullable Member authorized;
     private long timer = NO_TIMER;
-    /** What the answer takes of the member's memory for answers, until the client is gone or has taken it. */
+    /** Bytes reserved in {@link AnswerMemory} until the client has read the response or disconnected. */
     private long heldBytes;
 
     private long startedNanos;
-    /** When the answer was there, if sending it takes longer; 0 = it ends with the call. */
+    /** When a response that is sent in pieces was ready; 0 = at the end of the call. */
     private long answeredNanos;
 
-    /** Whether the port waits for it before it closes. */
-    private boolean isAnsweredSoon;
+    private boolean isAwaitedByDrain;
 
     private boolean isReadOnlyTxn;
     private boolean isUnreadable;
     private int requestBytes;
-    /** For the log, if it is short. */
+    /** Kept for the slow-request log, if it is short. */
     private @Nullable Bytes request;
 
-    /** Written on the loop; readers look at it too, before they read for nobody. */
+    /** Written on the loop; reader threads check it to skip work for calls that have ended. */
     private volatile boolean ended;
 
     public GrpcCall(Loop loop, GrpcMethod method, Transport transport) {
@@ -69,16 +68,16 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return loop;
     }
 
-    /** The member as this call's client may use it; without authentication the member itself. */
+    /** The member with this client's permissions; the member itself while authentication is off. */
     public Member member() {
         Member member = loop.member();
         if (method.isUnary() && !member.isAuthEnabled()) {
-            return member; // and nobody asks, should it be enabled before the answer
+            return member; // not checked again if authentication is enabled before the response
         }
-        Member known = asked;
+        Member known = authorized;
         if (known == null) {
             known = member.as(caller());
-            asked = known;
+            authorized = known;
         }
         return known;
     }
@@ -99,7 +98,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         method.metrics().onStarted();
         startedNanos = loop.clock().nanos();
         if (method.isUnary()) {
-            isAnsweredSoon = true;
+            isAwaitedByDrain = true;
             loop.drain().onCallStarted();
         }
         transport.receiver(this);
@@ -130,7 +129,10 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return true;
     }
 
-    /** The leader answers a promotion before the learner has heard of it, so a learner asks before it refuses. */
+    /**
+     * Runs {@code then} if this member turns out to be a voter, else rejects the call. The leader confirms a promotion
+     * before the learner has applied it, so a learner catches up first.
+     */
     public void ifPromoted(Runnable then) {
         Consumer<Boolean> decide = isFirst -> {
             if (isFirst && !ended) {
@@ -141,10 +143,10 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
                 }
             }
         };
-        long patience = loop.vertx().setTimer(PROMOTION_MILLIS_MAX, id -> decide.accept(true));
+        long timeout = loop.vertx().setTimer(PROMOTION_MILLIS_MAX, id -> decide.accept(true));
         loop.member()
                 .linearize(outcome ->
-                        loop.inbox().execute(() -> decide.accept(loop.vertx().cancelTimer(patience))));
+                        loop.inbox().execute(() -> decide.accept(loop.vertx().cancelTimer(timeout))));
     }
 
     private void openStream(GrpcMethod.Bidi bidi) {
@@ -154,7 +156,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
                 openStream(bidi);
                 if (message != null) {
                     onMessage(message);
-                } // the gateway begins a call with its first
+                } // the gateway starts a call with its first message
                 transport.resume();
             });
             return;
@@ -244,15 +246,15 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
-    /** The answer depends on what others do, and may take any time: a lock, an election. */
-    public void waitForOthers() {
-        if (isAnsweredSoon) {
-            isAnsweredSoon = false;
+    /** For a call that may wait indefinitely (a lock, an election): shutdown does not wait for it. */
+    public void excludeFromDrain() {
+        if (isAwaitedByDrain) {
+            isAwaitedByDrain = false;
             loop.drain().onCallEnded();
         }
     }
 
-    /** What to let go of when the call is over, whoever ended it; at once if it is. */
+    /** Registers cleanup for when the call ends, for any reason; runs it at once if the call has ended. */
     public void onEnd(Runnable task) {
         if (ended) {
             task.run();
@@ -261,7 +263,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
-    /** A handle for the member that brings its outcome back to this loop; a refusal ends the call there. */
+    /** A reply that passes the member's outcome to this loop; an error ends the call. */
     public <T> Reply<Outcome> reply(BiConsumer<GrpcCall, T> onDone, Class<T> type) {
         return new Reply<>() {
             @Override
@@ -270,7 +272,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
                 if (bytes <= AnswerMemory.SMALL_BYTES) {
                     loop.inbox().execute(() -> onOutcome(outcome, onDone, type));
                 } else {
-                    // It is there and was let in; until it is a message nobody else may have this memory.
+                    // Already in memory, so it cannot be rejected; account for it until it is encoded.
                     answers().takeAnyway(bytes);
                     loop.inbox().execute(() -> onLargeOutcome(outcome, bytes, onDone, type));
                 }
@@ -301,15 +303,14 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             try {
                 onDone.accept(this, type.cast(done.response()));
             } catch (RuntimeException broken) {
-                LOG.error("call {}/{} could not be answered", method.service(), method.name(), broken);
+                LOG.error("cannot build the response to {}/{}", method.service(), method.name(), broken);
                 fail(GrpcErrors.internal(String.valueOf(broken.getMessage())));
             }
         }
     }
 
     /**
-     * As {@link #reply}, for a range. A long one counts against the memory for answers from here on, on the thread that
-     * brings it, or is refused.
+     * Like {@link #reply}, for a range. A large one reserves response memory on the completing thread, or is rejected.
      */
     public Reply<Outcome> rangeReply(BiConsumer<GrpcCall, Response.Range> onDone) {
         return new Reply<>() {
@@ -355,7 +356,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return loop.member().answers();
     }
 
-    /** Counts what is there already, if it will have to wait for the client. */
+    /** Accounts for a response that is large or has to wait for the client. */
     private void hold(long bytes) {
         if (bytes > AnswerMemory.SMALL_BYTES || !transport.isWritable()) {
             answers().takeAnyway(bytes);
@@ -363,20 +364,20 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
-    /** What was sent is on its way to the client, or the client is gone. */
-    public void letGo() {
-        if (heldBytes != 0) { // nearly every call holds nothing, and the count is shared by all loops
+    /** Releases the response memory, after the data was written or the client disconnected. */
+    public void releaseMemory() {
+        if (heldBytes != 0) { // most calls hold nothing, and all loops contend on the counter
             answers().giveBack(heldBytes);
             heldBytes = 0;
         }
     }
 
-    /** Room in the outgoing queue; writing on regardless costs memory. */
+    /** Whether the outbound queue has room; writes beyond it are buffered in memory. */
     public boolean isWritable() {
         return transport.isWritable();
     }
 
-    /** Runs {@code task} once when there is room again. */
+    /** Runs {@code task} once when the call is writable again. */
     public void onWritable(Runnable task) {
         transport.onRoom(() -> {
             if (!ended) {
@@ -393,7 +394,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         transport.resume();
     }
 
-    /** One message of several. */
+    /** Sends one message of a stream. */
     public void send(MessageLite answer) {
         if (!ended) {
             method.metrics().onSent();
@@ -402,31 +403,31 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
-    /** The only message, and the end. */
+    /** Sends the only message and ends the call. */
     public void complete(MessageLite answer) {
         if (!ended) {
             method.metrics().onSent();
             loop.metrics().onSentBytes(answer.getSerializedSize());
             hold(answer.getSerializedSize());
             finish(GrpcCode.OK);
-            tellIfSlow(answer);
+            logIfSlow(answer);
             transport.answer(answer);
         }
     }
 
-    /** A range as the only message, and the end. */
+    /** Sends a range as the only message and ends the call. */
     public void complete(Origin origin, Response.Range range) {
         if (!ended) {
             if (heldBytes == 0 && !transport.isWritable()) {
                 hold(AnswerMemory.bytes(range));
             }
             answeredNanos = loop.clock().nanos();
-            tellIfSlow(range);
+            logIfSlow(range);
             transport.answer(this, origin, range);
         }
     }
 
-    /** Bytes of one message that is sent in pieces; {@link #onPiecesSent} follows the last. */
+    /** Writes one piece of a message; call {@link #onPiecesSent} after the last. */
     void write(ByteBuf piece) {
         if (ended) {
             piece.release();
@@ -460,26 +461,26 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         if (!ended) {
             finish(error.code());
 
-            tellIfSlow(error);
+            logIfSlow(error);
             transport.fail(error);
         }
     }
 
     @Override
     public void onClosed() {
-        letGo();
+        releaseMemory();
         if (!ended) {
             finish(GrpcCode.CANCELLED);
         }
     }
 
-    /** @param answer what the client is told */
-    private void tellIfSlow(Object answer) {
+    /** @param answer a message, a range or an error */
+    private void logIfSlow(Object answer) {
         if (method.isUnary() && tookNanos() > loop.metrics().slowRequestNanos()) {
-            SlowRequest.tell(
+            SlowRequest.log(
                     loop,
                     method,
-                    new SlowRequest.Asked(transport.remote(), requestBytes, request),
+                    new SlowRequest.CallInfo(transport.remote(), requestBytes, request),
                     answer,
                     tookNanos());
         }
@@ -491,11 +492,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private void finish(GrpcCode code) {
         ended = true;
-        if (isAnsweredSoon) {
-            isAnsweredSoon = false;
+        if (isAwaitedByDrain) {
+            isAwaitedByDrain = false;
             loop.drain().onCallEnded();
         }
-        if (!isUnreadable || !method.isUnary()) { // as in etcd: a client's garbage must not page the operator
+        if (!isUnreadable || !method.isUnary()) { // as in etcd: malformed requests must not trigger alerts
             method.metrics().onHandled(code, tookNanos(), isReadOnlyTxn);
         }
         if (timer != NO_TIMER) {

@@ -5,7 +5,7 @@ import dev.akkad.api.metrics.MethodMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One method of the API: its name, its counters, and what serves it.
+ * One method of the API: its name, its counters and its handler.
  *
  * @param handler null = known but not served
  */
@@ -14,7 +14,7 @@ public record GrpcMethod(
         String name,
         MethodMetrics metrics,
         @Nullable Handler handler) {
-    /** What serves a method. */
+    /** The handler of a method. */
     public sealed interface Handler {}
 
     /** Answers one message with one. */
@@ -27,7 +27,7 @@ public record GrpcMethod(
         }
     }
 
-    /** Both sides send as they like. */
+    /** Streams in both directions. */
     public record Bidi(BidiHandler handler) implements Handler {}
 
     /** What a learner does with a call. */

@@ -9,6 +9,6 @@ public interface GrpcStream {
     /** The client will send nothing more. */
     void onHalfClose();
 
-    /** The call is over, whoever ended it: let go of everything. Called exactly once. */
+    /** The call has ended, for any reason: release all resources. Called exactly once. */
     void onEnd();
 }

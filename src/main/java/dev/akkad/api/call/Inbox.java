@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way onto an event loop from any thread: however many tasks arrive while the loop is busy, it is woken once.
+ * Runs tasks from any thread on an event loop, with one wake-up for all that arrive while the loop is busy.
  *
- * <p>Tasks run in the order in which they were put in.
+ * <p>Tasks run in submission order.
  */
 public final class Inbox {
     private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
@@ -52,22 +52,22 @@ public final class Inbox {
         }
     }
 
-    /** One that fails must not hold up those behind it: they belong to other clients. */
+    /** A failing task must not block the rest, which belong to other clients. */
     private static void runAll(Queue<Runnable> queue) {
         for (Runnable task = queue.poll(); task != null; task = queue.poll()) {
             try {
                 task.run();
             } catch (RuntimeException | StackOverflowError broken) {
-                LOG.error("a task of the event loop failed", broken);
+                LOG.error("event loop task failed", broken);
             } catch (LinkageError broken) {
-                // Somebody has replaced the program's files. Netty would keep it to itself, and the call never end.
+                // The jar was replaced under us. Netty would swallow the error and the call would hang.
                 Thread loop = Thread.currentThread();
                 loop.getUncaughtExceptionHandler().uncaughtException(loop, broken);
             }
         }
     }
 
-    /** From the loop: runs {@code task} when what is being done now is done, a whole drain or one read of the loop. */
+    /** On the loop only: runs {@code task} after the current turn (a drain of the inbox, or one read). */
     void atEndOfTurn(Runnable task) {
         if (draining) {
             last.add(task);

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Ends the streams that require a leader once there has been none for three election time-outs (semantics 7.5).
+ * Ends the streams that require a leader after three election time-outs without one, as etcd does.
  *
- * <p>One per event loop, asked once every election time-out; the member's picture is read only while such streams are
+ * <p>One per event loop, checked once per election time-out. It reads the member's status only while such streams are
  * open.
  */
 public final class LeaderGuard {
@@ -22,7 +22,7 @@ public final class LeaderGuard {
 
     /** A stream that requires a leader. */
     public interface Guarded {
-        /** There has been none for too long: the stream ends. */
+        /** There has been no leader for too long: the stream must end. */
         void onNoLeader();
     }
 

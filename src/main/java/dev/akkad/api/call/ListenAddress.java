@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param host a name or an address, IPv6 without brackets; the path of a unix socket
  * @param port 0 = any free one, see {@code ClientPort.ports}; {@link #UNIX} for a unix socket
  * @param tls null = none
- * @param options what else holds there
+ * @param options restrictions and socket options
  */
 public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set<Option> options) {
     public enum Option {
         NO_GRPC,
         NO_HTTP,
-        /** With TLS or without, as each client begins. */
+        /** Serves both TLS and plain text, chosen by the client's first byte. */
         ALSO_PLAIN,
         /** {@code SO_REUSEPORT} */
         SHARED
@@ -49,7 +49,7 @@ public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set
         return port == UNIX;
     }
 
-    /** Whether certificates say who calls: {@code --client-cert-auth}. */
+    /** Whether client certificates identify users: {@code --client-cert-auth}. */
     public boolean namesUsers() {
         return tls != null && tls.settings().namesUsers();
     }

@@ -25,7 +25,7 @@ public final class Loop {
         this.inbox = new Inbox(context);
         this.leaderGuard = new LeaderGuard(member);
         this.clock = new TurnClock(this::atEndOfTurn);
-        // Vert.x keeps to itself that the first read of a connection is over: what comes later is later.
+        // Vert.x swallows the end of a connection's first read, so each drain also refreshes the clock.
         inbox.onDrain(clock::onTurnEnd);
     }
 

@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every method of the API by its paths, gRPC's and the gateway's, from the descriptors; those without a handler are
- * known but not served.
+ * Every method of the API by its gRPC and gateway paths, built from the descriptors. A method without a handler is
+ * unimplemented.
  */
 public final class MethodTable {
     private static final List<FileDescriptor> FILES = List.of(
@@ -52,7 +52,11 @@ public final class MethodTable {
 
     private void add(Metrics metrics, MethodDescriptor method, GrpcMethod.@Nullable Handler handler) {
         String service = method.getService().getFullName();
-        check(handler == null || fits(method, handler), "%s is no %s", method.getFullName(), handler);
+        check(
+                handler == null || fits(method, handler),
+                "handler of the wrong kind for %s: %s",
+                method.getFullName(),
+                handler);
         if (handler != null) {
             servedServices.add(service);
         }
@@ -94,7 +98,7 @@ public final class MethodTable {
         return routes.get(path);
     }
 
-    /** What a call of a method gets that is not served. */
+    /** The error for a method that is not served. */
     public GrpcError unimplemented(String service, String method) {
         return servedServices.contains(service)
                 ? GrpcErrors.unknownMethod(method, service)

@@ -9,8 +9,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * Sends a range answer in pieces, as fast as the client takes them: memory holds the key-values once and what goes to
- * the client a piece at a time.
+ * Sends a range response in pieces, as fast as the client reads. Memory holds the key-values once, plus the encoded
+ * pieces in flight.
  */
 public final class RangeSender {
     public static final int PIECE_BYTES_MAX = 256 * 1024;
@@ -18,7 +18,7 @@ public final class RangeSender {
     private final GrpcCall call;
     private final Pieces pieces;
 
-    /** An answer as it goes to the client, from its first byte to its last; at least one piece. */
+    /** An encoded response, in one piece or more. */
     public interface Pieces {
         boolean isFinished();
 
@@ -30,7 +30,7 @@ public final class RangeSender {
         this.pieces = pieces;
     }
 
-    /** As one frame of gRPC, whose length goes first. */
+    /** Sends the range as one length-prefixed gRPC message. */
     public static void sendFrame(GrpcCall call, Origin origin, Response.Range range) {
         RangeWriter writer = new RangeWriter(origin, range);
         if (refuseTooLong(call, writer.size())) {
@@ -52,7 +52,7 @@ public final class RangeSender {
         });
     }
 
-    /** @return whether a message of so many bytes was refused: no client of gRPC can take it */
+    /** @return whether the call was failed because the message exceeds gRPC's maximum size */
     public static boolean refuseTooLong(GrpcCall call, long bytes) {
         if (bytes <= Integer.MAX_VALUE) {
             return false;

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of a unary call that took longer than {@code --warning-unary-request-duration}, with etcd's fields and one
- * more: what held it up.
+ * Logs a unary call that took longer than {@code --warning-unary-request-duration}, with etcd's fields and the likely
+ * cause.
  */
 final class SlowRequest {
     /** Longer requests are not kept for the log. */
@@ -35,21 +35,21 @@ final class SlowRequest {
     private static final long UNKNOWN = -1;
 
     /** @param message null: too long to be shown */
-    record Asked(String remote, int bytes, @Nullable Bytes message) {}
+    record CallInfo(String remote, int bytes, @Nullable Bytes message) {}
 
     private SlowRequest() {}
 
-    /** @param answer what the client is told: a message, a range, or an error */
-    static void tell(Loop loop, GrpcMethod method, Asked asked, Object answer, long tookNanos) {
+    /** @param answer a message, a range or an error */
+    static void log(Loop loop, GrpcMethod method, CallInfo call, Object answer, long tookNanos) {
         Request request =
-                asked.message() == null ? null : parse(method, asked.message().unsafeArray());
+                call.message() == null ? null : parse(method, call.message().unsafeArray());
         LOG.atWarn()
                 .addKeyValue("start time", Instant.now().minusNanos(tookNanos))
                 .addKeyValue("time spent", Duration.ofNanos(tookNanos))
-                .addKeyValue("remote", asked.remote())
+                .addKeyValue("remote", call.remote())
                 .addKeyValue("response type", "/" + method.service() + "/" + method.name())
                 .addKeyValue("request count", requestCount(request))
-                .addKeyValue("request size", asked.bytes())
+                .addKeyValue("request size", call.bytes())
                 .addKeyValue("response count", responseCount(answer))
                 .addKeyValue("response size", responseSize(answer))
                 .addKeyValue("request content", request == null ? "" : RequestText.bare(request))
@@ -114,7 +114,7 @@ final class SlowRequest {
         if (status.leaderId() == 0) {
             return "no leader";
         }
-        return "no long pause here; %d requests wait, %d entries are committed but not applied"
+        return "no long local pause; %d requests pending, %d entries committed but not applied"
                 .formatted(
                         status.raft().pending(),
                         Math.max(0, status.raft().committed() - status.raft().applied()));

@@ -8,27 +8,26 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What carries one call: the client's headers and messages come in through it, and answers leave through it. On the
- * loop of its connection.
+ * Carries the headers and messages of one call between client and server. Used on the connection's event loop.
  *
- * <p>There are gRPC over HTTP/2 ({@code GrpcExchange}) and JSON over plain HTTP ({@code JsonTransport}); a method
- * served through one is served through both.
+ * <p>Implemented for gRPC over HTTP/2 ({@code GrpcExchange}) and JSON over HTTP ({@code JsonTransport}); every method
+ * is served through both.
  */
 public interface Transport {
-    /** What becomes of the call hears of the client through this. */
+    /** Receives the client's messages and the end of its stream. */
     interface Receiver extends Deframer.Sink {
         /** The client will send nothing more. */
         void onRequestEnd();
 
-        /** The client is gone, or has taken the answer; nothing can be sent any more. Called once. */
+        /** The client has disconnected or read the response; nothing more can be sent. Called once. */
         void onClosed();
     }
 
-    /** The first value of a header of the call, by its name in lower case; one character a byte. */
+    /** The first value of a header, by its lower-case name; decoded as Latin-1. */
     @Nullable
     String header(CharSequence name);
 
-    /** The common name in the client's verified certificate; null = none that says who calls. */
+    /** The common name of the client's verified certificate; null if no certificate identifies a user. */
     @Nullable
     String peerCommonName();
 
@@ -37,35 +36,35 @@ public interface Transport {
         return "No remote client info.";
     }
 
-    /** Without one, what arrives is thrown away. */
+    /** Sets the receiver; until then, input is discarded. */
     void receiver(Receiver first);
 
-    /** From now on what arrives waits, at most what the client's window holds. */
+    /** Buffers further input, up to the client's flow-control window. */
     void pause();
 
     void resume();
 
-    /** Room on the way to the client; writing on regardless costs memory. */
+    /** Whether the outbound queue has room; writes beyond it are buffered in memory. */
     boolean isWritable();
 
-    /** Runs {@code task} once when there is room again. */
+    /** Runs {@code task} once when the transport is writable again. */
     void onRoom(Runnable task);
 
-    /** The only message, and the end, with the status OK. */
+    /** Sends the only message and ends the call with OK. */
     void answer(MessageLite message);
 
-    /** As {@link #answer(MessageLite)}, in pieces as the client takes them: a range may be very long. */
+    /** Like {@link #answer(MessageLite)}, but in pieces as the client reads, because a range may be very large. */
     void answer(GrpcCall call, Origin origin, Response.Range range);
 
-    /** One message of several. */
+    /** Sends one message of a stream. */
     void send(MessageLite message);
 
-    /** Bytes just as they go to the client, a piece of a message. Releases {@code piece}. */
+    /** Sends an encoded piece of a message, and releases {@code piece}. */
     void send(ByteBuf piece);
 
-    /** The end, with the status OK. */
+    /** Ends the call with OK. */
     void end();
 
-    /** The end, with a status that is not OK. */
+    /** Ends the call with an error. */
     void fail(GrpcError error);
 }

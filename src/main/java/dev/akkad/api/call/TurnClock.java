@@ -3,7 +3,7 @@ package dev.akkad.api.call;
 import java.util.function.Consumer;
 
 /**
- * The time of an event loop, looked at once a turn however many calls begin and end in it. On the loop only.
+ * The time of an event loop, read once per turn however many calls begin and end in it. On the loop only.
  *
  * <p>A turn is one read of a connection, one drain of the inbox, or whatever else the loop does at once.
  */
@@ -18,7 +18,7 @@ public final class TurnClock {
         this.atEndOfTurn = atEndOfTurn;
     }
 
-    /** When this turn began, about. */
+    /** The approximate start of this turn. */
     public long nanos() {
         if (!isKnown) {
             nanos = System.nanoTime();

@@ -10,7 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 
-/** The JSON gateway: each method of the API at the path its schema names (api.md 2, server.md 3.3). */
+/** The JSON gateway: each method of the API at the path that its schema names. */
 final class Gateway {
     private static final String PREFIX = "/v3/";
     private static final String OLD_PREFIX = "/v3beta/";
@@ -51,7 +51,7 @@ final class Gateway {
 
     private void upgrade(HttpServerRequest request, GatewayRoute route) {
         MultiMap headers = request.headers();
-        // A failed handshake has been answered by then.
+        // Vert.x responds to a failed handshake itself.
         request.toWebSocket()
                 .onSuccess(socket -> JsonTransport.serve(loop, route, new WebSocketChannel(socket, headers)));
     }

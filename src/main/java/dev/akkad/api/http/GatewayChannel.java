@@ -2,17 +2,17 @@ package dev.akkad.api.http;
 
 import org.jspecify.annotations.Nullable;
 
-/** The way of a gateway call's text to the client and back: an HTTP request and its response, or a websocket. */
+/** Carries the text of a gateway call: an HTTP request and its response, or a websocket. */
 public interface GatewayChannel {
-    /** What arrives; on the loop. */
+    /** Receives the client's input, on the loop. */
     interface Listener {
-        /** The next bytes of the client's text; the array is the listener's from now on. */
+        /** The next bytes of the request; the listener takes ownership of the array. */
         void onText(byte[] text);
 
         /** The client will send nothing more. */
         void onTextEnd();
 
-        /** The client is gone, or has taken all there was. May be told more than once. */
+        /** The client has disconnected or read the whole response. May be called more than once. */
         void onGone();
     }
 
@@ -20,7 +20,7 @@ public interface GatewayChannel {
     @Nullable
     String header(String name);
 
-    /** What arrives goes there from now on. */
+    /** Sets the listener and starts reading. */
     void listen(Listener listener);
 
     void pause();
@@ -32,7 +32,7 @@ public interface GatewayChannel {
     /** Runs {@code task} once when there is room again. */
     void onRoom(Runnable task);
 
-    /** A whole response, and the end. */
+    /** Sends a complete response and ends the call. */
     void answer(int status, byte[] json);
 
     /** A piece of a line; the first one begins a response with status 200. */

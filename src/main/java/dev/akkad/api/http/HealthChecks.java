@@ -59,7 +59,7 @@ final class HealthChecks {
 
     private void read(boolean serializable, Consumer<String> onResult) {
         Request.Range range = new Request.Range(ANY_KEY, 0, serializable, ONE_KEY);
-        // Whoever probes has no token, and learns nothing but whether it works.
+        // Probes carry no token; they learn only whether the read succeeds.
         loop.member()
                 .as(Credentials.SELF)
                 .submit(range, outcome -> loop.inbox().execute(() -> onResult.accept(failure(outcome))));

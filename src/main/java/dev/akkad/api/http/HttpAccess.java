@@ -6,7 +6,7 @@ import io.vertx.core.net.HostAndPort;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which pages of others may use the port: origins of browsers' scripts, and host names it answers to. */
+/** Protection against foreign web pages: the allowed CORS origins and host names. */
 final class HttpAccess {
     static final int MISDIRECTED = 421;
     private static final String ANY = "*";
@@ -19,7 +19,7 @@ final class HttpAccess {
         hosts = http.hosts();
     }
 
-    /** Says in the response which origins may read it, if the one that asks may. */
+    /** Adds the CORS headers if the request's origin is allowed. */
     void allowOrigin(HttpServerRequest request) {
         String origin = allowedOrigin(request.getHeader("Origin"));
         if (origin != null) {
@@ -38,8 +38,8 @@ final class HttpAccess {
     }
 
     /**
-     * Why the host name of a request is not accepted, or null. A page whose name is made to resolve to this port
-     * would send its own.
+     * Returns why the request's host name is rejected, or null. This prevents DNS rebinding: the attacking page sends
+     * its own host name.
      */
     @Nullable
     String refusal(HttpServerRequest request) {
@@ -50,7 +50,7 @@ final class HttpAccess {
         String host = authority == null ? "" : authority.host().replaceAll("^\\[|]$", "");
         return hosts.contains(host)
                 ? null
-                : "The host name \"" + host + "\" is not one this member answers to over plain HTTP.\n"
+                : "The host name \"" + host + "\" is not allowed over plain HTTP.\n"
                         + "Use TLS, or add the name to --host-whitelist.\n";
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpChannel implements GatewayChannel {
     private static final int OK = 200;
-    /** What a client may still send to a call that is over, before its connection ends: it may not have heard yet. */
+    /** How much a client may still send after its call has ended before the connection is closed. */
     private static final long LATE_BYTES_MAX = 64L * 1024 * 1024;
 
     private final HttpServerRequest request;
@@ -101,7 +101,7 @@ final class HttpChannel implements GatewayChannel {
             asGrpc();
         }
         over();
-        response.end(Buffer.buffer(json)).onComplete(taken -> tellGone());
+        response.end(Buffer.buffer(json)).onComplete(taken -> notifyClosed());
     }
 
     @Override
@@ -137,11 +137,11 @@ final class HttpChannel implements GatewayChannel {
         if (!isGone()) {
             begin();
             over();
-            response.end().onComplete(taken -> tellGone());
+            response.end().onComplete(taken -> notifyClosed());
         }
     }
 
-    private void tellGone() {
+    private void notifyClosed() {
         Listener target = listener;
         if (target != null) {
             target.onGone();

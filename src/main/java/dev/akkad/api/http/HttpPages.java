@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Plain HTTP on the client port: pages for people and probes, and the JSON gateway (server.md 3). */
+/** Plain HTTP on the client port: health checks, metrics, debug pages and the JSON gateway. */
 public final class HttpPages implements Handler<HttpServerRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPages.class);
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -66,7 +66,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
 
     @Override
     public void handle(HttpServerRequest request) {
-        // Nobody is left to tell.
+        // The client has disconnected: there is nothing to report.
         request.exceptionHandler(gone -> {});
         request.response().exceptionHandler(gone -> {});
         if (!isMetricsOnly) {
@@ -111,7 +111,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         }
     }
 
-    /** Without empty parts, {@code .} and {@code ..}: where Go's server redirects to. */
+    /** Removes empty segments, {@code .} and {@code ..}; Go's server redirects to this form. */
     private static String clean(String path) {
         if (!path.contains("//") && !path.contains("/.")) {
             return path;
@@ -128,17 +128,17 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     }
 
     public static void grpcOnly(HttpServerRequest request) {
-        text(request, NOT_FOUND, "this port serves gRPC alone; HTTP is at --listen-client-http-urls\n");
+        text(request, NOT_FOUND, "this port serves only gRPC; HTTP is at --listen-client-http-urls\n");
     }
 
-    /** On the gateway a certificate names nobody: it may be that of a proxy. Who counts on it is told. */
+    /** The gateway ignores certificate names, because they may belong to a proxy: such a client gets an error. */
     private boolean isNamedByItsCertificateAlone(HttpServerRequest request) {
         return request.isSSL()
                 && loop.settings().listen().stream().anyMatch(ListenAddress::namesUsers)
                 && loop.member().isAuthEnabled()
                 && request.getHeader("Authorization") == null
                 && !TlsContext.commonName(request.connection().sslSession()).isEmpty()
-                && !loop.member().members().isEmpty(); // before, nobody knows yet whether it matters: the call waits
+                && !loop.member().members().isEmpty(); // until then the auth state is unknown and the call waits
     }
 
     /** {@code /readyz} and {@code /readyz/} run all checks, {@code /readyz/name} that one. */

@@ -8,7 +8,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 
-/** Refuses what is no string where bytes belong. The library would take the digits of {@code 1234} for base64. */
+/** Rejects non-strings in bytes fields; protobuf's parser would decode the number {@code 1234} as base64. */
 final class JsonKinds {
     private JsonKinds() {}
 

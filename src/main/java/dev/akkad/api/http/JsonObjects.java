@@ -13,11 +13,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a client's text into JSON objects, as they come: one after the other, with or without white space between.
+ * Splits a request body into JSON objects as it arrives. Our own code because protobuf's JSON parser needs a complete
+ * text, while a stream must respond before its body ends.
  *
- * <p>Only what is strictly JSON passes, so that whoever reads an object afterwards may be lenient. Memory grows with
- * what has really arrived and stays below the limit of one object; while it is paused nothing is looked at. After an
- * error, or once told that it is enough, it ignores the rest.
+ * <p>Only strict JSON passes, so later parsing may be lenient. Memory grows with the bytes received, up to the limit
+ * for one object. Nothing is parsed while paused; after an error or {@link #stop}, input is ignored.
  */
 final class JsonObjects {
     /** Strings may be as long as their object. */
@@ -30,7 +30,7 @@ final class JsonObjects {
 
     private static final String END_INSIDE = "unexpected EOF";
 
-    /** Receives what was found, in order. */
+    /** Receives the objects in order. */
     interface Sink {
         void onObject(String json);
 
@@ -46,7 +46,7 @@ final class JsonObjects {
     private final Sink sink;
     private final int bytesMax;
     private byte[] text = new byte[0];
-    /** Where the object begins, what the parser has been given, and what has arrived. */
+    /** Offsets in {@code text}: the object's start, the end of what was parsed, the end of what arrived. */
     private int start;
 
     private int given;
@@ -62,7 +62,7 @@ final class JsonObjects {
         this.bytesMax = bytesMax;
     }
 
-    /** @param more the array is this object's from now on */
+    /** @param more this object takes ownership of the array */
     void feed(byte[] more) {
         if (isOver) {
             return;
@@ -110,14 +110,14 @@ final class JsonObjects {
         pump();
     }
 
-    /** Nothing more is wanted. */
+    /** Discards all further input. */
     void stop() {
         isOver = true;
         text = new byte[0];
         dropParser();
     }
 
-    /** It gives its buffers back for the next one. */
+    /** Closing returns the parser's buffers to Jackson's pool. */
     private void dropParser() {
         JsonParser done = parser;
         parser = null;

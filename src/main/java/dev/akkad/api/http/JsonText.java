@@ -15,8 +15,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Messages as etcd's gateway spells them: fields by their names in the schema, 64-bit numbers as text, bytes in base64,
- * defaults left out. Reading, it takes both spellings of a name and passes over fields it does not know.
+ * Messages as etcd's gateway writes them: schema field names, 64-bit numbers as strings, bytes in base64, defaults
+ * omitted. Parsing accepts both spellings of a name and ignores unknown fields.
  */
 public final class JsonText {
     private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
@@ -41,7 +41,7 @@ public final class JsonText {
 
     static void print(MessageLite message, StringBuilder out) {
         if (!(message instanceof MessageOrBuilder described)) {
-            throw new AssertionError("no message of the API: " + message.getClass());
+            throw new AssertionError("not a message of the API: " + message.getClass());
         }
         int start = out.length();
         try {
@@ -83,7 +83,7 @@ public final class JsonText {
         return utf8(appendError(error, new StringBuilder()));
     }
 
-    /** How a stream ends that does not end well. */
+    /** The last line of a stream that failed. */
     static byte[] streamError(GrpcError error) {
         return utf8(appendError(error, new StringBuilder("{\"error\":")).append('}'));
     }
@@ -93,7 +93,7 @@ public final class JsonText {
         return quote(error.text(), out).append('}');
     }
 
-    /** A string of JSON. */
+    /** Appends {@code text} as a JSON string. */
     static StringBuilder quote(String text, StringBuilder out) {
         out.append('"');
         JsonStringEncoder.getInstance().quoteAsString(text, out);

@@ -21,8 +21,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call as JSON: the client's objects become messages, and answers become JSON. The call begins with its first
- * message; what is wrong before that is refused here.
+ * The transport of a gateway call: converts requests from JSON and responses to JSON. The call starts with its first
+ * message; errors before that are returned from here.
  *
  * <p>Streams are one object a line, {@code {"result":…}}, until a last {@code {"error":…}} if they fail. A stream that
  * fails before its first answer still has its HTTP status.
@@ -122,7 +122,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         refuse(GrpcErrors.messageTooLarge(bytes, messageBytesMax));
     }
 
-    /** What arrived is no message. */
+    /** Rejects input that is not a valid message. */
     private void refuse(GrpcError error) {
         objects.stop();
         Receiver target = receiver;
@@ -158,7 +158,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         return own == null ? channel.header(METADATA + key) : own;
     }
 
-    /** Whoever forwards plain HTTP shows its own certificate, not that of whom it speaks for (CVE-2018-16886). */
+    /** An HTTP proxy presents its own certificate, not its client's (CVE-2018-16886). */
     @Override
     public @Nullable String peerCommonName() {
         return null;
@@ -202,7 +202,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     @Override
     public void answer(GrpcCall call, Origin origin, Response.Range range) {
-        // No client of gRPC could take it, so etcd's gateway could not either.
+        // gRPC cannot carry it, so etcd's gateway fails too.
         if (!RangeSender.refuseTooLong(call, new RangeWriter(origin, range).size())) {
             RangeSender.send(call, new JsonRange(origin, range));
         }
@@ -220,7 +220,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         channel.line(json);
     }
 
-    /** The first piece is held back: if it stays the only one, the answer has a length. */
+    /** Holds the first piece back: if it is the only one, the response gets a Content-Length. */
     @Override
     public void send(ByteBuf piece) {
         byte[] bytes = ByteBufUtil.getBytes(piece);

@@ -13,20 +13,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Transactions in transactions as JSON. The library reads fewer levels than there may be, so it is given each
- * transaction by itself, with empty ones in the places of those in it.
+ * Parses nested transactions from JSON. Protobuf's parser allows less depth than etcd does, so each transaction is
+ * parsed separately, with empty placeholders for the nested ones.
  */
 final class JsonTxn {
     private static final ObjectMapper TREES = new ObjectMapper(JsonObjects.JSON.copy());
     private static final FieldDescriptor NESTED =
             RequestOp.getDescriptor().findFieldByNumber(RequestOp.REQUEST_TXN_FIELD_NUMBER);
 
-    /** A transaction, and the operation that it is. */
+    /** A nested transaction and its position in the parent. */
     private record Nested(FieldDescriptor branch, int at, JsonNode txn) {}
 
     private JsonTxn() {}
 
-    /** Whether {@code json} may be more than the library can read. */
+    /** Whether {@code json} may contain a nested transaction. */
     static boolean isNested(String json) {
         return json.contains(NESTED.getName()) || json.contains(NESTED.getJsonName());
     }

@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What calls answer within one turn of the loop, as it goes onto the wire: whole answers of unary calls (HEADERS, DATA
- * and HEADERS again with the status OK) and single messages of streams (DATA).
+ * Collects the frames written in one turn of the loop into one buffer: complete unary responses (HEADERS, DATA,
+ * trailers with OK) and single stream messages (DATA).
  *
- * <p>The header blocks are constants made of static and literal entries only, so they neither depend on the
- * connection's header table nor change it (RFC 7541, 6.2.2). One thing they may not do is come first after the client
- * has changed the table's size: the encoder must announce that first, so the next answer is left to it.
+ * <p>The header blocks are constants of static and literal entries, so they neither depend on the HPACK table nor
+ * change it (RFC 7541, 6.2.2). After the client changes the table size, the encoder must acknowledge it first, so the
+ * next response goes through the encoder.
  */
 final class AnswerBuffer {
     private static final int FRAME_HEAD_BYTES = 9;
@@ -54,7 +54,7 @@ final class AnswerBuffer {
         return block;
     }
 
-    /** {@code grpc-status: 0}, with a name of its own. */
+    /** {@code grpc-status: 0}, with a literal name. */
     private static byte[] tail() {
         byte[] name = "grpc-status".getBytes(StandardCharsets.US_ASCII);
         byte[] block = new byte[2 + name.length + 2];
@@ -79,7 +79,7 @@ final class AnswerBuffer {
         isTableSizeAnnounced = false;
     }
 
-    /** The encoder wrote a header block, and with it whatever it had to announce. */
+    /** The encoder wrote a header block, including any pending table size update. */
     void onHeadersWritten() {
         isTableSizeAnnounced = true;
     }
@@ -135,7 +135,7 @@ final class AnswerBuffer {
         buffer.writeBytes(scratch, 0, size);
     }
 
-    /** Hands what was gathered to the socket, unflushed. */
+    /** Writes the collected frames to the channel without flushing. */
     void write() {
         ByteBuf buffer = out;
         out = null;

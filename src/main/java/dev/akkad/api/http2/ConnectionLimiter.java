@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds how many connections may be there that have asked for nothing yet, and for how long: those in a handshake,
- * and those whose first request, or the head of the next one over HTTP/1, is not whole. Nobody holds the port by being
- * slow.
+ * Limits the number and the age of pending connections: those in a TLS handshake, or with an incomplete request head
+ * (the first one, or any later one over HTTP/1). Slow clients therefore cannot exhaust the port.
  *
- * <p>When there are too many the longest waiting goes, so that whoever is quick gets in, whatever the others do.
+ * <p>Above the limit the oldest pending connection is closed, so a prompt client always gets in. A pending handshake
+ * holds no thread.
  *
- * <p>HTTP/2 costs nothing once its first frame has come.
+ * <p>An HTTP/2 connection leaves the limiter with its first frame.
  */
 public final class ConnectionLimiter {
     private static final String DECODER = "httpDecoder";
@@ -31,18 +31,18 @@ public final class ConnectionLimiter {
     private final Map<EventLoop, PendingClients> byLoop = new ConcurrentHashMap<>();
 
     /**
-     * Of one event loop.
+     * The limits of one event loop.
      *
-     * @param patienceMillis after which a connection that has not asked for anything is closed
-     * @param graceMillis within which it is not closed in favour of others, unless there are {@code newcomersMax}
-     * @param crowd so many are not too many
-     * @param newcomersMax so many never are
+     * @param timeoutMillis a connection that is pending for longer is closed
+     * @param graceMillis a younger connection is evicted only at {@code hardLimit}
+     * @param softLimit from this many on, a new connection evicts the oldest
+     * @param hardLimit never exceeded
      */
-    public record Limits(long patienceMillis, long graceMillis, int crowd, int newcomersMax) {
+    public record Limits(long timeoutMillis, long graceMillis, int softLimit, int hardLimit) {
         public static final Limits DEFAULT = new Limits(10_000, 1_000, 512, 4_096);
 
-        PendingConnections.Limits newcomers() {
-            return new PendingConnections.Limits(crowd, newcomersMax, TimeUnit.MILLISECONDS.toNanos(graceMillis));
+        PendingConnections.Limits pending() {
+            return new PendingConnections.Limits(softLimit, hardLimit, TimeUnit.MILLISECONDS.toNanos(graceMillis));
         }
     }
 
@@ -61,7 +61,7 @@ public final class ConnectionLimiter {
         };
     }
 
-    /** The connection speaks HTTP/2 and has sent a frame: it is no newcomer any more. */
+    /** The connection has sent an HTTP/2 frame and is no longer pending. */
     public static void admit(ChannelPipeline pipeline) {
         Entry entry = pipeline.get(Entry.class);
         if (entry != null) {
@@ -70,14 +70,14 @@ public final class ConnectionLimiter {
         }
     }
 
-    /** The connection speaks HTTP/1: it comes in with its first whole head, and must not be slow with the next ones. */
+    /** An HTTP/1 connection is pending whenever a request head is incomplete. */
     public static void expectRequests(ChannelPipeline pipeline) {
         Entry entry = pipeline.get(Entry.class);
         if (entry != null && pipeline.get(DECODER) != null) {
             pipeline.addBefore(DECODER, null, entry.new Bytes());
             pipeline.addAfter(DECODER, null, entry.new Requests());
             if (pipeline.get(UPGRADE) != null) {
-                // Without TLS, Vert.x tells of a connection when the first head is there.
+                // Without TLS, Vert.x reports a connection only after its first request head.
                 entry.onHead(pipeline.channel());
             }
         }
@@ -85,9 +85,9 @@ public final class ConnectionLimiter {
 
     /** The first handler of a connection. On its event loop. */
     private final class Entry extends ChannelInboundHandlerAdapter {
-        private boolean isInside;
+        private boolean isAdmitted;
         private boolean isInRequest;
-        /** Among whom it waits; null: it does not. */
+        /** Null unless the connection is pending. */
         private @Nullable PendingClients queue;
 
         @Override
@@ -114,7 +114,7 @@ public final class ConnectionLimiter {
         }
 
         private void leave(Channel channel) {
-            isInside = true;
+            isAdmitted = true;
             PendingClients left = queue;
             if (left != null) {
                 left.remove(channel);
@@ -122,11 +122,11 @@ public final class ConnectionLimiter {
             }
         }
 
-        /** Bytes while no request is under way are the head of one. */
+        /** Bytes that arrive between requests begin the next request head. */
         private final class Bytes extends ChannelInboundHandlerAdapter {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object bytes) {
-                if (isInside && !isInRequest) {
+                if (isAdmitted && !isInRequest) {
                     if (ctx.pipeline().get(DECODER) == null) {
                         ctx.pipeline().remove(this); // became a websocket, or HTTP/2
                     } else if (queue == null) {

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 
-/** Drops DATA frames that say nothing. Netty ends a connection at the third in a row, and Vert.x hides that option. */
+/** Drops empty DATA frames: Netty closes a connection at the third in a row, and Vert.x hides that option. */
 final class EmptyFrames extends Http2FrameListenerDecorator {
     private EmptyFrames(Http2FrameListener next) {
         super(next);
@@ -27,7 +27,7 @@ final class EmptyFrames extends Http2FrameListenerDecorator {
             }
             decoder.frameListener(new EmptyFrames(decoder.frameListener()));
         } catch (ReflectiveOperationException | InaccessibleObjectException e) {
-            // Another Netty than ours, in an application: its own rule holds.
+            // An embedding application brought another Netty version: its default limit applies.
         }
     }
 

@@ -9,25 +9,25 @@ import io.netty.handler.codec.http2.Http2Error;
 import java.util.function.BooleanSupplier;
 
 /**
- * Says why a connection is closed on which the client broke the rules of HTTP/2. Vert.x means to, but stumbles over
- * streams that are not its own and closes without a word. Stands between the codec and the socket.
+ * Sends GOAWAY(PROTOCOL_ERROR) before a connection is closed for an HTTP/2 violation. Vert.x fails on streams that it
+ * did not create and closes without one. Sits between the codec and the socket.
  */
 final class Farewell extends ChannelOutboundHandlerAdapter {
     private static final int PAYLOAD_BYTES = 8;
     private static final int GO_AWAY = 7;
 
     private final Http2Connection connection;
-    private final BooleanSupplier isSaid;
+    private final BooleanSupplier isSuppressed;
 
-    /** @param isSaid whether the client was told in another way */
-    Farewell(Http2Connection connection, BooleanSupplier isSaid) {
+    /** @param isSuppressed whether the connection is closing for another reason */
+    Farewell(Http2Connection connection, BooleanSupplier isSuppressed) {
         this.connection = connection;
-        this.isSaid = isSaid;
+        this.isSuppressed = isSuppressed;
     }
 
     @Override
     public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
-        if (!ctx.channel().isActive() || connection.goAwaySent() || isSaid.getAsBoolean()) {
+        if (!ctx.channel().isActive() || connection.goAwaySent() || isSuppressed.getAsBoolean()) {
             var unused = ctx.close(promise);
             return;
         }

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * Two things that etcd does on a plain port, and Vert.x has no option for: TLS for the clients that begin with it, and
- * no upgrade from HTTP/1 to HTTP/2. Each handler here leaves the pipeline after one message.
+ * Two behaviours of etcd that Vert.x has no option for: TLS on a plain port if the client starts a handshake, and
+ * ignoring {@code Upgrade: h2c}. Each handler here removes itself after one message.
  */
 final class FirstBytes extends ChannelInboundHandlerAdapter {
     static final AttributeKey<ListenTls> OPTIONAL_TLS = AttributeKey.valueOf(FirstBytes.class, "tls");

@@ -28,18 +28,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC streams of one HTTP/2 connection, taken from the codec before Vert.x makes a request of them; everything
- * else goes on to Vert.x.
+ * Takes the gRPC streams of one HTTP/2 connection from the codec before Vert.x makes requests of them; other streams go
+ * on to Vert.x.
  *
- * <p>It costs a third of what the general way costs: no queues per stream, and the answer of a unary call is one run of
- * bytes, written with those of other calls that finish in the same turn of the event loop. The codec keeps all of
- * HTTP/2's books: states, windows, limits.
+ * <p>Our own code because it is the hot path (24 µs of processor time per put instead of 39): there are no per-stream
+ * queues, and unary responses that finish in the same turn of the loop are written as one buffer. The codec still
+ * tracks stream states, windows and limits.
  *
  * <p>On the connection's event loop only.
  */
 public final class GrpcConnection extends Http2FrameListenerDecorator {
     private static final String GRPC = "application/grpc";
-    private static final long FAREWELL_MILLIS = 1_000;
+    private static final long LINGER_MILLIS = 1_000;
 
     private final Loop loop;
     private final Consumer<GrpcExchange> router;
@@ -55,8 +55,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     private final @Nullable String peerCommonName;
     private boolean isAdmitted;
     private boolean isFlushDue;
-    private boolean isSentAway;
-    /** The last stream id in the GOAWAY of {@link #sendAway}, which the codec does not know of. */
+    private boolean isClosing;
+    /** The last stream id in the GOAWAY of {@link #closeForTooManyPings}, which the codec does not know of. */
     private int lastAcceptedStream = Integer.MAX_VALUE;
 
     private GrpcConnection(
@@ -74,20 +74,20 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         this.pings = new PingGuard(loop.settings().limits().pingIntervalMin().toNanos());
         this.answers = new AnswerBuffer(context);
         SslHandler ssl = context.pipeline().get(SslHandler.class);
-        // Where etcd serves gRPC beside HTTP over TLS, Go's web server answers pings, and it counts none.
+        // Where etcd serves gRPC and HTTP together over TLS, Go's HTTP server handles pings and sets no limit.
         this.policesPings = ssl == null || listen.has(ListenAddress.Option.NO_HTTP);
         this.peerCommonName = ssl == null || !listen.namesUsers()
                 ? null
                 : TlsContext.commonName(ssl.engine().getSession());
         this.idlePing = new IdlePing(loop, new Line());
-        this.closing = new GracefulClose(loop, new LastCalls());
+        this.closing = new GracefulClose(loop, new ShutdownFrames());
     }
 
     /**
-     * From now on, for all streams of a connection.
+     * Installs the handlers on a new connection.
      *
-     * @param router told of each call
-     * @param listen where it came in
+     * @param router receives each call
+     * @param listen the address that accepted the connection
      */
     public static void install(
             Loop loop,
@@ -99,9 +99,9 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         handler.decoder().frameListener(connection);
         EmptyFrames.install(handler.decoder());
         handler.connection().addListener(connection.new StreamEnds());
-        context.pipeline().addAfter(context.name(), null, connection.new SocketRoom());
+        context.pipeline().addAfter(context.name(), null, connection.new SocketEvents());
         context.pipeline()
-                .addBefore(context.name(), null, new Farewell(handler.connection(), () -> connection.isSentAway));
+                .addBefore(context.name(), null, new Farewell(handler.connection(), () -> connection.isClosing));
         context.pipeline().addBefore(context.name(), null, connection.closing);
         loop.drain().onConnected(connection.closing);
         connection.idlePing.start();
@@ -111,7 +111,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         return loop;
     }
 
-    /** Of the client's certificate, verified in the handshake; null where certificates do not name users. */
+    /** The common name of the verified client certificate; null where certificates do not identify users. */
     @Nullable
     String peerCommonName() {
         return peerCommonName;
@@ -132,7 +132,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         return context;
     }
 
-    // What arrives
+    // Inbound
 
     @Override
     public void onHeadersRead(
@@ -159,14 +159,14 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         }
     }
 
-    /** @return whether the stream is a call */
+    /** @return false if Vert.x should handle the stream */
     private boolean onHeaders(int streamId, Http2Headers headers, boolean endOfStream) {
         admit();
         Http2Stream stream = handler.connection().stream(streamId);
         GrpcExchange exchange = stream == null ? null : stream.getProperty(exchangeKey);
         if (exchange == null) {
             if (stream != null && (streamId > lastAcceptedStream || isOneTooMany(streamId))) {
-                disown(stream);
+                refuse(stream);
                 return true;
             }
             if (stream == null || !isGrpc(headers)) {
@@ -190,15 +190,18 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
                 && streamId == client.lastStreamCreated();
     }
 
-    /** The codec forgets a stream that it refuses, and then ends the connection for its data. The limit is ours. */
+    /**
+     * Lifts the codec's stream limit in favour of ours: the codec forgets a stream that it refuses, and then closes the
+     * connection when DATA for it arrives.
+     */
     @Override
     public void onSettingsAckRead(ChannelHandlerContext ctx) throws Http2Exception {
         super.onSettingsAckRead(ctx);
         handler.connection().remote().maxActiveStreams(Integer.MAX_VALUE);
     }
 
-    /** The client was told that this call is not begun here, and repeats it elsewhere: begun, it would happen twice. */
-    private void disown(Http2Stream stream) {
+    /** Resets a stream without executing it; the client may retry it elsewhere. */
+    private void refuse(Http2Stream stream) {
         beforeFrames();
         long code = Http2Error.REFUSED_STREAM.code();
         var unused = handler.resetStream(context, stream.id(), code, context.newPromise());
@@ -251,7 +254,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         unblock();
     }
 
-    /** Whether a stream has bytes that wait for the client's window: one long message leaves in many frames. */
+    /** Whether any stream has data waiting for the client's window, as a large message does. */
     private boolean isSending() throws Http2Exception {
         Http2RemoteFlowController flow = handler.encoder().flowController();
         return handler.connection().forEachActiveStream(stream -> !flow.hasFlowControlled(stream)) != null;
@@ -266,11 +269,11 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         }
         boolean isTooMuch = pings.onPing(System.nanoTime());
         if (isSending) {
-            pings.onSent(); // more of it leaves before the next ping
+            pings.onSent(); // more will be sent before the next ping
         }
-        if (policesPings && !isSentAway && isTooMuch) {
-            isSentAway = true;
-            sendAway();
+        if (policesPings && !isClosing && isTooMuch) {
+            isClosing = true;
+            closeForTooManyPings();
         }
     }
 
@@ -281,10 +284,10 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     }
 
     /**
-     * Says why and closes a little later. Closed at once, as the codec's own goAway does, with pings still unread, the
-     * connection would be reset and the reason lost on its way.
+     * Sends GOAWAY and closes after a delay. The codec's goAway closes at once; with pings still unread, that resets
+     * the TCP connection and the GOAWAY may be lost.
      */
-    private void sendAway() {
+    private void closeForTooManyPings() {
         lastAcceptedStream = handler.connection().remote().lastStreamCreated();
         var unused = handler.encoder()
                 .frameWriter()
@@ -295,21 +298,21 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
                         ByteBufUtil.writeAscii(context.alloc(), "too_many_pings"),
                         context.newPromise());
         flushSoon();
-        loop.vertx().setTimer(FAREWELL_MILLIS, id -> close());
+        loop.vertx().setTimer(LINGER_MILLIS, id -> close());
     }
 
-    /** Below the codec, which would wait for calls that are open. */
+    /** Bypasses the codec, which would wait for open streams. */
     private void close() {
         var unused = context.close();
     }
 
-    // What leaves
+    // Outbound
 
     boolean isWritable(Http2Stream stream) {
         return handler.encoder().flowController().isWritable(stream);
     }
 
-    /** Told once, by {@link GrpcExchange#onRoom}, when the stream or the socket may have room again. */
+    /** Calls {@link GrpcExchange#onRoom} when the stream or the socket may be writable again. */
     void awaitRoom(GrpcExchange exchange) {
         blocked.add(exchange);
     }
@@ -324,7 +327,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     }
 
     /**
-     * Sends the whole answer of a call in one piece, if the windows allow it and nothing forbids it.
+     * Fast path: writes a complete unary response, if the windows and the stream's state allow it.
      *
      * @return false: nothing was done, send it frame by frame
      */
@@ -351,7 +354,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     }
 
     /**
-     * Sends one message of a stream that has begun, if the windows allow it.
+     * Fast path: writes one message of a stream whose headers were sent, if the windows allow it.
      *
      * @return false: nothing was done, leave it to the codec, which waits for the window
      */
@@ -381,7 +384,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         }
     }
 
-    /** Whatever was written leaves at the end of this turn of the loop. */
+    /** Schedules a flush for the end of this turn of the loop. */
     void flushSoon() {
         if (!isFlushDue) {
             isFlushDue = true;
@@ -395,7 +398,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         context.channel().flush();
     }
 
-    /** The codec is about to write a frame: what was gathered goes first, for it may belong to the same stream. */
+    /** Call before the codec writes: buffered frames go first, because they may belong to the same stream. */
     void beforeFrames() {
         pings.onSent();
         answers.write();
@@ -412,7 +415,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         flushSoon();
     }
 
-    private final class LastCalls implements GracefulClose.Line {
+    private final class ShutdownFrames implements GracefulClose.Line {
         @Override
         public void goAway(int lastStream) {
             beforeFrames();
@@ -432,7 +435,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         }
     }
 
-    /** For a client that has been silent for long. */
+    /** Pings and closes an idle connection. */
     private final class Line implements IdlePing.Line {
         @Override
         public void ping() {
@@ -441,12 +444,12 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
         @Override
         public void close() {
-            isSentAway = true; // nobody is there to be told
+            isClosing = true; // the client is unreachable, so no GOAWAY
             GrpcConnection.this.close();
         }
     }
 
-    /** Streams end in many ways; the codec knows them all. */
+    /** Ends a call when the codec closes its stream, for any reason. */
     private final class StreamEnds extends Http2ConnectionAdapter {
         @Override
         public void onStreamClosed(Http2Stream stream) {
@@ -458,8 +461,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         }
     }
 
-    /** The socket's buffer has room again. */
-    private final class SocketRoom extends ChannelInboundHandlerAdapter {
+    /** Forwards writability, the end of a read, and the close of the socket. */
+    private final class SocketEvents extends ChannelInboundHandlerAdapter {
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
             if (ctx.channel().isWritable()) {
@@ -470,7 +473,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
-            loop.clock().onRead(); // so that looking at the clock costs nothing more
+            loop.clock().onRead(); // so that reading the clock schedules no task
             idlePing.onHeard();
             loop.clock().onTurnEnd();
             super.channelReadComplete(ctx);

@@ -24,9 +24,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 stream that carries a call: the client's headers and bytes in, frames out. On the connection's loop.
+ * The transport of one gRPC call: an HTTP/2 stream. On the connection's loop.
  *
- * <p>While it is paused, what arrives is held, and the client's window is not given back: it holds at most that window.
+ * <p>While paused, it buffers input and returns no window to the client, so it holds at most one window.
  */
 final class GrpcExchange implements Transport {
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
@@ -68,7 +68,7 @@ final class GrpcExchange implements Transport {
 
     @Override
     public @Nullable String peerCommonName() {
-        // A gateway in front of us shows its own certificate, not that of whom it speaks for (CVE-2018-16886).
+        // A gateway presents its own certificate, not its client's (CVE-2018-16886).
         String name = connection.peerCommonName();
         return name == null || header("grpcgateway-accept") != null ? null : name;
     }
@@ -133,7 +133,11 @@ final class GrpcExchange implements Transport {
         }
     }
 
-    /** There may be room again. @return whether the exchange has nothing more to wait for */
+    /**
+     * Runs the waiting task if the stream is writable.
+     *
+     * @return false if the exchange must keep waiting
+     */
     boolean onRoom() {
         Runnable waiting = onRoom;
         if (waiting == null) {
@@ -186,7 +190,7 @@ final class GrpcExchange implements Transport {
         }
     }
 
-    /** Room in the stream's window and in the socket. */
+    /** Whether both the stream's window and the socket have room. */
     @Override
     public boolean isWritable() {
         return !isGone() && connection.isWritable(stream);
@@ -270,16 +274,15 @@ final class GrpcExchange implements Transport {
         ChannelPromise promise = promise();
         var written = connection.handler().encoder().writeHeaders(context, stream.id(), block, 0, isLast, promise);
         if (isHalfOpen) {
-            // The client may go on sending to a call that is over, a message too long above all: tell it to stop.
+            // The client may still be sending, for example an oversized message: make it stop.
             var unused = written.addListener(done -> reset());
         }
         connection.flushSoon();
     }
 
     /**
-     * Of its own for each frame. What waits for the client's window fails when the client cancels the call; a void
-     * promise would make that an exception of the channel, and at each of these Vert.x closes the connection, with all
-     * its calls.
+     * A real promise for each frame. Writes that wait for the window fail when the client cancels the call; a void
+     * promise would turn that into a channel exception, and Vert.x would close the whole connection.
      */
     private ChannelPromise promise() {
         return connection.context().newPromise();
@@ -297,8 +300,8 @@ final class GrpcExchange implements Transport {
     }
 
     /**
-     * Nothing can be sent any more. A closed socket is known before its streams are told, and to write then would be an
-     * error of the connection, which Vert.x cannot take while streams are open that are not its own.
+     * Whether nothing more can be sent. The socket closes before its streams do; a write in between would be a
+     * connection error, which Vert.x cannot handle while streams that it did not create are open.
      */
     private boolean isGone() {
         return isClosed || !connection.context().channel().isActive();

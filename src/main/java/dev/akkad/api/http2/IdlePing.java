@@ -7,18 +7,18 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds clients that are gone without a word: one that has sent nothing for an interval is pinged, and its connection
- * closed when nothing comes within a time-out.
+ * Detects dead clients: pings one that has been silent for an interval, and closes the connection if nothing arrives
+ * within the time-out.
  *
  * <p>One per connection, on its event loop.
  */
 final class IdlePing {
-    /** gRPC's own: pings that come faster are a burden to the client. */
+    /** gRPC's minimum; more frequent pings would burden the client. */
     private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
 
     private static final long NO_TIMER = -1;
 
-    /** What is done to the connection. */
+    /** The operations that this class needs from the connection. */
     interface Line {
         void ping();
 
@@ -42,12 +42,12 @@ final class IdlePing {
         this.timeoutNanos = limits.pingTimeout().toNanos();
     }
 
-    /** Unless one of the two durations is 0: then clients are never pinged. */
+    /** Starts the timer, unless the interval or the time-out is 0. */
     void start() {
         ApiSettings.Limits limits = loop.settings().limits();
         if (!limits.idlePing().isZero() && !limits.pingTimeout().isZero()) {
             onHeard();
-            look(intervalNanos);
+            schedule(intervalNanos);
         }
     }
 
@@ -63,7 +63,7 @@ final class IdlePing {
         heardNanos = loop.clock().nanos();
     }
 
-    private void look(long afterNanos) {
+    private void schedule(long afterNanos) {
         Vertx vertx = loop.vertx();
         timer = vertx.setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(afterNanos)), id -> onTimer());
     }
@@ -78,12 +78,12 @@ final class IdlePing {
         isWaiting = false;
         long idle = now - heardNanos;
         if (idle < intervalNanos - TimeUnit.MILLISECONDS.toNanos(1)) {
-            look(intervalNanos - idle);
+            schedule(intervalNanos - idle);
             return;
         }
         isWaiting = true;
         pingedNanos = now;
         line.ping();
-        look(timeoutNanos);
+        schedule(timeoutNanos);
     }
 }

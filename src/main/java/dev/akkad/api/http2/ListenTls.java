@@ -17,8 +17,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * TLS of a listener, as Netty wants it: every connection gets an engine of its own, made with the certificates of that
- * moment, that offers HTTP/2 and HTTP/1.1.
+ * The TLS of a listener as a Netty context. Each connection gets a new engine with the current certificates, offering
+ * HTTP/2 and HTTP/1.1.
  */
 public final class ListenTls extends SslContext {
     private static final ApplicationProtocolConfig ALPN = new ApplicationProtocolConfig(

@@ -10,7 +10,7 @@ public final class ListenTlsOptions extends SSLEngineOptions {
 
     public ListenTlsOptions(ListenTls tls) {
         this.tls = tls;
-        // Signing and checking takes a millisecond, as long as fifty puts: not on an event loop.
+        // A handshake's cryptography takes a millisecond, as long as fifty puts: keep it off the event loop.
         setUseWorkerThread(true);
     }
 

@@ -5,7 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.TimeUnit;
 
-/** The connections of one event loop that have not asked for anything yet. On that loop. */
+/** The connections of one event loop that have not sent a request yet. On that loop only. */
 final class PendingClients {
     private static final long SWEEP_MILLIS = 500;
 
@@ -16,8 +16,8 @@ final class PendingClients {
 
     PendingClients(EventLoop loop, ConnectionLimiter.Limits limits) {
         this.loop = loop;
-        this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(limits.patienceMillis());
-        this.waiting = new PendingConnections<>(limits.newcomers());
+        this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(limits.timeoutMillis());
+        this.waiting = new PendingConnections<>(limits.pending());
     }
 
     void add(Channel channel) {
@@ -25,7 +25,7 @@ final class PendingClients {
         sweepLater();
     }
 
-    /** It has asked for something, or is gone. */
+    /** The connection has sent a request, or is closed. */
     void remove(Channel channel) {
         waiting.remove(channel);
     }

@@ -2,7 +2,7 @@ package dev.akkad.api.http2;
 
 import java.nio.charset.StandardCharsets;
 
-/** The form in which a status text travels: printable ASCII as it is, every other byte of UTF-8 as %XX. */
+/** The encoding of {@code grpc-message}: printable ASCII as it is, every other UTF-8 byte as %XX. */
 final class PercentText {
     private static final String DIGITS = "0123456789ABCDEF";
 

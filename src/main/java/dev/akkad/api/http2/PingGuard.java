@@ -1,9 +1,9 @@
 package dev.akkad.api.http2;
 
 /**
- * Finds clients that ping too often, by gRPC's own rule: a ping sooner than the minimum after the one before is a
- * strike, and so is nearly every ping without an open stream; the third strike ends the connection. Whatever the server
- * sends forgives the strikes so far, since clients measure bandwidth with pings while they receive.
+ * Detects excessive pings by gRPC's rule. A ping within the minimum interval is a strike (without an open stream the
+ * interval is two hours), and the third strike closes the connection. Anything the server sends resets the strikes,
+ * because clients ping to measure bandwidth while they receive.
  *
  * <p>One per connection, on its event loop.
  */
@@ -34,7 +34,7 @@ final class PingGuard {
         sentSinceLastPing = true;
     }
 
-    /** @return whether the client has gone too far */
+    /** @return whether the connection must be closed */
     boolean onPing(long nowNanos) {
         long interval = openStreams > 0 ? intervalMinNanos : IDLE_INTERVAL_NANOS;
         boolean isTooSoon = pinged && nowNanos - lastPingNanos < interval;

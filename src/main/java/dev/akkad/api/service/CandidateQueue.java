@@ -12,9 +12,8 @@ import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 
 /**
- * Those who want one lock, or to win one election, as keys: each has the seat {@code name/lease}, the lease in hex, and
- * the older a seat the nearer to the front. The oldest holds the lock, or leads. Clients that lock without the server's
- * help use the same keys (semantics 17).
+ * The candidates for one lock or election. Each has a key {@code name/lease} (the lease in hex), called its seat; the
+ * oldest seat holds the lock or leads. Client-side lock recipes use the same keys.
  *
  * @param keys all seats
  */
@@ -38,31 +37,31 @@ record CandidateQueue(KeyRange keys) {
         return bytes(prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, HEX))));
     }
 
-    /** Takes the seat unless it is taken; answers with the put, or else with the seat as it is, and with the oldest. */
+    /** Creates the seat if absent. Returns the put or the existing seat, and the oldest seat. */
     Request.Txn take(Bytes seat, Bytes value, long lease) {
         Request.Range oldest = oldest(LATEST);
         return new Request.Txn(
-                List.of(isAsOld(seat, 0)), List.of(put(seat, value, lease), oldest), List.of(read(seat), oldest));
+                List.of(createdAt(seat, 0)), List.of(put(seat, value, lease), oldest), List.of(read(seat), oldest));
     }
 
-    /** Answers with the youngest of the seats that are older than {@code createRevision}, and with the seat itself. */
-    Request.Txn look(Bytes seat, long createRevision) {
+    /** Reads the newest seat older than {@code createRevision}, and the seat itself. */
+    Request.Txn predecessor(Bytes seat, long createRevision) {
         RevisionFilter older = new RevisionFilter(0, 0, 0, createRevision - 1);
         RangeOptions youngest = new RangeOptions(1, SortOrder.DESCEND, SortTarget.CREATE, false, false, older);
         return new Request.Txn(
                 List.of(), List.of(new Request.Range(keys, LATEST, false, youngest), read(seat)), List.of());
     }
 
-    /** @param revision {@link #LATEST}, or one that this member has seen: then its own store answers */
+    /** @param revision {@link #LATEST}, or a revision that this member has applied, which is read locally */
     Request.Range oldest(long revision) {
         RangeOptions first =
                 new RangeOptions(1, SortOrder.ASCEND, SortTarget.CREATE, false, false, RevisionFilter.NONE);
         return new Request.Range(keys, revision, revision != LATEST, first);
     }
 
-    /** A change of a seat that happens only if it is still the one taken at {@code createRevision}. */
+    /** Applies {@code change} only if the seat still has this {@code createRevision}. */
     static Request.Txn ifSeated(Bytes seat, long createRevision, Request.Op change) {
-        return new Request.Txn(List.of(isAsOld(seat, createRevision)), List.of(change), List.of());
+        return new Request.Txn(List.of(createdAt(seat, createRevision)), List.of(change), List.of());
     }
 
     static Request.Put put(Bytes seat, Bytes value, long lease) {
@@ -77,7 +76,7 @@ record CandidateQueue(KeyRange keys) {
         return new Request.Range(KeyRange.single(seat), LATEST, false, RangeOptions.DEFAULT);
     }
 
-    private static Compare isAsOld(Bytes seat, long createRevision) {
+    private static Compare createdAt(Bytes seat, long createRevision) {
         return new Compare(
                 Compare.Result.EQUAL, Compare.Target.CREATE, KeyRange.single(seat), createRevision, Bytes.EMPTY);
     }

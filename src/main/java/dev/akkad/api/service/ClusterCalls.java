@@ -25,7 +25,7 @@ import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import java.util.List;
 import java.util.function.Function;
 
-/** {@code etcdserverpb.Cluster}: who is a member. Headers carry no revision (api.md 12). */
+/** {@code etcdserverpb.Cluster}: membership. As in etcd, headers carry no revision. */
 public final class ClusterCalls {
     private ClusterCalls() {}
 

@@ -12,7 +12,7 @@ import dev.akkad.wire.pb.etcdserverpb.DowngradeRequest;
 import dev.akkad.wire.pb.etcdserverpb.DowngradeRequest.DowngradeAction;
 import dev.akkad.wire.pb.etcdserverpb.DowngradeResponse;
 
-/** {@code Maintenance.Downgrade} (semantics 13.4): decided on a state that is not older than the call. */
+/** {@code Maintenance/Downgrade}, decided after a linearizable read. */
 public final class DowngradeCalls {
     private DowngradeCalls() {}
 
@@ -37,7 +37,7 @@ public final class DowngradeCalls {
             if (current != null && current.enabled()) {
                 set(call, Downgrade.CANCELLED);
             } else {
-                answer(call); // as etcd from 3.6 on: there is nothing to cancel, and no harm in it
+                answer(call); // as in etcd since 3.6: cancelling nothing succeeds
             }
             return;
         }

@@ -19,7 +19,7 @@ import dev.akkad.wire.pb.v3electionpb.ProclaimResponse;
 import dev.akkad.wire.pb.v3electionpb.ResignRequest;
 import dev.akkad.wire.pb.v3electionpb.ResignResponse;
 
-/** {@code v3electionpb.Election} but for Observe: whoever has the oldest seat leads, and its value is what it says. */
+/** {@code v3electionpb.Election} except Observe: the oldest seat leads, and its value is the proclamation. */
 public final class ElectionCalls {
     private static final long FRESH_LEASE_TTL_SECONDS = 60;
 
@@ -27,16 +27,16 @@ public final class ElectionCalls {
 
     public static void campaign(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         CampaignRequest request = CampaignRequest.parseFrom(message);
-        QueueSeat.Wish wish = new QueueSeat.Wish(
+        QueueSeat.Candidacy candidacy = new QueueSeat.Candidacy(
                 CandidateQueue.named(request.getName()),
                 QueueSeat.Kind.ELECTION,
                 request.getLease(),
                 bytes(request.getValue()));
-        QueueSeat seat = QueueSeat.take(call, wish, new Candidate(call, request.getName()));
+        QueueSeat seat = QueueSeat.take(call, candidacy, new Candidate(call, request.getName()));
         call.onEnd(seat::leave);
     }
 
-    private record Candidate(GrpcCall call, ByteString name) implements QueueSeat.Guest {
+    private record Candidate(GrpcCall call, ByteString name) implements QueueSeat.Listener {
         @Override
         public void onHeld(QueueSeat seat, long revision) {
             LeaderKey leader = LeaderKey.newBuilder()
@@ -57,7 +57,7 @@ public final class ElectionCalls {
         }
     }
 
-    /** Without a lease in the leader's key etcd moves the seat to a fresh one, as it does for who takes a seat. */
+    /** As in etcd, a leader key without a lease moves the seat to a new lease. */
     public static void proclaim(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         ProclaimRequest request = ProclaimRequest.parseFrom(message);
         LeaderKey leader = request.getLeader();

@@ -7,7 +7,7 @@ import dev.akkad.machine.Response;
 import dev.akkad.wire.GrpcErrors;
 import java.util.function.Consumer;
 
-/** Requests that a call of this port makes on its client's behalf: a refusal keeps its text and loses its code. */
+/** Requests that locks and elections make for their client. As in etcd, an error keeps its text but not its code. */
 final class InnerCalls {
     private InnerCalls() {}
 

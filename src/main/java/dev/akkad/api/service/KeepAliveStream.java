@@ -14,10 +14,10 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code Lease/LeaseKeepAlive}: renewals run side by side, answers go out in the order of the requests.
+ * {@code Lease/LeaseKeepAlive}: renewals run concurrently; responses are sent in request order.
  *
- * <p>An unknown lease is an answer with TTL 0, not an error. A client that sends faster than renewals finish, or does
- * not read its answers, is not read from until it has caught up.
+ * <p>An unknown lease returns TTL 0, not an error. Reading pauses while a client sends faster than renewals finish, or
+ * does not read its responses.
  */
 public final class KeepAliveStream implements GrpcStream {
     private static final int UNANSWERED_MAX = 256;
@@ -27,7 +27,7 @@ public final class KeepAliveStream implements GrpcStream {
     private boolean halfClosed;
     private boolean paused;
 
-    /** The place of one answer. */
+    /** A request that awaits its response. */
     private static final class Slot {
         private final long leaseId;
         private @Nullable Outcome outcome;

@@ -44,7 +44,7 @@ public final class KvCalls {
     public static void deleteRange(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         DeleteRangeRequest delete = DeleteRangeRequest.parseFrom(message);
         if (delete.getPrevKv() && call.loop().member().answers().isFull()) {
-            call.refuse(EtcdError.ANSWERS_TOO_LARGE); // once it is done it is too late
+            call.refuse(EtcdError.ANSWERS_TOO_LARGE); // after the delete it would be too late
         } else {
             submit(call, Requests.of(delete));
         }

@@ -8,7 +8,7 @@ import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 
-/** {@code etcdserverpb.Lease} but for the keep-alive stream. */
+/** {@code etcdserverpb.Lease} except the keep-alive stream. */
 public final class LeaseCalls {
     private LeaseCalls() {}
 

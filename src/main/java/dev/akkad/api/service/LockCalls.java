@@ -11,19 +11,19 @@ import dev.akkad.wire.pb.v3lockpb.LockResponse;
 import dev.akkad.wire.pb.v3lockpb.UnlockRequest;
 import dev.akkad.wire.pb.v3lockpb.UnlockResponse;
 
-/** {@code v3lockpb.Lock}: whoever has the oldest seat has the lock. */
+/** {@code v3lockpb.Lock}: the oldest seat in the {@link CandidateQueue} holds the lock. */
 public final class LockCalls {
     private LockCalls() {}
 
     public static void lock(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         LockRequest request = LockRequest.parseFrom(message);
-        QueueSeat.Wish wish = new QueueSeat.Wish(
+        QueueSeat.Candidacy candidacy = new QueueSeat.Candidacy(
                 CandidateQueue.named(request.getName()), QueueSeat.Kind.LOCK, request.getLease(), Bytes.EMPTY);
-        QueueSeat seat = QueueSeat.take(call, wish, new Locker(call));
+        QueueSeat seat = QueueSeat.take(call, candidacy, new Locker(call));
         call.onEnd(seat::leave);
     }
 
-    private record Locker(GrpcCall call) implements QueueSeat.Guest {
+    private record Locker(GrpcCall call) implements QueueSeat.Listener {
         @Override
         public void onHeld(QueueSeat seat, long revision) {
             call.complete(LockResponse.newBuilder()

@@ -9,14 +9,14 @@ import dev.akkad.mvcc.KeyRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch of one range that a call of this port keeps for itself: responses with events come on the loop, one at a
- * time, the next when {@link #next} asks for it; after {@link #close} comes nothing.
+ * An internal watch for locks and elections. Responses arrive on the loop one at a time, each after {@link #next}, and
+ * none after {@link #close}.
  */
 final class LoopWatch implements WatchListener {
     private final Loop loop;
     private final Watcher watcher;
     private @Nullable WatchStream session;
-    /** What the response that is being dealt with cost. */
+    /** The credit used by the response being processed. */
     private int owedCredit;
 
     /** Called on the loop. */
@@ -24,10 +24,10 @@ final class LoopWatch implements WatchListener {
         /** At least one event. */
         void onEvents(WatchResponse response);
 
-        /** The watch is closed: its history was compacted, or its session died. What was missed can only be read. */
+        /** The watch closed because of a compaction or a dead session. Read the keys to catch up. */
         void onBroken();
 
-        /** The watch is closed, and the next would be refused as well. */
+        /** The watch was rejected, and a new one would be too. */
         void onRefused(String reason);
     }
 
@@ -36,7 +36,7 @@ final class LoopWatch implements WatchListener {
         this.watcher = watcher;
     }
 
-    /** @param member as whoever the watch is for may use it */
+    /** @param member with the client's permissions */
     static LoopWatch open(Loop loop, Member member, WatchStream.Create create, Watcher watcher) {
         LoopWatch watch = new LoopWatch(loop, watcher);
         WatchStream session = member.openWatch(watch);
@@ -62,7 +62,7 @@ final class LoopWatch implements WatchListener {
         return new WatchStream.Create(0, range, startRevision, false, noPut, noDelete, false, false);
     }
 
-    /** The response before is dealt with. */
+    /** Requests the next response. */
     void next() {
         if (session != null) {
             int returned = owedCredit;

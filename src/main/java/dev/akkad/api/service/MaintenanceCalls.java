@@ -21,7 +21,7 @@ import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 public final class MaintenanceCalls {
     private MaintenanceCalls() {}
 
-    /** From the member's own picture: never waits for anybody. */
+    /** Answered from local state, so it works without a leader. */
     public static void status(GrpcCall call, byte[] emptyMessage) {
         call.member().authorize(Privilege.AUTHENTICATED, call.reply((same, allowed) -> status(same), Response.class));
     }
@@ -42,7 +42,7 @@ public final class MaintenanceCalls {
                 .setIsLearner(status.learner())
                 .setStorageVersion(status.version().cluster());
         Downgrade downgrade = status.version().downgrade();
-        // As in etcd, there and empty before the first one.
+        // As in etcd, present but empty before the first downgrade.
         response.setDowngradeInfo(
                 downgrade == null
                         ? DowngradeInfo.getDefaultInstance()

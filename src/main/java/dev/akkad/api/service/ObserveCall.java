@@ -17,21 +17,20 @@ import dev.akkad.wire.pb.v3electionpb.LeaderResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code Election/Observe}: who leads, and then every change of leader or value, in order, at the client's pace.
+ * {@code Election/Observe}: sends the leader, then every change of leader or value, in order, at the client's pace.
  *
- * <p>It looks at one revision. If somebody leads there, it tells, and watches that seat from the next revision on until
- * it is left; if nobody does, it watches for the first to sit down. Either way it then looks at the very revision of
- * that event, in this member's own store, so that no leader is missed however short its rule; only where a compaction
- * has taken that revision away it looks at the latest instead.
+ * <p>It reads the leader at one revision. If there is one, it sends it and watches its seat until that is deleted;
+ * otherwise it watches for the first candidate. It then reads again, locally and at exactly that event's revision, so
+ * even the shortest leadership is seen. If that revision is compacted, it reads the latest instead.
  */
 public final class ObserveCall implements LoopWatch.Watcher {
     private final GrpcCall call;
     private final CandidateQueue queue;
-    private boolean led;
-    /** Everything up to here is told. */
-    private long toldRevision;
+    private boolean hasLeader;
+    /** Changes up to this revision have been sent. */
+    private long sentRevision;
 
-    private @Nullable KeyValue told;
+    private @Nullable KeyValue lastSent;
     private @Nullable LoopWatch watch;
 
     private ObserveCall(GrpcCall call, CandidateQueue queue) {
@@ -43,29 +42,29 @@ public final class ObserveCall implements LoopWatch.Watcher {
         LeaderRequest request = LeaderRequest.parseFrom(message);
         ObserveCall observer = new ObserveCall(call, CandidateQueue.named(request.getName()));
         call.onEnd(observer::closeWatch);
-        observer.look(CandidateQueue.LATEST);
+        observer.readLeader(CandidateQueue.LATEST);
     }
 
-    private void look(long revision) {
+    private void readLeader(long revision) {
         call.member()
                 .submit(
                         queue.oldest(revision),
-                        outcome -> call.loop().inbox().execute(() -> onLooked(revision, outcome)));
+                        outcome -> call.loop().inbox().execute(() -> onRead(revision, outcome)));
     }
 
-    private void onLooked(long revision, Outcome outcome) {
+    private void onRead(long revision, Outcome outcome) {
         if (call.isEnded()) {
             return;
         }
         if (outcome instanceof Outcome.Done done) {
             Response.Range range = (Response.Range) done.response();
-            toldRevision = revision == CandidateQueue.LATEST ? range.revision() : revision;
-            led = !range.kvs().isEmpty();
-            if (led) {
+            sentRevision = revision == CandidateQueue.LATEST ? range.revision() : revision;
+            hasLeader = !range.kvs().isEmpty();
+            if (hasLeader) {
                 onLeader(range.kvs().get(0));
             } else {
                 follow(LoopWatch.open(
-                        call.loop(), call.member(), LoopWatch.puts(queue.keys(), toldRevision + 1), this));
+                        call.loop(), call.member(), LoopWatch.puts(queue.keys(), sentRevision + 1), this));
             }
         } else if (outcome instanceof Outcome.Refused refused) {
             onRefused(revision, refused.error());
@@ -74,20 +73,20 @@ public final class ObserveCall implements LoopWatch.Watcher {
 
     private void onRefused(long revision, EtcdError error) {
         if (error == EtcdError.LEADER_CHANGED || error == EtcdError.COMPACTED && revision != CandidateQueue.LATEST) {
-            look(CandidateQueue.LATEST);
+            readLeader(CandidateQueue.LATEST);
         } else {
             call.fail(GrpcErrors.textOnly(error.text()));
         }
     }
 
     private void onLeader(KeyValue leader) {
-        // Looking again, after a watch broke, may find what was told already.
-        if (!leader.equals(told)) {
-            tell(leader, toldRevision);
+        // A read after a broken watch may find the leader that was already sent.
+        if (!leader.equals(lastSent)) {
+            send(leader, sentRevision);
         }
         KeyRange seat = KeyRange.single(leader.key());
         whenWritable(() ->
-                follow(LoopWatch.open(call.loop(), call.member(), LoopWatch.changes(seat, toldRevision + 1), this)));
+                follow(LoopWatch.open(call.loop(), call.member(), LoopWatch.changes(seat, sentRevision + 1), this)));
     }
 
     private void follow(LoopWatch opened) {
@@ -97,13 +96,13 @@ public final class ObserveCall implements LoopWatch.Watcher {
     @Override
     public void onEvents(WatchResponse response) {
         for (WatchEvent event : response.events()) {
-            toldRevision = event.event().revision().main();
-            if (!led || event.event().type() == Event.Type.DELETE) {
+            sentRevision = event.event().revision().main();
+            if (!hasLeader || event.event().type() == Event.Type.DELETE) {
                 closeWatch();
-                look(toldRevision);
+                readLeader(sentRevision);
                 return;
             }
-            tell(event.event().kv(), response.revision());
+            send(event.event().kv(), response.revision());
         }
         whenWritable(this::next);
     }
@@ -116,7 +115,7 @@ public final class ObserveCall implements LoopWatch.Watcher {
 
     @Override
     public void onBroken() {
-        look(toldRevision);
+        readLeader(sentRevision);
     }
 
     @Override
@@ -124,8 +123,8 @@ public final class ObserveCall implements LoopWatch.Watcher {
         call.fail(GrpcErrors.textOnly(reason));
     }
 
-    private void tell(KeyValue leader, long revision) {
-        told = leader;
+    private void send(KeyValue leader, long revision) {
+        lastSent = leader;
         call.send(LeaderResponse.newBuilder()
                 .setHeader(Origins.of(call).header(revision))
                 .setKv(KeyValues.proto(leader))

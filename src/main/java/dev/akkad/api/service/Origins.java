@@ -4,7 +4,7 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.wire.Origin;
 
-/** Who answers, from a member's picture of itself. */
+/** The cluster id, member id and term for response headers. */
 final class Origins {
     private Origins() {}
 

@@ -23,35 +23,33 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One seat in a {@link CandidateQueue}, from the wish for it until it is the oldest. On the loop of its call.
+ * One candidate in a {@link CandidateQueue}, from creating its seat until that is the oldest. On its call's loop.
  *
  * <pre>
  *   take ──► oldest? ──yes──► held
  *              │no
  *              ▼
- *            look ──nobody before──► held
- *            ▲  │somebody before
+ *            read ──no predecessor──► held
+ *            ▲  │predecessor
  *            │  ▼
- *            watch the one right before until it leaves
+ *            watch the predecessor until it is deleted
  * </pre>
  *
- * <p>Each waits for one other only, so a seat that becomes free wakes one. The look before the end also sees whether
- * the own seat is still there: a lease may run out while it waits. A wait holds this object and a watch session, and
- * nothing else.
+ * <p>Each waiter watches only its predecessor, so a release wakes one waiter. Every read also checks that the own seat
+ * still exists, because its lease may expire while it waits. Waiting holds a watch session but no thread.
  *
- * <p>Whoever is not told {@link Guest#onHeld} in the end leaves nothing behind: the seat is deleted, a lease that was
- * granted for it revoked. Only when nobody knows whether the seat was taken, because that answer timed out, may it stay
- * as long as its lease.
+ * <p>Unless it ends with {@link Listener#onHeld}, the seat is deleted and a lease granted for it is revoked. If
+ * creating the seat timed out, its outcome is unknown, and it may remain until its lease expires.
  */
 final class QueueSeat implements LoopWatch.Watcher {
     private static final long FRESH_LEASE_TTL_SECONDS = 60;
-    /** Each may take the whole patience of a member without a leader; then the lease has to do. */
+    /** Without a leader each try takes a full request time-out; after the last, lease expiry cleans up. */
     private static final int LEAVE_TRIES_MAX = 5;
 
     private final Loop loop;
     private final Supplier<Member> member;
-    private final Wish wish;
-    private final Guest guest;
+    private final Candidacy candidacy;
+    private final Listener listener;
     private final Runnable onWaiting;
     private long lease;
     private boolean leaseIsOurs;
@@ -72,34 +70,33 @@ final class QueueSeat implements LoopWatch.Watcher {
     }
 
     /**
-     * @param lease 0 = a fresh one of a minute
-     * @param value of the seat; an election's is renewed when the candidate sits there already
+     * @param lease 0 = grant a new one for 60 seconds
+     * @param value of the seat; in an election it replaces the value of an existing seat
      */
-    record Wish(CandidateQueue queue, Kind kind, long lease, Bytes value) {}
+    record Candidacy(CandidateQueue queue, Kind kind, long lease, Bytes value) {}
 
-    /** Is told once how it ended, unless the seat is left before. */
-    interface Guest {
+    /** Called once with the result, unless {@link #leave} comes first. */
+    interface Listener {
         /** @param revision for the header */
         void onHeld(QueueSeat seat, long revision);
 
         void onRefused(GrpcError error);
     }
 
-    private QueueSeat(Loop loop, Supplier<Member> member, Wish wish, Guest guest, Runnable onWaiting) {
+    private QueueSeat(Loop loop, Supplier<Member> member, Candidacy candidacy, Listener listener, Runnable onWaiting) {
         this.loop = loop;
         this.member = member;
-        this.wish = wish;
-        this.guest = guest;
+        this.candidacy = candidacy;
+        this.listener = listener;
         this.onWaiting = onWaiting;
     }
 
-    /** @param call whose client wants the seat */
-    static QueueSeat take(GrpcCall call, Wish wish, Guest guest) {
-        QueueSeat seat = new QueueSeat(call.loop(), call::member, wish, guest, call::waitForOthers);
-        if (wish.lease() == 0) {
+    static QueueSeat take(GrpcCall call, Candidacy candidacy, Listener listener) {
+        QueueSeat seat = new QueueSeat(call.loop(), call::member, candidacy, listener, call::excludeFromDrain);
+        if (candidacy.lease() == 0) {
             seat.submit(new Request.LeaseGrant(0, FRESH_LEASE_TTL_SECONDS), Response.LeaseGrant.class, seat::onGranted);
         } else {
-            seat.sit(wish.lease());
+            seat.enqueue(candidacy.lease());
         }
         return seat;
     }
@@ -120,16 +117,16 @@ final class QueueSeat implements LoopWatch.Watcher {
         leaseIsOurs = true;
         lease = granted.id();
         if (over) {
-            vacate();
+            cleanUp();
         } else {
-            sit(granted.id());
+            enqueue(granted.id());
         }
     }
 
-    private void sit(long leaseId) {
+    private void enqueue(long leaseId) {
         lease = leaseId;
-        key = wish.queue().seat(leaseId);
-        submit(wish.queue().take(key, wish.value(), leaseId), Response.Txn.class, this::onTaken);
+        key = candidacy.queue().seat(leaseId);
+        submit(candidacy.queue().take(key, candidacy.value(), leaseId), Response.Txn.class, this::onTaken);
     }
 
     private void onTaken(Response.Txn answer) {
@@ -137,19 +134,21 @@ final class QueueSeat implements LoopWatch.Watcher {
         if (over) {
             if (isNew && !leaseIsOurs) {
                 createRevision = answer.revision();
-                vacate();
+                cleanUp();
             }
             return;
         }
         takenRevision = answer.revision();
         createRevision = isNew ? answer.revision() : only(answer, 0).createRevision();
-        if (wish.kind() == Kind.ELECTION && !isNew && !only(answer, 0).value().equals(wish.value())) {
-            Request.Op renewal = CandidateQueue.put(key, wish.value(), lease);
+        if (candidacy.kind() == Kind.ELECTION
+                && !isNew
+                && !only(answer, 0).value().equals(candidacy.value())) {
+            Request.Op renewal = CandidateQueue.put(key, candidacy.value(), lease);
             submit(CandidateQueue.ifSeated(key, createRevision, renewal), Response.Txn.class, this::onRenewed);
         } else if (only(answer, 1).createRevision() == createRevision) {
             hold(answer.revision());
         } else {
-            look();
+            readPredecessor();
         }
     }
 
@@ -158,24 +157,24 @@ final class QueueSeat implements LoopWatch.Watcher {
             return;
         }
         if (answer.succeeded()) {
-            look();
+            readPredecessor();
         } else {
-            refuse(wish.kind().lost());
+            refuse(candidacy.kind().lost());
         }
     }
 
-    private void look() {
-        submit(wish.queue().look(key, createRevision), Response.Txn.class, this::onLooked);
+    private void readPredecessor() {
+        submit(candidacy.queue().predecessor(key, createRevision), Response.Txn.class, this::onPredecessorRead);
     }
 
-    private void onLooked(Response.Txn answer) {
+    private void onPredecessorRead(Response.Txn answer) {
         if (over) {
             return;
         }
         List<KeyValue> before = kvs(answer, 0);
         List<KeyValue> own = kvs(answer, 1);
         if (own.isEmpty() || own.get(0).createRevision() != createRevision) {
-            refuse(wish.kind().lost());
+            refuse(candidacy.kind().lost());
         } else if (before.isEmpty()) {
             hold(answer.revision());
         } else {
@@ -185,22 +184,22 @@ final class QueueSeat implements LoopWatch.Watcher {
         }
     }
 
-    /** Somebody before this one left; perhaps others are there. */
+    /** The predecessor's seat was deleted; older ones may remain. */
     @Override
     public void onEvents(WatchResponse response) {
         boolean left = false;
         for (WatchEvent event : response.events()) {
             left |= event.event().type() == Event.Type.DELETE;
         }
-        check(left, "a watch of deletes told of %s", response);
+        check(left, "a watch for deletes delivered no delete: %s", response);
         closeWatch();
-        look();
+        readPredecessor();
     }
 
-    /** What was missed shows in the next look. */
+    /** The next read covers the missed events. */
     @Override
     public void onBroken() {
-        look();
+        readPredecessor();
     }
 
     @Override
@@ -210,20 +209,20 @@ final class QueueSeat implements LoopWatch.Watcher {
 
     private void hold(long revision) {
         over = true;
-        guest.onHeld(this, wish.kind() == Kind.ELECTION ? takenRevision : revision);
+        listener.onHeld(this, candidacy.kind() == Kind.ELECTION ? takenRevision : revision);
     }
 
     private void refuse(GrpcError error) {
         leave();
-        guest.onRefused(error);
+        listener.onRefused(error);
     }
 
-    /** The call is over; without effect once the guest has been told. */
+    /** Cleans up when the call ends; does nothing once the listener has been called. */
     void leave() {
         if (!over) {
             over = true;
             closeWatch();
-            vacate();
+            cleanUp();
         }
     }
 
@@ -234,24 +233,25 @@ final class QueueSeat implements LoopWatch.Watcher {
         }
     }
 
-    private void vacate() {
+    private void cleanUp() {
         if (leaseIsOurs) {
-            retire(new Request.LeaseRevoke(lease), LEAVE_TRIES_MAX);
+            submitWithRetries(new Request.LeaseRevoke(lease), LEAVE_TRIES_MAX);
         } else if (createRevision != 0) {
-            retire(CandidateQueue.ifSeated(key, createRevision, CandidateQueue.delete(key)), LEAVE_TRIES_MAX);
+            submitWithRetries(
+                    CandidateQueue.ifSeated(key, createRevision, CandidateQueue.delete(key)), LEAVE_TRIES_MAX);
         }
     }
 
-    /** Both requests may come twice without harm: neither strikes a seat taken later. */
-    private void retire(Request request, int tries) {
+    /** Both requests are safe to repeat: neither affects a seat created later. */
+    private void submitWithRetries(Request request, int tries) {
         member.get().submit(request, outcome -> {
-            if (tries > 1 && outcome instanceof Outcome.Refused refused && isPassing(refused.error())) {
-                retire(request, tries - 1);
+            if (tries > 1 && outcome instanceof Outcome.Refused refused && isTransient(refused.error())) {
+                submitWithRetries(request, tries - 1);
             }
         });
     }
 
-    private static boolean isPassing(EtcdError error) {
+    private static boolean isTransient(EtcdError error) {
         return error != EtcdError.STOPPED
                 && (error.code() == EtcdError.Code.UNAVAILABLE || error.code() == EtcdError.Code.DEADLINE_EXCEEDED);
     }
@@ -274,8 +274,8 @@ final class QueueSeat implements LoopWatch.Watcher {
             return;
         }
         if (error == EtcdError.LEADER_CHANGED) {
-            // Said of reads only: a look. The place in the queue is none the worse for the election that cut it short.
-            look();
+            // Only reads fail with this, and the seat is unaffected: read again.
+            readPredecessor();
         } else {
             refuse(GrpcErrors.textOnly(error.text()));
         }

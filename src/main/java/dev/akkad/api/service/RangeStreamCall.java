@@ -15,7 +15,7 @@ import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeStreamResponse;
 
 /**
- * {@code KV/RangeStream}: one range in parts that follow the client's pace (semantics 3).
+ * {@code KV/RangeStream}: one range in parts, sent as fast as the client reads.
  *
  * <p>The first part is read as the client asked and fixes the revision; the others are local reads at it. How many keys
  * a part holds follows from the size of the one before. Only the last part carries header, more and count.
@@ -39,7 +39,7 @@ public final class RangeStreamCall {
         this.limit = whole.options().limit() > 0 ? whole.options().limit() : Long.MAX_VALUE;
         this.pinnedRevision = whole.revision();
         this.nextKey = whole.range().key();
-        // What is sorted by something else than the key has no next key: it comes in one part, as from Range.
+        // A range sorted by anything but the key cannot be resumed, so it is sent in one part.
         this.keysMax = whole.options().target() == Request.SortTarget.KEY ? FIRST_KEYS : limit;
     }
 
@@ -109,7 +109,7 @@ public final class RangeStreamCall {
     }
 
     private void goOn() {
-        call.letGo();
+        call.releaseMemory();
         readNext();
     }
 

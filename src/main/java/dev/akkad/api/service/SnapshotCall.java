@@ -13,8 +13,8 @@ import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code Maintenance/Snapshot}: the store as a database file of etcd's in blobs of 32 KiB at most, then its SHA-256
- * (semantics 15). Read as fast as the client takes it.
+ * {@code Maintenance/Snapshot}: the store as an etcd database file, in blobs of at most 32 KiB, then its SHA-256. Read
+ * as fast as the client receives it.
  */
 public final class SnapshotCall implements SnapshotStreamListener {
     static final int BLOB_BYTES_MAX = 32 * 1024;

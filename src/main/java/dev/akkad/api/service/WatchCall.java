@@ -109,7 +109,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         return builder.build();
     }
 
-    /** A client that has nothing more to ask still wants its events. */
+    /** A client that has half-closed its stream still receives events. */
     @Override
     public void onHalfClose() {}
 

@@ -4,15 +4,15 @@ import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.meter.WatchMeters;
 
 /**
- * How long the responses of one client's watch stream take on their way: from the session, on its thread, through the
- * queue of the event loop, until they are encoded and written. On the loop only.
+ * Times the responses of one watch stream, from the session's hand-over until they are encoded and written. On the loop
+ * only.
  *
- * <p>A response in several parts counts once, with the time of all of them, but without the time for which the session
- * had no credit between two: a client that does not read shows in the slow watchers and the pending events.
+ * <p>A fragmented response counts once, with the sum of its fragments' times. Waiting for credit between them is
+ * excluded: a slow client shows in the slow-watcher and pending-event metrics instead.
  */
 final class WatchSendMeter {
     private final WatchMeters meters;
-    /** Of the parts before the last one. */
+    /** Totals of the earlier fragments. */
     private long partsNanos;
 
     private int partsEvents;
