@@ -96,6 +96,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         private final Iterator<KeyspaceHash> compactions;
         private @Nullable KeyspaceHash own;
         private @Nullable HashRound round;
+        private boolean isRepeated;
 
         Comparison(
                 Kind kind,
@@ -342,6 +343,12 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             LOG.warn("member {} returned no hash for revision {}", Long.toHexString(peer), round.revision());
         }
         round.close();
+        if (!of.isRepeated && round.isTieWithMissingHash(self)) {
+            // The missing hash would tell which member is corrupt, and a peer that lagged has probably caught up.
+            of.isRepeated = true;
+            ask(of, round.own());
+            return;
+        }
         switch (of.kind) {
             case FIRST -> judgeFirst(of, round);
             case PERIODIC -> {

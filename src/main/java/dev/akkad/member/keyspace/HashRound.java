@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** One request to all peers for their hash at a revision, and the responses so far. */
 final class HashRound {
@@ -99,6 +100,19 @@ final class HashRound {
                 || nowMillis - heardMillis >= timeouts.silentMillis()
                 || majorityMillis != Long.MAX_VALUE
                         && nowMillis - Math.max(majorityMillis, heardMillis) >= timeouts.afterMajorityMillis();
+    }
+
+    /** Whether hashes differ without a majority, while some peer, lagging or silent, gave none to compare. */
+    boolean isTieWithMissingHash(long self) {
+        return Stream.of(
+                        HashVerdict.of(self, own, answers, members),
+                        HashVerdict.ofStates(self, ownState, answers, members))
+                .anyMatch(verdict ->
+                        verdict.blamed().contains(HashVerdict.WHOLE_CLUSTER) && verdict.compared() < members - 1);
+    }
+
+    KeyspaceHash own() {
+        return own;
     }
 
     StateHash ownState() {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 final class CorruptionChecksTest {
     private static final long SELF = 7;
     private static final long PEER = 8;
+    private static final long THIRD = 9;
 
     private final List<PeerMessage> sent = new ArrayList<>();
     private final MemberContext member = MemberContexts.of(SELF, sent);
@@ -61,13 +62,36 @@ final class CorruptionChecksTest {
         assertThat(verdict()).as("the next comparison").hasSize(1);
     }
 
+    @Test
+    void aPeerThatLaggedIsAskedAgainWhenItsHashDecidesWhoIsCorrupt() {
+        compareWithACorruptPeerAnd(machineOfThree(4, "right"), machineOfThree(5, "right"));
+        assertThat(verdict())
+                .containsExactly(new Request.Alarm(Request.Alarm.Action.ACTIVATE, PEER, Request.AlarmType.CORRUPT));
+    }
+
+    @Test
+    void aPeerThatStillLagsLeavesTheAlarmToTheWholeCluster() {
+        compareWithACorruptPeerAnd(machineOfThree(4, "right"), machineOfThree(4, "right"));
+        assertThat(verdict())
+                .containsExactly(new Request.Alarm(
+                        Request.Alarm.Action.ACTIVATE, HashVerdict.WHOLE_CLUSTER, Request.AlarmType.CORRUPT));
+    }
+
     private static Machine machineAfter(int puts) {
+        return machine(puts, "", List.of(SELF, PEER));
+    }
+
+    private static Machine machineOfThree(int puts, String value) {
+        return machine(puts, value, List.of(SELF, PEER, THIRD));
+    }
+
+    private static Machine machine(int puts, String value, List<Long> members) {
         Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
-        machine.bootstrapMembers(List.of(
-                new MemberRecord(SELF, "a", List.of(), List.of(), false),
-                new MemberRecord(PEER, "b", List.of(), List.of(), false)));
+        machine.bootstrapMembers(members.stream()
+                .map(id -> new MemberRecord(id, "m" + id, List.of(), List.of(), false))
+                .toList());
         for (int index = 1; index <= puts; index++) {
-            machine.apply(index, 1, new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false));
+            machine.apply(index, 1, new Request.Put(Bytes.utf8("k"), Bytes.utf8(value), 0, false, false, false));
         }
         machine.applied();
         return machine;
@@ -75,17 +99,42 @@ final class CorruptionChecksTest {
 
     /** Up to the read barrier, after five puts here. */
     private void compareWith(Machine peer) {
-        member.machineState().machine = machineAfter(5);
-        member.machineState().opened = member.machineState().machine;
+        begin(machineAfter(5));
+        respond(PEER, peer);
+        passReadBarrier();
+    }
+
+    /** Up to the read barrier; the third member is in another state at each of the two requests. */
+    private void compareWithACorruptPeerAnd(Machine thirdAtFirst, Machine thirdLater) {
+        begin(machineOfThree(5, "right"));
+        for (Machine third : List.of(thirdAtFirst, thirdLater)) {
+            assertThat(sent).as("requests to the peers").hasSize(2);
+            respond(PEER, machineOfThree(5, "wrong"));
+            respond(THIRD, third);
+        }
+        passReadBarrier();
+    }
+
+    private void begin(Machine own) {
+        member.machineState().machine = own;
+        member.machineState().opened = own;
         member.raftState().view = new RaftView(1, SELF, 0, 0, 0, false);
         checks.run(CorruptionChecks.Timer.COMPARE);
         hash();
+    }
+
+    private void respond(long from, Machine peer) {
         HashQuestion question = (HashQuestion) sent.remove(0);
-        var kv = (Response.HashKv) ((Outcome.Done) peer.hashKv(question.revision())).response();
-        checks.run(new CheckCommand.Answered(
-                PEER,
-                HashAnswer.ofKeys(
-                        question.correlation(), HashState.HASHED, kv.revision(), kv.hash(), kv.compactRevision())));
+        HashAnswer answer = HashAnswer.ofKeys(question.correlation(), HashState.FUTURE, 0, 0, 0);
+        if (peer.hashKv(question.revision()) instanceof Outcome.Done done) {
+            var kv = (Response.HashKv) done.response();
+            answer = HashAnswer.ofKeys(
+                    question.correlation(), HashState.HASHED, kv.revision(), kv.hash(), kv.compactRevision());
+        }
+        checks.run(new CheckCommand.Answered(from, answer));
+    }
+
+    private void passReadBarrier() {
         member.inFlight()
                 .reads
                 .take(1, read -> 1, read -> true)
