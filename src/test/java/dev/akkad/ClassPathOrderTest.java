@@ -3,7 +3,6 @@ package dev.akkad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.remote.artery.EnvelopeBuffer;
-import dev.akkad.it.Ports;
 import dev.akkad.server.config.ExitCode;
 import java.io.File;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** akkad replaces classes of two libraries. A member refuses to start if either library's own class was loaded. */
+@Slow
 final class ClassPathOrderTest {
     @TempDir
     Path directory;

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** The parsers that no test of their own package feeds with damaged input. */
+@Slow
 final class ParsersTest {
     @Test
     void storedRecords() {

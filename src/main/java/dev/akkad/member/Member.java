@@ -15,7 +15,7 @@ import java.util.List;
 public interface Member {
     /**
      * Carries out any request: a Range or a read-only Txn as a read (linearizable unless serializable), everything else
-     * through the log. Timeouts are etcd's (semantics 9.2): 5 s + 2 × election timeout.
+     * through the log. Timeouts are etcd's: 5 s + 2 × election timeout.
      */
     void submit(Request request, Reply<Outcome> reply);
 

@@ -53,12 +53,12 @@ public record MemberSettings(
             return tick.multipliedBy(electionTicks);
         }
 
-        /** 5 s + 2 × election timeout (semantics 9.2). */
+        /** 5 s + 2 × election timeout. */
         public Duration requestTimeout() {
             return electionTimeout().multipliedBy(2).plusSeconds(5);
         }
 
-        /** ⌈1.5 × election timeout⌉ in seconds (semantics 8.1). */
+        /** ⌈1.5 × election timeout⌉ in seconds. */
         public long leaseTtlSecondsMin() {
             return (electionTimeout().toMillis() * 3 / 2 + 999) / 1000;
         }

@@ -7,7 +7,7 @@ package dev.akkad.member;
  * @param requests unanswered requests; more are refused
  * @param proposalBytes size of the unanswered writes; more are refused
  * @param uncommittedEntries above this, writes wait before they are proposed
- * @param unappliedEntries committed and not applied; above this, writes are refused (semantics 9.2)
+ * @param unappliedEntries committed and not applied; above this, writes are refused
  * @param batchBytes size of the entries that are proposed together, or sent in one append
  * @param unstoredBytes applied and not yet in the store on disk; above this, applying pauses
  */

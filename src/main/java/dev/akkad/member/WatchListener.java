@@ -13,7 +13,7 @@ public interface WatchListener {
     void onError(dev.akkad.machine.EtcdError error);
 
     /**
-     * One response, fields as in etcd's WatchResponse (semantics 7).
+     * One response, fields as in etcd's WatchResponse.
      *
      * @param watchId −1 for a refused create and for manual progress
      * @param revision for the header; 0 in the compacted form

@@ -3,6 +3,7 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.Eventually;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.metrics.TextFormat;
 import dev.akkad.base.Bytes;
@@ -20,9 +21,6 @@ import dev.akkad.wire.pb.etcdserverpb.RangeStreamResponse;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,7 +78,7 @@ final class AnswerLimitTest {
     void longAnswersAreRefusedWhileOthersAreNotReadAndShortOnesAreNot() {
         sleep(RANGE, RangeResponse.getDefaultInstance());
         sleep(RANGE, RangeResponse.getDefaultInstance());
-        await(() -> held() >= 6 * MEBIBYTE);
+        Eventually.holds("the expected memory is held", () -> held() >= 6 * MEBIBYTE);
 
         Status refusal = client.refusal(RANGE, ALL, RangeResponse.getDefaultInstance());
         assertThat(refusal.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
@@ -99,10 +97,10 @@ final class AnswerLimitTest {
                 .contains("akkad_answer_memory_bytes " + TextFormat.number((double) held()));
 
         sleepers.forEach(GrpcClient::close);
-        await(() -> held() == 0);
+        Eventually.holds("the expected memory is held", () -> held() == 0);
         assertThat(client.unary(RANGE, ALL, RangeResponse.getDefaultInstance()).getKvsCount())
                 .isEqualTo(3);
-        await(() -> held() == 0);
+        Eventually.holds("the expected memory is held", () -> held() == 0);
     }
 
     /** A change is refused before it is made, for its answer cannot be refused afterwards. */
@@ -116,7 +114,7 @@ final class AnswerLimitTest {
         // One at a time: while an answer becomes a message it takes so much that the next delete is refused.
         for (int mebibytes : List.of(3, 6, 9)) {
             sleep("etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.getDefaultInstance());
-            await(() -> held() / MEBIBYTE == mebibytes);
+            Eventually.holds("the expected memory is held", () -> held() / MEBIBYTE == mebibytes);
         }
         int submitted = fixture.member.submitted.size();
 
@@ -130,7 +128,7 @@ final class AnswerLimitTest {
     void aStreamHoldsOnlyThePartThatItsClientDoesNotTake() {
         sleep(STREAM, RangeStreamResponse.getDefaultInstance());
         sleep(STREAM, RangeStreamResponse.getDefaultInstance());
-        await(() -> held() >= 6 * MEBIBYTE);
+        Eventually.holds("the expected memory is held", () -> held() >= 6 * MEBIBYTE);
 
         assertThat(held()).isLessThan(7 * MEBIBYTE);
         var refused =
@@ -139,7 +137,7 @@ final class AnswerLimitTest {
         refused.halfClose();
         assertThat(refused.end().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         sleepers.forEach(GrpcClient::close);
-        await(() -> held() == 0);
+        Eventually.holds("the expected memory is held", () -> held() == 0);
     }
 
     private <R extends com.google.protobuf.Message> void sleep(String path, R responseType) {
@@ -156,13 +154,5 @@ final class AnswerLimitTest {
 
     private long held() {
         return fixture.member.answers().heldBytes();
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("in time").isLessThan(deadline);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
     }
 }

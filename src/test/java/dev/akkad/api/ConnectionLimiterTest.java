@@ -3,6 +3,7 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Pki;
+import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.http2.ConnectionLimiter;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever is slow is sent away, and keeps nobody else waiting. */
 @Timeout(60)
+@Slow
 final class ConnectionLimiterTest {
     private static final ConnectionLimiter.Limits SHORT = new ConnectionLimiter.Limits(300, 0, 20, 30);
     /** For what must come in time, also from a machine that is busy. */

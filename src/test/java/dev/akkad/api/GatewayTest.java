@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.GatewayRoute;

@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Response;
 import dev.akkad.mvcc.KeyValue;

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.akkad.it.Ports;
+import dev.akkad.Ports;
+import dev.akkad.Slow;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Short loads on a real member: what is counted must be what was done. */
+@Slow
 class BenchLoadTest {
     private static final int REQUEST_BYTES_MAX = 1_000;
 

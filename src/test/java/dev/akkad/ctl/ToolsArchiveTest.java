@@ -2,6 +2,7 @@ package dev.akkad.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How often the launcher creates akkadctl's class-data archive. A fake {@code java} records its arguments. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Slow
 final class ToolsArchiveTest {
     private static final String JAVA = """
             #!/bin/sh

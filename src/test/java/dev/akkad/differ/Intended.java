@@ -1,43 +1,30 @@
 package dev.akkad.differ;
 
 /**
- * Where akkad is meant to differ from its judge. Each names the section of the contract that asks for it, and each must
- * be met in a run; {@code docs/COMPATIBILITY.md} lists those that concern etcd 3.7.
+ * Where akkad is meant to differ from its judge. Each must be met in a run;
+ * {@code docs/COMPATIBILITY.md} lists those that concern etcd 3.7.
  */
 enum Intended {
-    UNSTABLE_SORT(Judge.ETCD_3_7, "semantics 2.3, 6", "ties in a sort are ordered by key"),
+    UNSTABLE_SORT(Judge.ETCD_3_7, "ties in a sort are ordered by key"),
     SORTED_STREAM(
             Judge.ETCD_3_7,
-            "semantics 3",
             "RangeStream with a sort target but no order answers like Range; etcd omits and repeats keys"),
-    HASH_OF_CURRENT(
-            Judge.ETCD_3_7, "semantics 14", "HashKV at 0 hashes the current revision, even after a compaction at 0"),
-    COMPACTED_WATCH_FORGOTTEN(
-            Judge.ETCD_3_7, "semantics 7.3", "progress does not wait for a watch that compaction cancelled"),
-    INVALID_SORT_OPTION(
-            Judge.ETCD_3_5, "semantics 2.2", "a sort order or target outside the enum is refused, and ends etcd 3.5"),
-    KEYS_ONLY_WITHOUT_LEASE(
-            Judge.ETCD_3_5,
-            "semantics 2.3, 8",
-            "keys_only is answered from the index: no lease, unless sorted by value"),
-    RANGE_STREAM(Judge.ETCD_3_5, "semantics 3", "RangeStream exists; held against Range"),
-    HASH_REVISION(Judge.ETCD_3_5, "api 8", "HashKV names the revision it hashed"),
-    STATUS_FIELDS(Judge.ETCD_3_5, "semantics 13.3", "Status has storageVersion and dbSizeQuota"),
-    NEGATIVE_WATCH_START(
-            Judge.ETCD_3_5,
-            "semantics 7.1",
-            "a watch from a negative revision is refused, not created and then cancelled"),
-    NESTED_PUTS_COUNT(
-            Judge.ETCD_3_5, "semantics 10", "without space, a put in a nested transaction is refused like any other");
+    HASH_OF_CURRENT(Judge.ETCD_3_7, "HashKV at 0 hashes the current revision, even after a compaction at 0"),
+    COMPACTED_WATCH_FORGOTTEN(Judge.ETCD_3_7, "progress does not wait for a watch that compaction cancelled"),
+    INVALID_SORT_OPTION(Judge.ETCD_3_5, "a sort order or target outside the enum is refused, and ends etcd 3.5"),
+    KEYS_ONLY_WITHOUT_LEASE(Judge.ETCD_3_5, "keys_only is answered from the index: no lease, unless sorted by value"),
+    RANGE_STREAM(Judge.ETCD_3_5, "RangeStream exists; held against Range"),
+    HASH_REVISION(Judge.ETCD_3_5, "HashKV names the revision it hashed"),
+    STATUS_FIELDS(Judge.ETCD_3_5, "Status has storageVersion and dbSizeQuota"),
+    NEGATIVE_WATCH_START(Judge.ETCD_3_5, "a watch from a negative revision is refused, not created and then cancelled"),
+    NESTED_PUTS_COUNT(Judge.ETCD_3_5, "without space, a put in a nested transaction is refused like any other");
 
     private final Judge newest;
-    private final String section;
     private final String what;
 
     /** @param newest the judge up to which it holds */
-    Intended(Judge newest, String section, String what) {
+    Intended(Judge newest, String what) {
         this.newest = newest;
-        this.section = section;
         this.what = what;
     }
 
@@ -48,11 +35,6 @@ enum Intended {
     /** Whether it concerns the judge that is there. */
     boolean holds() {
         return concerns(Judge.present());
-    }
-
-    /** Of the contract. */
-    String section() {
-        return section;
     }
 
     String what() {

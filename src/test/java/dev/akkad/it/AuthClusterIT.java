@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import io.etcd.jetcd.Client;

@@ -1,5 +1,7 @@
 package dev.akkad.it;
 
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package dev.akkad.it;
 
+import dev.akkad.Eventually;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

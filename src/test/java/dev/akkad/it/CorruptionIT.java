@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Eventually;
 import dev.akkad.check.Action;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.store.Tampering;

@@ -2,7 +2,9 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.Judges;
+import dev.akkad.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
 package dev.akkad.it;
 
 import dev.akkad.Judges;
+import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.Eventually;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.machine.EtcdError;

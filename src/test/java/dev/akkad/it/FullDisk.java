@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.Eventually;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import java.io.IOException;

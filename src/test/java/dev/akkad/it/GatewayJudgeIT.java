@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Judges;
+import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import java.io.IOException;

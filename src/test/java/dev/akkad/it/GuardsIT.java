@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Judges;
 import dev.akkad.Pki;
+import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.nio.file.Files;

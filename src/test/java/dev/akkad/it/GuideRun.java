@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.akkad.Judges;
+import dev.akkad.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Ports;
 import dev.akkad.check.Action;
 import java.time.Duration;
 import java.util.List;

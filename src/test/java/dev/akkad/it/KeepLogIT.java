@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
+import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;

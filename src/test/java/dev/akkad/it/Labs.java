@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

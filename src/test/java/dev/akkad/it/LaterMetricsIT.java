@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import java.math.BigDecimal;

@@ -1,5 +1,6 @@
 package dev.akkad.it;
 
+import dev.akkad.Eventually;
 import dev.akkad.check.Action;
 import dev.akkad.check.History;
 import dev.akkad.check.Op;

@@ -1,5 +1,7 @@
 package dev.akkad.it;
 
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.remote.ClusterNode;

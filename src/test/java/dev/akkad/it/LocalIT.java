@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.akkad.Ports;
 import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.nio.file.Files;

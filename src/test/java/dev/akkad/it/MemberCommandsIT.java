@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Judges;
+import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,8 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.store.DataDir;

@@ -1,5 +1,7 @@
 package dev.akkad.it;
 
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
 import dev.akkad.base.Bytes;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;

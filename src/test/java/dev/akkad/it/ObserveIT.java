@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
+import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.server.config.ExitCode;
 import java.io.IOException;

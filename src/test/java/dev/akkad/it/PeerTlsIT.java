@@ -2,6 +2,7 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.check.Action;

@@ -2,6 +2,8 @@ package dev.akkad.it;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

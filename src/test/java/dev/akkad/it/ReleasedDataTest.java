@@ -2,6 +2,7 @@ package dev.akkad.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Ports;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.server.config.ExitCode;

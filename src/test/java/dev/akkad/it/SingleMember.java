@@ -1,5 +1,6 @@
 package dev.akkad.it;
 
+import dev.akkad.Ports;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;

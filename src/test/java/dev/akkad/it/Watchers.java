@@ -1,5 +1,6 @@
 package dev.akkad.it;
 
+import dev.akkad.Eventually;
 import dev.akkad.check.WatchRecord;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Who may do what (semantics 11.4): alice may read and write keys from a to before c. */
+/** Who may do what: alice may read and write keys from a to before c. */
 final class AuthRulesTest {
     private static final EtcdError DENIED = EtcdError.PERMISSION_DENIED;
 

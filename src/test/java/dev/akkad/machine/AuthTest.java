@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the Auth service does, in any state (semantics 11.1 to 11.3). */
+/** What the Auth service does, in any state. */
 final class AuthTest {
     private final AuthKit kit = new AuthKit();
 

@@ -2,8 +2,8 @@ package dev.akkad.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Ports;
 import dev.akkad.Quiet;
-import dev.akkad.it.Ports;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.member.auth.AuthSettings;

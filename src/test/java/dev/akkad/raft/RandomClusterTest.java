@@ -2,9 +2,11 @@ package dev.akkad.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Many random lives; a failure names its seed. The properties are those of {@link Invariants}. */
+@Slow
 final class RandomClusterTest {
     private static final int SEEDS = Integer.getInteger("raft.seeds", 200);
     private static final int STEPS = Integer.getInteger("raft.steps", 2000);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Ports;
 import dev.akkad.server.config.DiscoveryService;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
@@ -66,7 +67,7 @@ class ServerTest {
     }
 
     private ServerSettings settings() {
-        return ServerSettings.of(arguments(Ports.freePair()), Map.of());
+        return ServerSettings.of(arguments(Ports.freePairs(1)), Map.of());
     }
 
     private static String refusal(List<String> arguments, int exitCode) throws InterruptedException {
@@ -86,7 +87,7 @@ class ServerTest {
 
     @Test
     void anOccupiedPortIsRefusedAndNothingIsWritten() throws Exception {
-        int port = Ports.freePair();
+        int port = Ports.freePairs(1);
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThat(refusal(arguments(taken.getLocalPort()), ExitCode.STARTUP))
                     .startsWith("{\"level\":\"fatal\",")
@@ -99,7 +100,7 @@ class ServerTest {
 
     @Test
     void anAddressGivenTwiceIsRefused() throws Exception {
-        List<String> arguments = new java.util.ArrayList<>(arguments(Ports.freePair()));
+        List<String> arguments = new java.util.ArrayList<>(arguments(Ports.freePairs(1)));
         arguments.add(arguments.get(1).replace("client", "metrics"));
 
         assertThat(refusal(arguments, ExitCode.STARTUP)).contains("bind: address already in use");
@@ -126,7 +127,7 @@ class ServerTest {
 
     @Test
     void theInitialClusterIsCheckedOnlyWithoutData() throws IOException {
-        List<String> arguments = new java.util.ArrayList<>(arguments(Ports.freePair()));
+        List<String> arguments = new java.util.ArrayList<>(arguments(Ports.freePairs(1)));
         arguments.add("--initial-cluster=other=http://127.0.0.1:1");
         ServerSettings settings = ServerSettings.of(arguments, Map.of());
 

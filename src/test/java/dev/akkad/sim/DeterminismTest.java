@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A seed must give the same run everywhere. */
 @ExtendWith(Quiet.class)
+@Slow
 final class DeterminismTest {
     private static final List<Long> SEEDS = List.of(3L, 5L, 12L);
     private static final long SECONDS = 6;

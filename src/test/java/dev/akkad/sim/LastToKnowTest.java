@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.sim.loop.Chance;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A removed member may be the only one that knows of the commit, while the others still need its vote. */
 @ExtendWith(Quiet.class)
+@Slow
 final class LastToKnowTest {
     private static final long LIMIT_NANOS = TimeUnit.MINUTES.toNanos(3);
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import dev.akkad.base.Defect;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation detects every deliberate defect. */
 @ExtendWith(Quiet.class)
+@Slow
 final class MutantsTest {
     @ParameterizedTest
     @EnumSource(Defect.class)

@@ -3,11 +3,13 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Quiet.class)
+@Slow
 final class SimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})

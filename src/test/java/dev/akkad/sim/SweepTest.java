@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Quiet.class)
+@Slow
 final class SweepTest {
     @Test
     void aShortSweepIsSound() throws InterruptedException {

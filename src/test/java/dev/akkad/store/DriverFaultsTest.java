@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.akkad.Slow;
 import dev.akkad.store.journal.JournalHistory;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Where the drivers, left to themselves, lose data or refuse healthy data. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Slow
 final class DriverFaultsTest {
     private static final int REVISIONS = 20;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalLog.Record;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whatever happens to the files, a journal is whole or it does not open. */
+@Slow
 final class JournalDamageTest {
     private static final int RECORDS = 4;
 

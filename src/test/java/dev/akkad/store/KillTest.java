@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Slow;
 import dev.akkad.store.level.LevelDriver;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A killed process loses nothing of what it was told is durable, whatever LevelDB was doing. */
+@Slow
 final class KillTest {
     private static final int ROUNDS = 3;
 

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalLog.Record;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>A write is seen as two copies of the directory, before it began and after it was synced. The blocks in which they
  * differ are those that the disk may or may not have.
  */
+@Slow
 final class PowerLossTest {
     private static final int BLOCK_BYTES = 4096;
     private static final int WRITES = 12;

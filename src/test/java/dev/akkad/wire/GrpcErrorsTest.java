@@ -18,7 +18,7 @@ final class GrpcErrorsTest {
         assertThat(rendered.code().name()).isEqualTo(error.code().name());
     }
 
-    /** The contract's own words (errors.md 1, 2, 4), so that a change of the table is seen. */
+    /** etcd's own words, so that a change of the table is seen. */
     @ParameterizedTest
     @CsvSource({
         "EMPTY_KEY, 3, etcdserver: key is not provided",

@@ -7,8 +7,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The connectivity part of etcd's strict reconfiguration check: a change must not break the currently working quorum
- * (semantics 12.2).
+ * The connectivity part of etcd's strict reconfiguration check: a change must not break the currently working quorum.
  */
 public final class HealthyPeers {
     /** A peer counts as healthy only after it has been connected this long. */

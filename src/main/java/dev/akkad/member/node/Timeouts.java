@@ -54,7 +54,7 @@ final class Timeouts {
         }
     }
 
-    /** The error that etcd returns for a request that timed out in this way (semantics 9.2). */
+    /** The error that etcd returns for a request that timed out in this way. */
     static EtcdError reason(MemberEnvironment env, RaftState raftState, PendingRequests.Waiting waiting) {
         RaftView view = raftState.view;
         long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();

@@ -4,7 +4,7 @@ import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Groups the revisions of a catching-up watcher into responses, never splitting a revision (semantics 7.2). */
+/** Groups the revisions of a catching-up watcher into responses, never splitting a revision. */
 final class Batches {
     private Batches() {}
 

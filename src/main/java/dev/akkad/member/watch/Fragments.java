@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Splits an oversized response (semantics 7.2): same header and id, and all parts but the last marked as fragments. */
+/** Splits an oversized response: same header and id, and all parts but the last marked as fragments. */
 final class Fragments {
     private Fragments() {}
 

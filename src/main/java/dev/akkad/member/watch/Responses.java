@@ -4,7 +4,7 @@ import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.List;
 
-/** Factories for each kind of watch response (semantics 7). */
+/** Factories for each kind of watch response. */
 final class Responses {
     /** The id of a response that belongs to no watcher. */
     static final long NO_WATCH_ID = -1;

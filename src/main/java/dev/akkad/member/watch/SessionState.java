@@ -25,7 +25,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state and logic of one watch stream (semantics 7). No thread, clock or actor: commands come in through {@link
+ * The state and logic of one watch stream. No thread, clock or actor: commands come in through {@link
  * #handle}, and effects go out through {@link SessionPorts}. {@link #accept} decides when a slow watcher leaves the
  * hub, and {@link #settle} what it is sent next.
  *

@@ -2,7 +2,7 @@ package dev.akkad.api.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.api.Eventually;
+import dev.akkad.Eventually;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.PortFixture;
 import dev.akkad.api.RawHttp2;

@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The Auth service over the wire, and on whose behalf calls are made. */
 final class AuthCallsTest {
-    /** Needs no user (semantics 11.4). */
+    /** Needs no user. */
     private static final Set<String> FOR_NOBODY = Set.of("AuthStatus", "Authenticate");
 
     private static final PutRequest PUT =

@@ -3,6 +3,7 @@ package dev.akkad.api.service;
 import static dev.akkad.api.service.QueueFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Slow;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.api.MachineMember;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 final class LockCallsTest {
     private static final LockResponse LOCKED = LockResponse.getDefaultInstance();
     private static final int CROWD = 1_000;

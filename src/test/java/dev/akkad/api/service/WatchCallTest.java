@@ -3,7 +3,7 @@ package dev.akkad.api.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.api.Eventually;
+import dev.akkad.Eventually;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.FakeWatch;
 import dev.akkad.api.GrpcClient;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who must be connected before a change, and since when (semantics 12.2). */
+/** Who must be connected before a change, and since when. */
 class HealthyPeersTest {
     private static final long SELF = 1;
     private static final long NOW = 60_000;

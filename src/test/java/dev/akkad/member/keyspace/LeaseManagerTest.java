@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.LeaseChange;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What a member does with renewals while it is slow, is elected, or is deposed. Time moves when the test says so. */
+@Slow
 final class LeaseManagerTest {
     private static final long SELF = 7;
     private static final long LEASE = 100;

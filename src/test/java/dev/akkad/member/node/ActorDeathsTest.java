@@ -6,9 +6,10 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.Ports;
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
-import dev.akkad.it.Ports;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each kind of actor dies of a message while clients wait for everything that a member does. */
 @ExtendWith(Quiet.class)
+@Slow
 final class ActorDeathsTest {
     private static final long CLUSTER = 7;
     private static final long MEMBER = 1;

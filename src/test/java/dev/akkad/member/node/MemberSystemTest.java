@@ -3,6 +3,7 @@ package dev.akkad.member.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import dev.akkad.it.SingleMember;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.supervision.ActorKind;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A member whose root fails. */
 @ExtendWith(Quiet.class)
+@Slow
 final class MemberSystemTest {
     /** What no guardian can handle. */
     private static final ActorKind NOBODY = null;

@@ -9,8 +9,10 @@ import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
-import dev.akkad.it.Ports;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
@@ -20,11 +22,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class ArteryPeerTransportTest {
     private final List<Integer> ports = Ports.free(3);
     private Node one = new Node(1, ports.get(0));
@@ -118,7 +120,7 @@ class ArteryPeerTransportTest {
             stranger.transport.resolve(2, two.peerUrl);
             two.transport.resolve(9, stranger.peerUrl);
 
-            until(() -> {
+            Eventually.holds("a foreign frame is counted", () -> {
                 stranger.transport.send(2, Lane.RAFT, Bytes.utf8("foreign"));
                 return two.transport.traffic().foreignFrames() > 0;
             });
@@ -139,7 +141,8 @@ class ArteryPeerTransportTest {
 
         two.transport.resolve(1, "");
         one.transport.send(2, Lane.RAFT, Bytes.utf8("gone"));
-        until(() -> two.transport.traffic().foreignFrames() == 2);
+        Eventually.holds(
+                "both foreign frames are counted", () -> two.transport.traffic().foreignFrames() == 2);
         two.transport.send(1, Lane.RAFT, Bytes.utf8("you are gone"));
         assertThat(next(one).payload()).as("it can still be told so").isEqualTo(Bytes.utf8("you are gone"));
     }
@@ -241,7 +244,7 @@ class ArteryPeerTransportTest {
                                     }),
                                     "lost",
                                     Props.empty())));
-            until(() -> {
+            Eventually.holds("payloads are lost", () -> {
                 one.transport.send(2, Lane.RAFT, Bytes.utf8("too early"));
                 return lost.get() > 10;
             });
@@ -255,7 +258,8 @@ class ArteryPeerTransportTest {
                     1L << 50);
             transport.receiver((from, payload) -> received.add(payload));
             one.transport.send(2, Lane.RAFT, Bytes.utf8("listening"));
-            until(() -> Bytes.utf8("listening").equals(received.poll()));
+            Eventually.holds(
+                    "the new listener receives", () -> Bytes.utf8("listening").equals(received.poll()));
             for (int i = 0; i < 40; i++) {
                 one.transport.send(2, Lane.RAFT, Bytes.utf8("m" + i));
                 assertThat(received.poll(5, TimeUnit.SECONDS)).isEqualTo(Bytes.utf8("m" + i));
@@ -303,7 +307,8 @@ class ArteryPeerTransportTest {
             throw new IllegalStateException("receiver failed");
         });
         one.transport.send(2, Lane.RAFT, Bytes.utf8("poison"));
-        until(() -> Bytes.utf8("poison").equals(seen.get()));
+        Eventually.holds(
+                "the listener sees the payload", () -> Bytes.utf8("poison").equals(seen.get()));
 
         two.transport.receiver((from, payload) -> two.received.add(new Node.Received(from, payload)));
         one.transport.send(2, Lane.RAFT, Bytes.utf8("fine"));
@@ -329,10 +334,6 @@ class ArteryPeerTransportTest {
             throw new AssertionError("nothing arrived");
         }
         return received;
-    }
-
-    private static void until(BooleanSupplier condition) throws InterruptedException {
-        Eventually.holds(condition);
     }
 
     private static Bytes pattern(int length) {

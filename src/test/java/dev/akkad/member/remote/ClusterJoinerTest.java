@@ -7,8 +7,10 @@ import akka.cluster.Cluster;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.UniqueAddress;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
-import dev.akkad.it.Ports;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import scala.Option;
 
+@Slow
 class ClusterJoinerTest {
     private final List<Integer> ports = Ports.free(4);
     private final List<Node> nodes = new ArrayList<>();
@@ -170,7 +173,8 @@ class ClusterJoinerTest {
         SortedMap<Long, String> three = new TreeMap<>(peerUrls(3));
         three.put(3L, "http://localhost:" + ports.get(2));
         nodes.subList(0, 3).forEach(node -> node.membersAre(three));
-        Eventually.holds(() -> nodes.get(3).rebuilds.contains("removed from the Akka Cluster"));
+        Eventually.holds(
+                "the removed member rebuilds", () -> nodes.get(3).rebuilds.contains("removed from the Akka Cluster"));
 
         allUp(3);
         assertThat(nodes.get(2).rebuilds).isEmpty();
@@ -183,7 +187,9 @@ class ClusterJoinerTest {
         allUp(3);
 
         kill(3);
-        Eventually.holds(() -> ClusterNode.all(nodes.get(0).system).stream().anyMatch(node -> !node.reachable()));
+        Eventually.holds(
+                "a node is unreachable",
+                () -> ClusterNode.all(nodes.get(0).system).stream().anyMatch(node -> !node.reachable()));
 
         assertThat(ClusterNode.all(nodes.get(0).system))
                 .hasSize(3)
@@ -246,14 +252,18 @@ class ClusterJoinerTest {
         withoutTheFirst.remove(1L);
         nodes.get(2).membersAre(withoutTheFirst);
         leader(2);
-        Eventually.holds(() -> ClusterNode.all(nodes.get(2).system).size() == 3);
+        Eventually.holds(
+                "all three are known",
+                () -> ClusterNode.all(nodes.get(2).system).size() == 3);
         assertThat(ClusterNode.all(nodes.get(0).system)).hasSize(2);
 
         nodes.forEach(node -> node.membersAre(peerUrls(3)));
         kill(2);
         leader(3);
 
-        Eventually.holds(() -> nodes.get(0).rebuilds.contains("not in the Akka Cluster of leader 3"));
+        Eventually.holds(
+                "the isolated member rebuilds",
+                () -> nodes.get(0).rebuilds.contains("not in the Akka Cluster of leader 3"));
         restart(1);
         restart(2);
         leader(3);
@@ -270,7 +280,7 @@ class ClusterJoinerTest {
             stranger.membersAre(wrong);
             stranger.leaderIs(1);
 
-            Eventually.holds(() -> {
+            Eventually.holds("a foreign frame is counted", () -> {
                 stranger.transport.send(1, Lane.RAFT, Bytes.utf8("hello"));
                 return nodes.get(0).transport.traffic().foreignFrames() > 0;
             });
@@ -327,7 +337,7 @@ class ClusterJoinerTest {
     /** The first {@code count} nodes all show exactly each other, Up and reachable. */
     private void allUp(int count) throws InterruptedException {
         for (Node node : nodes.subList(0, count)) {
-            Eventually.holds(() -> {
+            Eventually.holds(count + " nodes are up", () -> {
                 List<ClusterNode> seen = ClusterNode.all(node.system);
                 return seen.size() == count
                         && seen.stream().allMatch(other -> other.status().equals("Up") && other.reachable());

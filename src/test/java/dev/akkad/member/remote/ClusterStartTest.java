@@ -8,7 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.GossipEnvelope;
 import com.typesafe.config.Config;
-import dev.akkad.it.Ports;
+import dev.akkad.Ports;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

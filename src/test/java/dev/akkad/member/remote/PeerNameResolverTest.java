@@ -9,7 +9,7 @@ import akka.io.Dns;
 import akka.io.dns.DnsProtocol;
 import akka.pattern.Patterns;
 import akka.testkit.javadsl.TestKit;
-import dev.akkad.it.Ports;
+import dev.akkad.Ports;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,7 @@ package dev.akkad.member.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Slow;
 import dev.akkad.member.watch.World.Change;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * Random writes, credits, compactions, deaths of the session between any two messages and deaths of the hub between any
  * two steps, with every hand-over delayed at random. {@link StreamModel} checks each response as it comes.
  */
+@Slow
 class SessionModelTest {
     private static final int SEEDS = 300;
     private static final int STEPS = 1500;

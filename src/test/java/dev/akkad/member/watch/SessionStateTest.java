@@ -11,7 +11,7 @@ import dev.akkad.mvcc.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rules of semantics 7, one by one. */
+/** The rules of a watch stream, one by one. */
 class SessionStateTest {
     private final SessionRig rig = new SessionRig();
     private final World world = rig.world;

@@ -3,6 +3,7 @@ package dev.akkad.server.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Eventually;
 import dev.akkad.server.config.LogRotation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -65,13 +65,7 @@ class LogFileTest {
 
     /** Backups are deleted and compressed on another thread. */
     private void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(deadline - System.nanoTime())
-                    .as("time left; files: %s", names())
-                    .isPositive();
-            LockSupport.parkNanos(1_000_000);
-        }
+        Eventually.holds("the backups are cleaned up", condition);
     }
 
     private void later() {

@@ -3,6 +3,7 @@ package dev.akkad.store.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads what the real etcd wrote, whole and damaged. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Slow
 final class BoltFileTest {
     private static final int PAGE = 4096;
     private static final int HASH_BYTES = 32;

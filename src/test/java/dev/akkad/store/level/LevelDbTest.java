@@ -3,6 +3,7 @@ package dev.akkad.store.level;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Slow;
 import dev.akkad.store.Fixtures;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Slow
 final class LevelDbTest {
     private static final int KEYS = 500;
     private static final int VALUE_BYTES = 1_000;

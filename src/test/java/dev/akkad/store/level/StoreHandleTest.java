@@ -3,6 +3,7 @@ package dev.akkad.store.level;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Slow;
 import dev.akkad.store.Fixtures;
 import dev.akkad.store.journal.JournalFormat;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Slow
 final class StoreHandleTest {
     private static final int KEYS = 2_000;
 

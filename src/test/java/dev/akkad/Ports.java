@@ -1,4 +1,4 @@
-package dev.akkad.it;
+package dev.akkad;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ public final class Ports {
     }
 
     /** A base port for {@code akkad local}: it, the next one, and both 10, 20, … above, {@code count} pairs in all. */
-    static synchronized int freePairs(int count) {
+    public static synchronized int freePairs(int count) {
         int bound = firstEphemeral() - 10 * count;
         for (int tries = 0; tries < 10_000; tries++) {
             int base = anyBelow(bound);

@@ -1,4 +1,4 @@
-package dev.akkad.it;
+package dev.akkad;
 
 import static org.assertj.core.api.Assertions.fail;
 
@@ -9,18 +9,25 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for a condition of the outside world: asks again and again, up to a deadline. */
-final class Eventually {
+/** Polls for a condition until a deadline. */
+public final class Eventually {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    /** More than a loaded machine needs. */
+    private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(1);
 
     private Eventually() {}
 
-    static void holds(String what, Duration limit, BooleanSupplier condition) {
+    public static void holds(String what, BooleanSupplier condition) {
+        holds(what, DEFAULT_LIMIT, condition);
+    }
+
+    public static void holds(String what, Duration limit, BooleanSupplier condition) {
         find(what, limit, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
     }
 
     /** The first value found. */
-    static <T> T find(String what, Duration limit, Supplier<Optional<T>> search) {
+    public static <T> T find(String what, Duration limit, Supplier<Optional<T>> search) {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
             Optional<T> found = search.get();
@@ -35,7 +42,7 @@ final class Eventually {
     }
 
     /** Lets time pass, for tests of what must happen, or not, meanwhile. */
-    static void pass(Duration time) {
+    public static void pass(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);
