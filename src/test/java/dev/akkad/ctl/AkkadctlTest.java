@@ -24,10 +24,10 @@ final class AkkadctlTest {
             strings = {
                 "user add u --interactive=false",
                 "user passwd u",
-                "get k --user=u",
-                "make-mirror SERVER --dest-user=u:\u00ff"
+                "get k --user=\u00ff:p",
+                "make-mirror SERVER --dest-user=\u00ff:p"
             })
-    void aPasswordThatIsNotUtf8IsRefused(String line) throws IOException, InterruptedException {
+    void aNameOrNewPasswordThatIsNotUtf8IsRefused(String line) throws IOException, InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
         Io io = new Io(new ByteArrayInputStream("\u00ff\n\u00ff\n".getBytes(ISO_8859_1)), out, out, false);

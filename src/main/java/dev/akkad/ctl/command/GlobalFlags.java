@@ -59,7 +59,8 @@ public final class GlobalFlags {
             password = colon < 0 ? passwords.ask("Password: ") : user.substring(colon + 1);
             user = colon < 0 ? user : user.substring(0, colon);
         }
-        Passwords.requireText(user + password);
+        Passwords.requireText(user);
+        password = Passwords.forLogin(password);
         return new ClientSettings(
                 addresses,
                 tls != null || addresses.stream().noneMatch(GlobalFlags::needsTls)

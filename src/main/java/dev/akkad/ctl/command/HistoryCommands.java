@@ -68,7 +68,7 @@ final class HistoryCommands {
             if (shown != null) {
                 change(session.io().out(), colours, shown, found, response == null);
             } else if (response == null) {
-                session.io().out().println("earlier revisions are compacted");
+                session.io().out().println("what was before is compacted");
             }
             isOver = found == null;
             if (found != null) {
@@ -131,7 +131,7 @@ final class HistoryCommands {
             PrintStream out, Colours colours, KeyValue now, @Nullable KeyValue before, boolean isCompacted) {
         String lease = now.getLease() == 0 ? "" : ", lease " + Long.toHexString(now.getLease());
         out.println(colours.bold("revision " + now.getModRevision()) + " (version " + now.getVersion() + lease + ")"
-                + (isCompacted ? ", earlier revisions are compacted" : before == null ? ", created" : ""));
+                + (isCompacted ? ", what was before is compacted" : before == null ? ", created" : ""));
         lines(out, colours, before == null ? List.of() : lines(before.getValue()), lines(now.getValue()));
     }
 

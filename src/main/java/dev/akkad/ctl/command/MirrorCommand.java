@@ -93,7 +93,8 @@ final class MirrorCommand {
                     colon < 0 ? new Passwords(session.io()).ask("Destination Password: ") : user.substring(colon + 1);
             user = colon < 0 ? user : user.substring(0, colon);
         }
-        Passwords.requireText(user + password);
+        Passwords.requireText(user);
+        password = Passwords.forLogin(password);
         try {
             List<Address> addresses = List.of(Address.parse(session.word(0)));
             boolean isSecure = addresses.get(0).security() == Address.Security.ALWAYS

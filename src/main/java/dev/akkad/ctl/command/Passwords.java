@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 
 /** Reads passwords: without echo from a terminal, otherwise as lines of standard input. */
 final class Passwords {
@@ -25,7 +26,7 @@ final class Passwords {
         }
         io.err().print(prompt);
         io.err().flush();
-        return line(io.in());
+        return readLine(io.in());
     }
 
     /** Asks twice and fails unless both entries match. */
@@ -37,11 +38,15 @@ final class Passwords {
         if (!password.equals(ask("Type password of " + user + " again for confirmation: "))) {
             throw Failure.arguments("given passwords are different.");
         }
-        return password;
+        return requireText(password);
     }
 
-    /** Reads a password from the next line. */
+    /** Reads a new password from the next line. */
     static String line(InputStream in) throws Failure {
+        return requireText(readLine(in));
+    }
+
+    private static String readLine(InputStream in) throws Failure {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
             for (int b = in.read(); b >= 0 && b != '\n'; b = in.read()) {
@@ -50,15 +55,19 @@ final class Passwords {
         } catch (IOException e) {
             throw new Failure(Failure.IO, String.valueOf(e.getMessage()));
         }
-        String password = Typed.text(line.toByteArray());
-        requireText(password);
-        return password;
+        return Typed.text(line.toByteArray());
     }
 
     /** Names and passwords are protobuf strings: all bytes that are not UTF-8 would be sent as the same character. */
-    static void requireText(String text) throws Failure {
+    static String requireText(String text) throws Failure {
         if (!Typed.isText(text)) {
             throw Failure.arguments("names and passwords must be valid UTF-8");
         }
+        return text;
+    }
+
+    /** Release 0.1.0 stored a password that is not UTF-8 with replacement characters; its user can still log in. */
+    static String forLogin(String password) {
+        return new String(Typed.bytes(password), StandardCharsets.UTF_8);
     }
 }
