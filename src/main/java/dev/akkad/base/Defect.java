@@ -137,7 +137,9 @@ public enum Defect {
     /** A member that lags gives no hash until it has caught up. */
     HASH_AWAITS_APPLY,
     /** Entries that the receiver of a snapshot needs next are dropped when memory runs short. */
-    OVERFLOW_DROPPED;
+    OVERFLOW_DROPPED,
+    /** Reads that are confirmed while a snapshot replaces KeyspaceActor are lost. */
+    READS_LOST_IN_ADOPTION;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;
@@ -166,7 +168,8 @@ public enum Defect {
                     RESTARTS_UNLIMITED,
                     PROGRESS_AWAITS_NEW_WATCH,
                     HASH_AWAITS_APPLY,
-                    OVERFLOW_DROPPED -> true;
+                    OVERFLOW_DROPPED,
+                    READS_LOST_IN_ADOPTION -> true;
             default -> false;
         };
     }

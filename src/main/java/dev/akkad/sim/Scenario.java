@@ -217,6 +217,10 @@ public enum Scenario {
     LAGGING_PEER(Script.LAGGING_PEER.setting() + " compare-millis=60000", EnumSet.of(Defect.HASH_AWAITS_APPLY)),
     /** More is written than memory holds while a follower receives a snapshot. */
     SLOW_RECEIVER(Script.SLOW_RECEIVER.setting() + " queues=1 election-ticks=50", EnumSet.of(Defect.OVERFLOW_DROPPED)),
+    /** A follower is asked for a read while it opens the store of a snapshot. */
+    READ_IN_ADOPTION(
+            Script.READ_IN_ADOPTION.setting() + " snapshot-entries=10 catch-up-entries=5",
+            EnumSet.of(Defect.READS_LOST_IN_ADOPTION)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

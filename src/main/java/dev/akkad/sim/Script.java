@@ -25,7 +25,8 @@ enum Script {
     RENEWAL_AND_REVOKE(Script::revokeBehindRenewal),
     OTHER_LEASES(Script::startWithOtherLeases),
     LAGGING_PEER(Script::startBesideALaggingPeer),
-    SLOW_RECEIVER(Script::catchUpBehindABusyLeader);
+    SLOW_RECEIVER(Script::catchUpBehindABusyLeader),
+    READ_IN_ADOPTION(Script::readWhileAdopting);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -190,5 +191,20 @@ enum Script {
                 () -> member.node().status().store().revision()
                         == stage.world.revisions().last());
         stage.await("one snapshot is enough", SECOND, () -> stage.world.tally().of("snapshots received") == 1);
+    }
+
+    private static void readWhileAdopting(Stage stage) {
+        SimMember leader = stage.leader();
+        SimMember member = stage.followers().get(0);
+        stage.isolate(member);
+        IntStream.range(0, 50).forEach(i -> stage.ask(leader, Stage.put("k", 1, 0)));
+        stage.pass(SECOND);
+        long mended = stage.world.loop().nowNanos();
+        stage.world.network().mend();
+        stage.await("the follower adopts a snapshot", () -> member.hasAdoptedSince(mended));
+        member.keepBusy(SECOND.toNanos());
+        List<Outcome> answer = stage.send(member, Member::linearize);
+        stage.await("the read is answered once the store is open", SECOND.multipliedBy(3), () -> !answer.isEmpty());
+        stage.response(answer);
     }
 }

@@ -481,7 +481,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private void release(ConfirmedRound ready) {
         List<PendingRead> reads = proofs.answer(machineState, inFlight, raft, ready);
-        if (!reads.isEmpty()) {
+        boolean isLost = keyspace.isEmpty() && Defect.READS_LOST_IN_ADOPTION.isOn();
+        if (!reads.isEmpty() && !isLost) {
             inFlight.confirmedReads.add(new ConfirmedRound(ready.index(), reads));
             keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
         }
