@@ -139,7 +139,9 @@ public enum Defect {
     /** Entries that the receiver of a snapshot needs next are dropped when memory runs short. */
     OVERFLOW_DROPPED,
     /** Reads that are confirmed while a snapshot replaces KeyspaceActor are lost. */
-    READS_LOST_IN_ADOPTION;
+    READS_LOST_IN_ADOPTION,
+    /** A re-elected leader waits for one more write before it commits a change that it has already recorded. */
+    NOTED_CHANGE_AWAITS_WRITE;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;
@@ -169,7 +171,8 @@ public enum Defect {
                     PROGRESS_AWAITS_NEW_WATCH,
                     HASH_AWAITS_APPLY,
                     OVERFLOW_DROPPED,
-                    READS_LOST_IN_ADOPTION -> true;
+                    READS_LOST_IN_ADOPTION,
+                    NOTED_CHANGE_AWAITS_WRITE -> true;
             default -> false;
         };
     }

@@ -357,7 +357,8 @@ final class Leader extends Role {
     private boolean commitChange(long change) {
         if (notedChange < change) {
             notedChange = change;
-            boolean isNoted = core.log.committedConfigIndex() >= change; // in an earlier term as leader
+            // It may have been noted in an earlier term as leader.
+            boolean isNoted = core.log.committedConfigIndex() >= change && !Defect.NOTED_CHANGE_AWAITS_WRITE.isOn();
             core.noteCommit(change);
             notedSequence = isNoted ? core.durability.sequence() : core.durability.nextSequence();
         }

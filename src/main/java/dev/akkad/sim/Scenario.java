@@ -221,6 +221,10 @@ public enum Scenario {
     READ_IN_ADOPTION(
             Script.READ_IN_ADOPTION.setting() + " snapshot-entries=10 catch-up-entries=5",
             EnumSet.of(Defect.READS_LOST_IN_ADOPTION)),
+    /** A leader is deposed before a change of voters is on its disk, and is elected again. */
+    REELECTED_IN_CHANGE(
+            Script.REELECTED_IN_CHANGE.setting() + " strict=0 election-ticks=50",
+            EnumSet.of(Defect.NOTED_CHANGE_AWAITS_WRITE)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -26,7 +26,8 @@ enum Script {
     OTHER_LEASES(Script::startWithOtherLeases),
     LAGGING_PEER(Script::startBesideALaggingPeer),
     SLOW_RECEIVER(Script::catchUpBehindABusyLeader),
-    READ_IN_ADOPTION(Script::readWhileAdopting);
+    READ_IN_ADOPTION(Script::readWhileAdopting),
+    REELECTED_IN_CHANGE(Script::reelectDuringChange);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -205,6 +206,26 @@ enum Script {
         member.keepBusy(SECOND.toNanos());
         List<Outcome> answer = stage.send(member, Member::linearize);
         stage.await("the read is answered once the store is open", SECOND.multipliedBy(3), () -> !answer.isEmpty());
+        stage.response(answer);
+    }
+
+    private static void reelectDuringChange(Stage stage) {
+        SimMember leader = stage.leader();
+        List<SimMember> followers = stage.followers();
+        Duration election = stage.world.electionTimeout();
+        Duration stall = election.multipliedBy(3);
+        leader.trouble().stall(stage.world.loop().nowNanos() + stall.toNanos());
+        stage.remove(followers.get(0));
+        stage.pass(election.dividedBy(4));
+        stage.world.members().forEach(stage::isolate);
+        stage.send(leader, new Question.Submit(Stage.put("k", 1, 0))); // the longest log wins the next election
+        stage.pass(stall);
+        stage.expect("a leader without a quorum steps down", !leader.leads());
+        stage.world.network().mend();
+        stage.isolate(followers.get(0));
+        stage.await("the former leader is elected again", leader::leads);
+        List<Outcome> answer = stage.send(leader, Member::linearize);
+        stage.await("a read is answered without another write", election, () -> !answer.isEmpty());
         stage.response(answer);
     }
 }
