@@ -141,7 +141,9 @@ public enum Defect {
     /** Reads that are confirmed while a snapshot replaces KeyspaceActor are lost. */
     READS_LOST_IN_ADOPTION,
     /** A re-elected leader waits for one more write before it commits a change that it has already recorded. */
-    NOTED_CHANGE_AWAITS_WRITE;
+    NOTED_CHANGE_AWAITS_WRITE,
+    /** Renewals pass through a reader, and a reader that throws an Error stays dead while its member runs on. */
+    RENEWAL_AWAITS_DEAD_READER;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;

@@ -225,6 +225,8 @@ public enum Scenario {
     REELECTED_IN_CHANGE(
             Script.REELECTED_IN_CHANGE.setting() + " strict=0 election-ticks=50",
             EnumSet.of(Defect.NOTED_CHANGE_AWAITS_WRITE)),
+    /** The leader's point reader throws an Error while a lease is kept alive. */
+    DEAD_READER(Script.DEAD_READER.setting(), EnumSet.of(Defect.RENEWAL_AWAITS_DEAD_READER)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

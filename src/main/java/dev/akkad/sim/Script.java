@@ -27,7 +27,8 @@ enum Script {
     LAGGING_PEER(Script::startBesideALaggingPeer),
     SLOW_RECEIVER(Script::catchUpBehindABusyLeader),
     READ_IN_ADOPTION(Script::readWhileAdopting),
-    REELECTED_IN_CHANGE(Script::reelectDuringChange);
+    REELECTED_IN_CHANGE(Script::reelectDuringChange),
+    DEAD_READER(Script::renewBesideADeadReader);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -227,5 +228,22 @@ enum Script {
         List<Outcome> answer = stage.send(leader, Member::linearize);
         stage.await("a read is answered without another write", election, () -> !answer.isEmpty());
         stage.response(answer);
+    }
+
+    private static void renewBesideADeadReader(Stage stage) {
+        SimMember leader = stage.leader();
+        SimMember member = stage.followers().get(0);
+        stage.ask(member, new Request.LeaseGrant(1, 3));
+        stage.ask(member, Stage.put("k", 1, 1));
+        long attached = stage.world.revisions().last();
+        Objects.requireNonNull(leader.process()).strikes().after(1, "reader-points", false, true);
+        stage.send(leader, Member::linearize);
+        for (int i = 0; i < 6; i++) {
+            stage.send(member, (node, reply) -> node.keepAlive(1, reply));
+            stage.pass(SECOND);
+        }
+        stage.expect(
+                "a lease that is renewed every second keeps its key",
+                stage.world.revisions().last() == attached);
     }
 }

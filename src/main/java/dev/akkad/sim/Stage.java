@@ -140,6 +140,12 @@ final class Stage {
                 0, new KeyRange(Bytes.utf8(key), Bytes.EMPTY), 0, false, false, false, true, false);
     }
 
+    /** The seconds that a lease has left; -1 if it has ended. */
+    long timeToLive(SimMember member, long lease) {
+        Response response = response(send(member, (node, reply) -> node.timeToLive(lease, false, reply)));
+        return ((Response.LeaseTimeToLive) response).ttlSeconds();
+    }
+
     void isolate(SimMember member) {
         world.network().cutTo(member.id());
         world.network().cutFrom(member.id());

@@ -284,7 +284,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long barrier = env.nextId();
         long asked = term;
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
-        boolean isKnown = clock.find(renewed) != null && !Defect.RENEWAL_AWAITS_APPLY.isOn();
+        boolean isKnown = clock.find(renewed) != null
+                && !Defect.RENEWAL_AWAITS_APPLY.isOn()
+                && !Defect.RENEWAL_AWAITS_DEAD_READER.isOn();
         boolean inTime = isKnown && isAlive(renewed);
         if (inTime) {
             renewing.merge(renewed, 1, Integer::sum);
