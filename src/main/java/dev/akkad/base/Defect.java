@@ -143,7 +143,9 @@ public enum Defect {
     /** A re-elected leader waits for one more write before it commits a change that it has already recorded. */
     NOTED_CHANGE_AWAITS_WRITE,
     /** Renewals pass through a reader, and a reader that throws an Error stays dead while its member runs on. */
-    RENEWAL_AWAITS_DEAD_READER;
+    RENEWAL_AWAITS_DEAD_READER,
+    /** A new leader arms leases before it has applied the first entry of its term. */
+    LEASE_ARMED_EARLY;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;

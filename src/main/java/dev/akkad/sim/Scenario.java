@@ -227,6 +227,8 @@ public enum Scenario {
             EnumSet.of(Defect.NOTED_CHANGE_AWAITS_WRITE)),
     /** The leader's point reader throws an Error while a lease is kept alive. */
     DEAD_READER(Script.DEAD_READER.setting(), EnumSet.of(Defect.RENEWAL_AWAITS_DEAD_READER)),
+    /** A member becomes leader while it has yet to apply that a lease was revoked and granted again. */
+    BUSY_HEIR(Script.BUSY_HEIR.setting(), EnumSet.of(Defect.LEASE_ARMED_EARLY)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -28,7 +28,8 @@ enum Script {
     SLOW_RECEIVER(Script::catchUpBehindABusyLeader),
     READ_IN_ADOPTION(Script::readWhileAdopting),
     REELECTED_IN_CHANGE(Script::reelectDuringChange),
-    DEAD_READER(Script::renewBesideADeadReader);
+    DEAD_READER(Script::renewBesideADeadReader),
+    BUSY_HEIR(Script::leadWithABacklog);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -245,5 +246,18 @@ enum Script {
         stage.expect(
                 "a lease that is renewed every second keeps its key",
                 stage.world.revisions().last() == attached);
+    }
+
+    private static void leadWithABacklog(Stage stage) {
+        SimMember leader = stage.leader();
+        SimMember heir = stage.followers().get(0);
+        Duration backlog = SECOND.multipliedBy(4);
+        stage.ask(heir, new Request.LeaseGrant(1, 2));
+        heir.keepBusy(backlog.toNanos());
+        stage.ask(leader, new Request.LeaseRevoke(1));
+        stage.ask(leader, new Request.LeaseGrant(1, 600));
+        stage.moveLeader(heir);
+        stage.pass(backlog.plus(SECOND));
+        stage.expect("a lease does not end before its TTL", stage.timeToLive(leader, 1) > 0);
     }
 }

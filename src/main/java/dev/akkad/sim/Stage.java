@@ -146,6 +146,10 @@ final class Stage {
         return ((Response.LeaseTimeToLive) response).ttlSeconds();
     }
 
+    void moveLeader(SimMember to) {
+        response(send(leader(), (node, reply) -> node.moveLeader(to.id(), reply)));
+    }
+
     void isolate(SimMember member) {
         world.network().cutTo(member.id());
         world.network().cutFrom(member.id());

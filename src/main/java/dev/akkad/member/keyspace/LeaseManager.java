@@ -218,8 +218,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private Behavior<LeaseCommand> onLeadershipChanged(LeadershipChanged change) {
         boolean isSame = leads && change.leads() && term == change.term();
-        boolean promoted = change.leads() && change.established() && !(isSame && established);
-        established = change.established() || isSame && established;
+        boolean isEstablished = change.established() || change.leads() && Defect.LEASE_ARMED_EARLY.isOn();
+        boolean promoted = change.leads() && isEstablished && !(isSame && established);
+        established = isEstablished || isSame && established;
         term = change.term();
         leads = change.leads();
         if (!isSame) {
