@@ -145,7 +145,9 @@ public enum Defect {
     /** Renewals pass through a reader, and a reader that throws an Error stays dead while its member runs on. */
     RENEWAL_AWAITS_DEAD_READER,
     /** A new leader arms leases before it has applied the first entry of its term. */
-    LEASE_ARMED_EARLY;
+    LEASE_ARMED_EARLY,
+    /** A lease is revoked while a renewal that arrived in time waits for a quorum. */
+    LEASE_ENDED_IN_RENEWAL;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;

@@ -229,6 +229,8 @@ public enum Scenario {
     DEAD_READER(Script.DEAD_READER.setting(), EnumSet.of(Defect.RENEWAL_AWAITS_DEAD_READER)),
     /** A member becomes leader while it has yet to apply that a lease was revoked and granted again. */
     BUSY_HEIR(Script.BUSY_HEIR.setting(), EnumSet.of(Defect.LEASE_ARMED_EARLY)),
+    /** A renewal arrives just in time, and the quorum that confirms it is slow. */
+    SLOW_RENEWAL(Script.SLOW_RENEWAL.setting() + " election-ticks=100", EnumSet.of(Defect.LEASE_ENDED_IN_RENEWAL)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -29,7 +29,8 @@ enum Script {
     READ_IN_ADOPTION(Script::readWhileAdopting),
     REELECTED_IN_CHANGE(Script::reelectDuringChange),
     DEAD_READER(Script::renewBesideADeadReader),
-    BUSY_HEIR(Script::leadWithABacklog);
+    BUSY_HEIR(Script::leadWithABacklog),
+    SLOW_RENEWAL(Script::renewAtTheLastMoment);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -259,5 +260,17 @@ enum Script {
         stage.moveLeader(heir);
         stage.pass(backlog.plus(SECOND));
         stage.expect("a lease does not end before its TTL", stage.timeToLive(leader, 1) > 0);
+    }
+
+    private static void renewAtTheLastMoment(Stage stage) {
+        SimMember leader = stage.leader();
+        stage.ask(leader, new Request.LeaseGrant(1, 3));
+        stage.pass(Duration.ofMillis(2_700));
+        stage.followers().forEach(follower -> stage.world.network().clog(follower.id(), leader.id()));
+        List<Outcome> renewal = stage.send(leader, (node, reply) -> node.keepAlive(1, reply));
+        stage.pass(Duration.ofMillis(1_200)); // beyond the next check for expired leases
+        stage.world.network().mend();
+        var renewed = (Response.LeaseKeepAlive) stage.response(renewal);
+        stage.expect("a renewal that arrived in time succeeds", renewed.ttlSeconds() > 0);
     }
 }

@@ -460,8 +460,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (leads && raftState.leads()) {
             checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
-            for (long id : clock.expired(
-                    now(), REVOKES_MAX, lease -> renewing.containsKey(lease) || checkpoints.isHeld(lease))) {
+            for (long id : clock.expired(now(), REVOKES_MAX, this::isBeingRenewed)) {
                 unfinished.revoking(term, id);
                 revokes.add(EntryCodec.encode(env.nextId(), Principal.SELF, new Request.LeaseRevoke(id)));
             }
@@ -471,6 +470,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             }
         }
         return this;
+    }
+
+    private boolean isBeingRenewed(long leaseId) {
+        return renewing.containsKey(leaseId) && !Defect.LEASE_ENDED_IN_RENEWAL.isOn() || checkpoints.isHeld(leaseId);
     }
 
     /** Implements {@link Defect#LEASE_ENDED_BY_DEPOSED}: proposes revocations through the current leader. */
