@@ -147,7 +147,9 @@ public enum Defect {
     /** A new leader arms leases before it has applied the first entry of its term. */
     LEASE_ARMED_EARLY,
     /** A lease is revoked while a renewal that arrived in time waits for a quorum. */
-    LEASE_ENDED_IN_RENEWAL;
+    LEASE_ENDED_IN_RENEWAL,
+    /** A watch that is created before the store is open is cancelled. */
+    WATCH_REFUSED_AT_START;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;

@@ -231,6 +231,8 @@ public enum Scenario {
     BUSY_HEIR(Script.BUSY_HEIR.setting(), EnumSet.of(Defect.LEASE_ARMED_EARLY)),
     /** A renewal arrives just in time, and the quorum that confirms it is slow. */
     SLOW_RENEWAL(Script.SLOW_RENEWAL.setting() + " election-ticks=100", EnumSet.of(Defect.LEASE_ENDED_IN_RENEWAL)),
+    /** A watch resumes on a member that is still opening its store. */
+    WATCH_AT_START(Script.WATCH_AT_START.setting(), EnumSet.of(Defect.WATCH_REFUSED_AT_START)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -30,7 +30,8 @@ enum Script {
     REELECTED_IN_CHANGE(Script::reelectDuringChange),
     DEAD_READER(Script::renewBesideADeadReader),
     BUSY_HEIR(Script::leadWithABacklog),
-    SLOW_RENEWAL(Script::renewAtTheLastMoment);
+    SLOW_RENEWAL(Script::renewAtTheLastMoment),
+    WATCH_AT_START(Script::resumeWhileOpening);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -272,5 +273,20 @@ enum Script {
         stage.world.network().mend();
         var renewed = (Response.LeaseKeepAlive) stage.response(renewal);
         stage.expect("a renewal that arrived in time succeeds", renewed.ttlSeconds() > 0);
+    }
+
+    private static void resumeWhileOpening(Stage stage) {
+        SimMember member = stage.followers().get(0);
+        member.crash();
+        stage.ask(stage.leader(), Stage.put("k", 1, 0));
+        member.start();
+        member.keepBusy(SECOND.toNanos());
+        Stage.Watch watch = new Stage.Watch();
+        stage.watch(member, Stage.create("k", stage.world.revisions().last()), CREDIT, watch);
+        stage.expect("the watch is not cancelled", !watch.responses.get(0).canceled());
+        stage.await(
+                "the missed event arrives",
+                () -> watch.responses.stream()
+                        .anyMatch(response -> !response.events().isEmpty()));
     }
 }

@@ -124,11 +124,15 @@ final class Stage {
 
     /** Opens a stream with one watch on {@code key}, with {@code prev_kv}. */
     WatchStream watch(SimMember member, String key, int credit, Watch watch) {
+        return watch(member, create(key), credit, watch);
+    }
+
+    WatchStream watch(SimMember member, WatchStream.Create create, int credit, Watch watch) {
         List<WatchStream> opened = new ArrayList<>();
         on(member, () -> {
             WatchStream stream = member.node().openWatch(watch);
             stream.request(credit);
-            stream.create(create(key));
+            stream.create(create);
             opened.add(stream);
         });
         await("a watch is created", () -> !watch.responses.isEmpty());
@@ -136,8 +140,12 @@ final class Stage {
     }
 
     static WatchStream.Create create(String key) {
+        return create(key, 0);
+    }
+
+    static WatchStream.Create create(String key, long startRevision) {
         return new WatchStream.Create(
-                0, new KeyRange(Bytes.utf8(key), Bytes.EMPTY), 0, false, false, false, true, false);
+                0, new KeyRange(Bytes.utf8(key), Bytes.EMPTY), startRevision, false, false, false, true, false);
     }
 
     /** The seconds that a lease has left; -1 if it has ended. */

@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.auth.Accounts;
+import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
@@ -71,7 +72,7 @@ final class GuardedWatch implements WatchStream {
             } else {
                 session.tell(new SessionCommand.Fail(EtcdError.TOO_MANY_REQUESTS));
             }
-        } else if (machineState.machine == null || node.isAhead(caller)) {
+        } else if (machineState.machine == null && !Defect.WATCH_REFUSED_AT_START.isOn() || node.isAhead(caller)) {
             waiting = new ArrayDeque<>();
             waiting.add(task);
             if (machineState.machine == null) {
