@@ -149,7 +149,9 @@ public enum Defect {
     /** A lease is revoked while a renewal that arrived in time waits for a quorum. */
     LEASE_ENDED_IN_RENEWAL,
     /** A watch that is created before the store is open is cancelled. */
-    WATCH_REFUSED_AT_START;
+    WATCH_REFUSED_AT_START,
+    /** Every new leader arms a lease with the remaining TTL that was imported from etcd. */
+    IMPORTED_CHECKPOINT_TRUSTED;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;

@@ -91,6 +91,9 @@ public final class LeaseClock {
         List<Timer> armed = new ArrayList<>(timers.values());
         for (Timer timer : armed) {
             long seconds = checkpoints.getOrDefault(timer.lease.id(), timer.lease.ttlSeconds());
+            if (Defect.IMPORTED_CHECKPOINT_TRUSTED.isOn() && timer.lease.remainingTtlSeconds() > 0) {
+                seconds = timer.lease.remainingTtlSeconds();
+            }
             long remaining = Defect.LEASE_NOT_REARMED.isOn() ? 0 : millis(seconds);
             timer.expiresAtMillis = nowMillis + extensionMillis + remaining;
         }

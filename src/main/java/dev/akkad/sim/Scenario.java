@@ -233,6 +233,8 @@ public enum Scenario {
     SLOW_RENEWAL(Script.SLOW_RENEWAL.setting() + " election-ticks=100", EnumSet.of(Defect.LEASE_ENDED_IN_RENEWAL)),
     /** A watch resumes on a member that is still opening its store. */
     WATCH_AT_START(Script.WATCH_AT_START.setting(), EnumSet.of(Defect.WATCH_REFUSED_AT_START)),
+    /** The stores hold a lease with a remaining TTL, as one of etcd's snapshots may. */
+    IMPORTED_LEASE(Script.IMPORTED_LEASE.setting(), EnumSet.of(Defect.IMPORTED_CHECKPOINT_TRUSTED)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.lease.Lease;
 import dev.akkad.machine.MachineStore;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
@@ -31,7 +32,8 @@ enum Script {
     DEAD_READER(Script::renewBesideADeadReader),
     BUSY_HEIR(Script::leadWithABacklog),
     SLOW_RENEWAL(Script::renewAtTheLastMoment),
-    WATCH_AT_START(Script::resumeWhileOpening);
+    WATCH_AT_START(Script::resumeWhileOpening),
+    IMPORTED_LEASE(Script::electWithAnImportedLease);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -288,5 +290,19 @@ enum Script {
                 "the missed event arrives",
                 () -> watch.responses.stream()
                         .anyMatch(response -> !response.events().isEmpty()));
+    }
+
+    private static void electWithAnImportedLease(Stage stage) {
+        Lease imported = new Lease(1, 3_600, 600);
+        for (SimMember member : stage.world.members()) {
+            member.crash();
+            member.disk().restore(MachineStore.Bucket.LEASE, imported.key(), imported.encode());
+        }
+        stage.world.members().forEach(SimMember::start);
+        SimMember member = stage.world.members().get(0);
+        stage.response(stage.send(member, (node, reply) -> node.keepAlive(1, reply)));
+        stage.moveLeader(stage.followers().get(0));
+        stage.pass(SECOND);
+        stage.expect("a renewed lease has its full TTL after an election", stage.timeToLive(member, 1) > 3_590);
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.sim.disk;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.base.Defect;
 import dev.akkad.machine.MachineStore;
 import dev.akkad.store.CheckpointStore;
@@ -67,6 +68,11 @@ public final class Disk {
     /** Silently removes all records of one bucket from the store. */
     public void lose(MachineStore.Bucket bucket) {
         List.copyOf(store.bucket(bucket).keySet()).forEach(key -> store.remove(bucket, key));
+    }
+
+    /** Writes a record straight into the store, as the restore of a snapshot does. */
+    public void restore(MachineStore.Bucket bucket, Bytes key, Bytes value) {
+        store.put(bucket, key, value);
     }
 
     /** Whether it was ever wiped. */
