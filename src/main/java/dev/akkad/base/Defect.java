@@ -151,7 +151,9 @@ public enum Defect {
     /** A watch that is created before the store is open is cancelled. */
     WATCH_REFUSED_AT_START,
     /** Every new leader arms a lease with the remaining TTL that was imported from etcd. */
-    IMPORTED_CHECKPOINT_TRUSTED;
+    IMPORTED_CHECKPOINT_TRUSTED,
+    /** The feature gate LeaseCheckpoint has no effect: every election gives a lease its full TTL again. */
+    CHECKPOINT_GATE_IGNORED;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;

@@ -235,6 +235,9 @@ public enum Scenario {
     WATCH_AT_START(Script.WATCH_AT_START.setting(), EnumSet.of(Defect.WATCH_REFUSED_AT_START)),
     /** The stores hold a lease with a remaining TTL, as one of etcd's snapshots may. */
     IMPORTED_LEASE(Script.IMPORTED_LEASE.setting(), EnumSet.of(Defect.IMPORTED_CHECKPOINT_TRUSTED)),
+    /** The leader changes after a part of a lease's TTL has passed. */
+    INHERITED_LEASE(
+            Script.INHERITED_LEASE.setting() + " checkpoint-millis=1000", EnumSet.of(Defect.CHECKPOINT_GATE_IGNORED)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -33,7 +33,8 @@ enum Script {
     BUSY_HEIR(Script::leadWithABacklog),
     SLOW_RENEWAL(Script::renewAtTheLastMoment),
     WATCH_AT_START(Script::resumeWhileOpening),
-    IMPORTED_LEASE(Script::electWithAnImportedLease);
+    IMPORTED_LEASE(Script::electWithAnImportedLease),
+    INHERITED_LEASE(Script::electAfterACheckpoint);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -304,5 +305,15 @@ enum Script {
         stage.moveLeader(stage.followers().get(0));
         stage.pass(SECOND);
         stage.expect("a renewed lease has its full TTL after an election", stage.timeToLive(member, 1) > 3_590);
+    }
+
+    private static void electAfterACheckpoint(Stage stage) {
+        SimMember heir = stage.followers().get(0);
+        stage.ask(heir, new Request.LeaseGrant(1, 60));
+        stage.pass(SECOND.multipliedBy(8));
+        stage.moveLeader(heir);
+        stage.pass(SECOND);
+        long left = stage.timeToLive(heir, 1);
+        stage.expect("the new leader continues from the checkpoint: %d s left".formatted(left), 50 <= left && left <= 55);
     }
 }

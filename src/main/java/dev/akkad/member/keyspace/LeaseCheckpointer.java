@@ -1,6 +1,7 @@
 package dev.akkad.member.keyspace;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.base.Defect;
 import dev.akkad.lease.Checkpoint;
 import dev.akkad.lease.CheckpointPlan;
 import dev.akkad.lease.LeaseClock;
@@ -91,7 +92,8 @@ final class LeaseCheckpointer {
             kept.term = term;
             kept.plan = new CheckpointPlan();
         }
-        plan = intervalMillis > 0 && leads && term == kept.term ? kept.plan : null;
+        boolean isEnabled = intervalMillis > 0 && !Defect.CHECKPOINT_GATE_IGNORED.isOn();
+        plan = isEnabled && leads && term == kept.term ? kept.plan : null;
         return release(List.copyOf(held.keySet()));
     }
 
