@@ -153,7 +153,9 @@ public enum Defect {
     /** Every new leader arms a lease with the remaining TTL that was imported from etcd. */
     IMPORTED_CHECKPOINT_TRUSTED,
     /** The feature gate LeaseCheckpoint has no effect: every election gives a lease its full TTL again. */
-    CHECKPOINT_GATE_IGNORED;
+    CHECKPOINT_GATE_IGNORED,
+    /** A follower keeps a committed entry whose term differs from the leader's, and runs on. */
+    DIVERGENCE_UNNOTICED;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;

@@ -238,6 +238,8 @@ public enum Scenario {
     /** The leader changes after a part of a lease's TTL has passed. */
     INHERITED_LEASE(
             Script.INHERITED_LEASE.setting() + " checkpoint-millis=1000", EnumSet.of(Defect.CHECKPOINT_GATE_IGNORED)),
+    /** A member returns with a committed entry of another term than the leader's. */
+    DIVERGED_COMMIT(Script.DIVERGED_COMMIT.setting(), EnumSet.of(Defect.DIVERGENCE_UNNOTICED)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.MachineStore;
 import dev.akkad.machine.Outcome;
@@ -8,6 +9,10 @@ import dev.akkad.machine.Response;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.Member;
 import dev.akkad.member.WatchStream;
+import dev.akkad.member.codec.CodecException;
+import dev.akkad.member.codec.EventCodec;
+import dev.akkad.raft.Entry;
+import dev.akkad.raft.RaftEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +39,8 @@ enum Script {
     SLOW_RENEWAL(Script::renewAtTheLastMoment),
     WATCH_AT_START(Script::resumeWhileOpening),
     IMPORTED_LEASE(Script::electWithAnImportedLease),
-    INHERITED_LEASE(Script::electAfterACheckpoint);
+    INHERITED_LEASE(Script::electAfterACheckpoint),
+    DIVERGED_COMMIT(Script::returnWithAnotherTerm);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -315,5 +321,38 @@ enum Script {
         stage.pass(SECOND);
         long left = stage.timeToLive(heir, 1);
         stage.expect("the new leader continues from the checkpoint: %d s left".formatted(left), 50 <= left && left <= 55);
+    }
+
+    /** Only a majority that lost its data could cause this, so the script forges the follower's journal instead. */
+    private static void returnWithAnotherTerm(Stage stage) {
+        SimMember heir = stage.followers().get(0);
+        SimMember member = stage.followers().get(1);
+        stage.moveLeader(heir);
+        stage.pass(SECOND);
+        long term = Objects.requireNonNull(heir.process()).hosted().term();
+        member.crash();
+        member.disk().rewriteJournal(payload -> backdate(payload, term));
+        member.mayEnd(ExitReason.DISK);
+        member.start();
+        stage.ask(heir, Stage.put("k", 1, 0));
+        stage.pass(SECOND.multipliedBy(2));
+        stage.expect("a member whose committed entry has another term ends", !member.isUp());
+    }
+
+    /** Moves a journal record's entries of {@code term} to the term before. */
+    private static Bytes backdate(Bytes payload, long term) {
+        try {
+            return EventCodec.encode(EventCodec.decode(payload).stream()
+                    .map(event -> event instanceof RaftEvent.EntriesAppended batch ? backdate(batch, term) : event)
+                    .toList());
+        } catch (CodecException e) {
+            throw new IllegalStateException("a member wrote an undecodable journal record", e);
+        }
+    }
+
+    private static RaftEvent backdate(RaftEvent.EntriesAppended batch, long term) {
+        return new RaftEvent.EntriesAppended(batch.entries().stream()
+                .map(entry -> new Entry(entry.index(), Math.min(entry.term(), term - 1), entry.kind(), entry.data()))
+                .toList());
     }
 }

@@ -442,7 +442,7 @@ final class SimMember {
 
     private boolean isJustified(ExitReason why) {
         return switch (why) {
-            case DISK -> trouble.justifiesExit();
+            case DISK -> trouble.justifiesExit() || why == expectedExit;
             case INVARIANT -> broken == starts;
             case FORGOTTEN -> disk.isWiped();
             case REMOVED -> !world.consensus().membership().contains(id);

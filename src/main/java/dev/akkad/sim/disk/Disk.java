@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,11 @@ public final class Disk {
     /** Writes a record straight into the store, as the restore of a snapshot does. */
     public void restore(MachineStore.Bucket bucket, Bytes key, Bytes value) {
         store.put(bucket, key, value);
+    }
+
+    /** Silently replaces the payload of every journal record; the checksums still match. */
+    public void rewriteJournal(UnaryOperator<Bytes> rewrite) {
+        records.replaceAll(old -> new JournalLog.Record(old.sequence(), old.raftIndex(), rewrite.apply(old.payload())));
     }
 
     /** Whether it was ever wiped. */
