@@ -71,7 +71,8 @@ final class Replica {
     }
 
     private boolean differs(long index, long leaderTerm) {
-        boolean differs = index <= core.commit() && log.term(index) != leaderTerm && !Defect.DIVERGENCE_UNNOTICED.isOn();
+        boolean differs =
+                index <= core.commit() && log.term(index) != leaderTerm && !Defect.DIVERGENCE_UNNOTICED.isOn();
         if (differs) {
             core.out.signal(new Diverged(index, log.term(index), leaderTerm));
         }

@@ -320,7 +320,8 @@ enum Script {
         stage.moveLeader(heir);
         stage.pass(SECOND);
         long left = stage.timeToLive(heir, 1);
-        stage.expect("the new leader continues from the checkpoint: %d s left".formatted(left), 50 <= left && left <= 55);
+        stage.expect(
+                "the new leader continues from the checkpoint: %d s left".formatted(left), 50 <= left && left <= 55);
     }
 
     /** Only a majority that lost its data could cause this, so the script forges the follower's journal instead. */
