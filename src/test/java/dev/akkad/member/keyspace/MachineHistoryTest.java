@@ -36,13 +36,17 @@ final class MachineHistoryTest {
     }
 
     private HistoryReader.Result read(long from, long to) throws Exception {
+        return read(EVENTS, from, to);
+    }
+
+    private HistoryReader.Result read(EventSelection selection, long from, long to) throws Exception {
         CompletableFuture<HistoryReader.Result> result = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             Supervision supervision = new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {});
             HistoryReader history = new MachineHistory(
                     member.machineState(),
                     Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision));
-            history.read(new HistoryReader.Request(EVENTS, from, to, 100, 1 << 20), result::complete);
+            history.read(new HistoryReader.Request(selection, from, to, 100, 1 << 20), result::complete);
             return Behaviors.empty();
         }));
         return result.get();
@@ -60,5 +64,22 @@ final class MachineHistoryTest {
             assertThat(found.nextRevision()).isEqualTo(3);
         });
         assertThat(read(3, 9)).isInstanceOf(HistoryReader.Unavailable.class);
+    }
+
+    /** Each deletion is tiny, but carries a large previous value. */
+    @Test
+    void previousValuesCountTowardsTheSizeOfARead() throws Exception {
+        Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
+        for (int i = 0; i < 5; i++) {
+            machine.apply(2 * i + 1, 1, new Request.Put(KEY, Bytes.wrap(new byte[400_000]), 0, false, false, false));
+            machine.apply(2 * i + 2, 1, new Request.DeleteRange(KeyRange.single(KEY), false));
+        }
+        member.machineState().machine = machine;
+        EventSelection deletions = new EventSelection(KeyRange.single(KEY), true, false, true);
+
+        assertThat(read(deletions, 2, 12))
+                .isInstanceOfSatisfying(
+                        HistoryReader.Read.class,
+                        found -> assertThat(found.events().size()).isEqualTo(2));
     }
 }

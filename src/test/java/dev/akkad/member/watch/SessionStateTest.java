@@ -377,6 +377,22 @@ class SessionStateTest {
     }
 
     @Test
+    void manyWatchersOfOneKeyStayInTheHubAtAPut() {
+        SessionRig small = new SessionRig(1 << 20, 8, RecentRevisions.REVISIONS_MAX);
+        small.credit(1_000);
+        for (int i = 0; i < 100; i++) {
+            small.tell(SessionRig.create("a", "", 0));
+        }
+        small.take();
+
+        small.world.put("a", "x");
+        while (small.stepSession()) {}
+
+        assertThat(small.toHub).as("leaves and joins").isEmpty();
+        assertThat(small.take()).hasSize(100);
+    }
+
+    @Test
     void fragmentsAreContiguousMarkedAndComplete() {
         SessionRig small = new SessionRig(400, Outbox.EVENTS_MAX, RecentRevisions.REVISIONS_MAX);
         small.credit(1).tell(SessionRig.create(1, "a", "z", 0, "f"), SessionRig.create(2, "a", "z", 0, ""));
