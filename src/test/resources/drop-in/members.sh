@@ -33,13 +33,13 @@ root() { at "$1" --dial-timeout 30s --user root:p "${@:2}"; }
 eventually root 0 member add m2 --learner --peer-urls "$(peer 2)"
 start 2 --initial-cluster "m0=$(peer 0),m1=$(peer 1),m2=$(peer 2)" --initial-cluster-state existing
 logs 0 'added member'
-if is_akkad; then # where everybody joins by a snapshot
+if is_akkad; then # where every new member joins by a snapshot
   logs 2 'applied snapshot'
   logs 0 'updated cluster version'
   eventually grep -q 'sent database snapshot' m0.log m1.log
 fi
 id=$(root 0 member list | grep m2 | cut -d, -f1)
-# One curl asks both, for the second must come before the learner has heard. etcd loses that race at times.
+# One curl sends both: the second must arrive before the learner hears of the first. etcd loses that race at times.
 promote() {
   web -f "$(url 0)/v3/cluster/member/promote" -H "Authorization: $token" -d "$(printf '{"ID":"%u"}' "0x$id")" \
     --next -s --noproxy '*' "$(url 2)/v3/kv/range" -H "Authorization: $token" -d '{"key":"aw=="}' -o first

@@ -33,7 +33,7 @@ eventually() {
   done
 }
 
-# says TEXT COMMAND...: the text is among what it prints, however it ends.
+# says TEXT COMMAND...: its output must contain the text, whatever its exit code.
 says() {
   local said
   said=$(trap - ERR; "${@:2}" 2>&1) || true

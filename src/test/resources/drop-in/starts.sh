@@ -1,4 +1,4 @@
-# The launcher starts a member whatever the heap and the shell, and speaks to a person at a terminal.
+# The launcher starts a member whatever the heap and the shell, and prints readable output at a terminal.
 for options in -Xmx64m -XX:MaxRAM=512m -XX:+UseZGC --add-opens=java.base/java.lang=ALL-UNNAMED; do
   AKKAD_JAVA_OPTS=$options "$server" --heartbeat-interval 0 >start.log 2>&1 || [ $? = 2 ]
   [[ $(<start.log) == '{'*'must be >0'*'}' ]]

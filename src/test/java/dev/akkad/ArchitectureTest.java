@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Holds the code to the table of packages in docs/ARCHITECTURE.md, and that page to the code. */
+/** Checks the code against the table of packages in docs/ARCHITECTURE.md, and that page against the code. */
 @ArchTag("slow")
 @AnalyzeClasses(
         packages = {"dev.akkad", "akka.remote.artery.tcp", "org.iq80.leveldb.impl"},
@@ -30,13 +30,13 @@ final class ArchitectureTest {
     private static final String ROOT = "dev.akkad";
     private static final ArchitecturePage PAGE = ArchitecturePage.read();
 
-    /** The layer of each package, in the order of the table. The classes of {@value #ROOT} stand above them all. */
+    /** The layer of each package, in the order of the table. The classes of {@value #ROOT} are the top layer. */
     private static final Map<String, Integer> LAYERS = PAGE.layers();
 
     private static final int LAST_PURE_LAYER = 2;
     private static final int LAST_INJECTED_LAYER = 4;
 
-    /** Where the real clock, random generator and threads are made, to be injected from there. */
+    /** The classes that create the real clock, random generator and threads, which all others get injected. */
     private static final String ADAPTERS = tree("member.system");
 
     @ArchTest
@@ -143,7 +143,7 @@ final class ArchitectureTest {
         return DescribedPredicate.not(resideInAnyPackage(packages));
     }
 
-    /** A package and those below it. A rule about one that does not exist could never fail. */
+    /** A package and its subpackages. It must exist, or a rule about it could never fail. */
     private static String tree(String name) {
         assertThat(LAYERS).containsKey(name);
         return ROOT + "." + name + "..";
@@ -159,7 +159,7 @@ final class ArchitectureTest {
                 .toArray(String[]::new));
     }
 
-    /** What follows a package in the table, the other trees of its layer, and the root. */
+    /** What a package must not depend on: later rows of the table, the other trees of its layer, and the root. */
     private static String[] forbiddenTo(String name) {
         List<String> order = List.copyOf(LAYERS.keySet());
         Stream<String> forbidden = order.stream()

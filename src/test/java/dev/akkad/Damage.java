@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Makes damaged input from valid input, by a seed, and holds a parser to what it declares. */
+/** Derives damaged input from valid input with a seed, and checks that a parser throws only what it declares. */
 public final class Damage {
     private static final int SEEDS = Integer.getInteger("akkad.damage.seeds", 2000);
     private static final int BYTES_MAX = 1 << 17;
     private static final byte[] EDGES = {0, 1, 0x7f, (byte) 0x80, (byte) 0xff, '-', '\\', '"', '9', '[', '%'};
 
-    /** Reads bytes; what it makes of them does not matter. */
+    /** Parses bytes; the result is ignored. */
     @FunctionalInterface
     public interface Parser {
         void parse(byte[] input) throws Exception;
@@ -79,7 +79,7 @@ public final class Damage {
                 case 2 -> bytes[from] ^= (byte) (1 << random.nextInt(8));
                 case 3 -> Arrays.fill(bytes, from, Math.min(to, from + 10), EDGES[random.nextInt(EDGES.length)]);
                 case 4 -> bytes = repeated(bytes, from, to, often);
-                // What stands around a part, around it again and again.
+                // Repeats the bytes around a part many times, to nest it deeply.
                 default -> bytes = repeated(repeated(bytes, to, bytes.length, often), 0, from, often);
             }
         }

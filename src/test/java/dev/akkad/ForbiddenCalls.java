@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The calls that bring time, chance, threads or hidden order into code that must replay from a seed. */
+/** The calls that bring time, randomness, threads or unspecified order into code that must replay from a seed. */
 final class ForbiddenCalls {
     private static final String CONSTRUCTOR = "<init>";
 
@@ -24,7 +24,7 @@ final class ForbiddenCalls {
             "java.util.random.RandomGenerator", Set.of("getDefault", "of"),
             "java.util.Timer", Set.of(CONSTRUCTOR));
 
-    /** Owner and names of calls that take their clock, seed or executor from the machine if none is given. */
+    /** Owner and names of calls that use the system's clock, seed or executor if none is given. */
     private static final Map<String, Set<String>> WITHOUT_PARAMETERS = Map.of(
             "java.util.Random", Set.of(CONSTRUCTOR),
             "java.util.SplittableRandom", Set.of(CONSTRUCTOR),

@@ -27,7 +27,7 @@ final class HolesTest {
 
     @ParameterizedTest
     @MethodSource("holes")
-    void fitsTheSourceAndNamesItsTest(Path hole) throws IOException {
+    void eachPatchAppliesAndNamesItsTest(Path hole) throws IOException {
         String[] perFile = Files.readString(hole).split("(?m)^--- a/");
         Matcher test = NOTICED_BY.matcher(perFile[0]);
 
@@ -43,7 +43,7 @@ final class HolesTest {
         }
     }
 
-    /** What a hunk asks to find: what it leaves and what it takes away. */
+    /** The lines that a hunk expects: its context and the lines it removes. */
     private static String before(String hunk) {
         return hunk.lines()
                 .filter(line -> line.startsWith(" ") || line.startsWith("-"))

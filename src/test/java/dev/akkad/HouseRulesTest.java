@@ -22,7 +22,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
-/** Reads the sources as text: what a reader can take in at once is bounded, and tests never sleep. */
+/** Checks the sources as text: files, methods and lines are bounded in length, and tests never sleep. */
 final class HouseRulesTest {
     private static final int FILE_LINES_MAX = 600;
     private static final int METHOD_LINES_MAX = 70;
@@ -71,7 +71,7 @@ final class HouseRulesTest {
     }
 
     @Test
-    void nobodySleeps() throws IOException {
+    void noTestSleeps() throws IOException {
         assertThat(sources(MAIN, TEST).stream().flatMap(source -> source.complaints(line -> line.contains(SLEEP))))
                 .isEmpty();
     }

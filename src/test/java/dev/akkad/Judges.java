@@ -9,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Programs of others, as {@code bin/check} fetches them: what akkad is compared with, driven by, and watched with. */
+/** The third-party programs that {@code bin/check} fetches, to compare akkad with, to drive it and to observe it. */
 public final class Judges {
     private static final Path FETCHED = Path.of(".cache/tools/bin").toAbsolutePath();
 
     private Judges() {}
 
-    /** etcd itself, which judges: 3.7, or 3.5 where no Go could build that. */
+    /** The reference etcd ("the judge"): 3.7, or 3.5 where no Go could build 3.7. */
     public static Path etcd() {
         return find("AKKAD_ETCD", "etcd");
     }
@@ -25,22 +25,22 @@ public final class Judges {
         return find("AKKAD_ETCDCTL", "etcdctl");
     }
 
-    /** What works on its files, of the same version. */
+    /** Its offline tool, of the same version. */
     public static Path etcdutl() {
         return find("AKKAD_ETCDUTL", "etcdutl");
     }
 
-    /** As it says itself, such as {@code 3.7.4}. */
+    /** The version that etcd reports, such as {@code 3.7.4}. */
     public static String etcdVersion() {
         return Version.OF_ETCD;
     }
 
-    /** Whether it is 3.5: what differs there, because akkad speaks as 3.7 does, is excused by name. */
+    /** Whether the judge is 3.5. akkad behaves as 3.7, so tests list the differences that they tolerate. */
     public static boolean isEtcd35() {
         return etcdVersion().startsWith("3.5.");
     }
 
-    /** Asked once. */
+    /** Determined once. */
     private static final class Version {
         private static final String OF_ETCD = ask();
 
@@ -59,7 +59,7 @@ public final class Judges {
         }
     }
 
-    /** Shows what a process asks of the kernel. */
+    /** Traces system calls. */
     public static Path strace() {
         return find("AKKAD_STRACE", "strace");
     }
@@ -74,24 +74,24 @@ public final class Judges {
         return find("AKKAD_NODE", "node");
     }
 
-    /** Judges units of systemd; the other tools of systemd lie beside it. */
+    /** Verifies systemd units; systemd's other tools are in the same directory. */
     public static Path systemdAnalyze() {
         Path installed = Path.of("/usr/bin/systemd-analyze");
         boolean own = System.getenv("AKKAD_SYSTEMD_ANALYZE") == null && Files.isExecutable(installed);
         return own ? installed : find("AKKAD_SYSTEMD_ANALYZE", "systemd-analyze");
     }
 
-    /** Makes certificates, and connects as anybody might. */
+    /** Creates certificates, and serves as an independent TLS client. */
     public static Path openssl() {
         return findAnywhere("AKKAD_OPENSSL", "openssl");
     }
 
-    /** A client of HTTP. */
+    /** An HTTP client. */
     public static Path curl() {
         return findAnywhere("AKKAD_CURL", "curl");
     }
 
-    /** What most machines have, and bin/check fetches where they do not. */
+    /** Finds a program that most machines have, and that bin/check fetches otherwise. */
     private static Path findAnywhere(String variable, String program) {
         String path = System.getenv().getOrDefault("PATH", "");
         return System.getenv(variable) != null || Files.isExecutable(FETCHED.resolve(program))

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** An authority of the tests' own, made by openssl in a directory that goes with the test. */
+/** A certificate authority for tests, created by openssl in the test's temporary directory. */
 public final class Pki {
     private static final String DAYS = "30";
 
@@ -23,7 +23,7 @@ public final class Pki {
     /** A certificate with its key, both in PEM. */
     public record Pair(Path certificate, Path key) {}
 
-    /** @param name one for each authority in the directory */
+    /** @param name unique among the authorities in the directory */
     public Pki(Path directory, String name) {
         this.directory = directory;
         this.name = name;
@@ -47,7 +47,7 @@ public final class Pki {
                 "keyUsage=critical,keyCertSign,cRLSign");
     }
 
-    /** What others must trust. */
+    /** The CA certificate. */
     public Path certificate() {
         return directory.resolve(name + ".pem");
     }
@@ -88,7 +88,7 @@ public final class Pki {
         return certified(commonName, pair);
     }
 
-    /** With a key on a curve in the old form, SEC 1, and its parameters before it. */
+    /** With an EC key in the old form, SEC 1, preceded by its parameters. */
     public Pair issueSec1(String commonName) {
         Pair pair = pair(commonName);
         openssl("ecparam", "-name", "secp384r1", "-genkey", "-out", pair.key().toString());
@@ -169,7 +169,7 @@ public final class Pki {
         return directory.resolve(name + "-" + commonName + ".csr").toString();
     }
 
-    /** A list with all that were revoked so far, these among them. */
+    /** Revokes these and returns a CRL of all certificates revoked so far. */
     public Path revoke(Path list, Pair... pairs) {
         Path config = directory.resolve(name + ".cnf");
         Path index = directory.resolve(name + ".index");
@@ -215,7 +215,7 @@ public final class Pki {
         }
     }
 
-    /** Runs openssl and fails with what it says when it does. */
+    /** Runs openssl; if it fails, fails with its output. */
     public static String openssl(String... arguments) {
         List<String> command = new ArrayList<>(List.of(Judges.openssl().toString()));
         command.addAll(List.of(arguments));

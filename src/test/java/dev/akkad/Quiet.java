@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
-/** Members that are killed all the time log it all the time: not in these tests. */
+/** Turns off the logging of tests that kill members all the time. */
 public final class Quiet implements BeforeAllCallback, AfterAllCallback {
     private static final List<String> LOGGERS = List.of("dev.akkad.member", "akka");
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * HTTP/1.1 by hand over one connection, for what a client's library hides: bodies that stay open in both directions,
- * and clients that do not read.
+ * A hand-written HTTP/1.1 client on one connection, for what client libraries hide: bodies that stay open in both
+ * directions, and clients that do not read.
  */
 public final class RawHttp implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 20_000;
@@ -122,7 +122,7 @@ public final class RawHttp implements AutoCloseable {
         return line.isEmpty() ? Optional.empty() : Optional.of(line.toString());
     }
 
-    /** Reads a chunked body to its end and says how long it was; keeps nothing. */
+    /** Reads and discards a chunked body, and returns its length. */
     public long drain() {
         long bytes = 0;
         while (nextOfChunks() >= 0) {

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Integration tests that run while others of the kind run in a second JVM: most of their time they wait, and nothing
- * they assert depends on how busy the machine is. All others have the machine to themselves.
+ * Marks integration tests that may run beside others so marked, in a second JVM: they mostly wait, and no assertion
+ * depends on machine load. All other integration tests run alone.
  */
 @Tag("shares-the-machine")
 @Target(ElementType.TYPE)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Small histories written by hand, and sound random ones made by a single copy that answers at odd moments. */
+/** Small hand-written histories, and valid random ones from a single replica that responds at random moments. */
 final class Histories {
     private final List<Op> ops = new ArrayList<>();
     private final List<Commit> log = new ArrayList<>();

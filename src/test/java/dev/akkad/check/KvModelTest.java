@@ -13,7 +13,7 @@ final class KvModelTest {
     private static final long BUDGET = 200_000;
 
     @Test
-    void theHashOfAStateIsThatOfItsKeysHoweverItCameToBe() {
+    void theHashOfAStateDependsOnlyOnItsKeys() {
         Random random = new Random(1);
         KvModel model = new KvModel();
         KvModel.State state = model.init();
@@ -29,7 +29,7 @@ final class KvModelTest {
         assertThat(state.live()).hasSizeGreaterThan(3);
     }
 
-    /** What may have happened in its place has the same revision, and must not fall into one bucket for it. */
+    /** Alternative unanswered writes lead to the same revision, and their states must not all hash to one bucket. */
     @Test
     @Timeout(60)
     void manyUnansweredWritesDoNotStopTheSearch() {

@@ -27,7 +27,7 @@ final class LinearizabilityCheckTest {
     }
 
     @Test
-    void oldReadsAreFoundInRandomHistories() {
+    void staleReadsAreFoundInRandomHistories() {
         assertThat(LongStream.range(0, 50).boxed()).allSatisfy(seed -> {
             List<Op> ops = new ArrayList<>(Histories.sound(seed, 60, 4).ops());
             Op last = ops.get(ops.size() - 1);
@@ -43,7 +43,7 @@ final class LinearizabilityCheckTest {
     }
 
     @Test
-    void operationsAtOnceMayTakeEitherOrder() {
+    void concurrentOperationsMayTakeEitherOrder() {
         List<Op> ops = List.of(
                 op(0, 9, PUT_A, wrote(3)), op(1, 8, PUT_B, wrote(2)), op(10, 11, READ, found(3, "a", "v1", 2, 3, 2)));
 
@@ -58,7 +58,7 @@ final class LinearizabilityCheckTest {
     }
 
     @Test
-    void whatReturnsAtTheMomentOfACallIsStillAtOnceWithIt() {
+    void aReturnAndACallAtTheSameInstantAreConcurrent() {
         List<Op> ops = List.of(op(0, 2, PUT_A, wrote(2)), op(2, 3, READ, absent(1)));
 
         assertThat(check(ops)).isEqualTo(Verdict.LINEARIZABLE);

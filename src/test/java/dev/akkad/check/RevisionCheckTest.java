@@ -36,7 +36,7 @@ final class RevisionCheckTest {
     }
 
     @Test
-    void anAcknowledgedWriteMustBeWhatIsAtItsRevision() {
+    void anAcknowledgedWriteMustMatchTheLogAtItsRevision() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(2)));
 
         assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "other")))).isNotEmpty();
@@ -89,7 +89,7 @@ final class RevisionCheckTest {
     }
 
     @Test
-    void aWriteStandsAfterWhatWasAnsweredBefore() {
+    void aWriteIsOrderedAfterEarlierResponses() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(3)), op(5, 6, PUT_B, wrote(2)));
 
         assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v2"), put(3, "a", "v1"))))

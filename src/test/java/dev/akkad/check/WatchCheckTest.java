@@ -45,7 +45,7 @@ final class WatchCheckTest {
     }
 
     @Test
-    void aDoubledEventIsFound() {
+    void aDuplicateEventIsFound() {
         assertThat(check(1, at(2, A1), at(3, A1, A2), at(4, A3, B3), at(5, A_GONE)))
                 .anyMatch(text -> text.contains("again"));
     }
@@ -75,7 +75,7 @@ final class WatchCheckTest {
     }
 
     @Test
-    void progressIsAPromise() {
+    void noEventMayFollowProgressThatCoversIt() {
         assertThat(check(1, at(3, A1, A2), at(3), at(4, A3, B3), at(5, A_GONE))).isEmpty();
         assertThat(check(1, at(3, A1, A2), at(4), at(4, A3, B3), at(5, A_GONE)))
                 .singleElement()
@@ -90,7 +90,7 @@ final class WatchCheckTest {
     }
 
     @Test
-    void wrongFactsAreFound() {
+    void wrongEventContentsAreFound() {
         Seen wrongVersion = new Seen("a", "v2", 2, 3, 1, null);
 
         assertThat(check(1, at(2, A1), at(3, wrongVersion), at(4, A3, B3), at(5, A_GONE)))

@@ -47,7 +47,7 @@ final class AkkadutlTest {
     }
 
     @Test
-    void statusTellsTheSameInEveryFormat() throws IOException, InterruptedException {
+    void statusShowsTheSameInEveryFormat() throws IOException, InterruptedException {
         String file = RealFiles.ETCD_3_5_30.copyTo(root).toString();
 
         assertThat(run("snapshot", "status", file).out()).isEqualTo("fec9893a, 23, 146, 180 kB, \n");
@@ -90,7 +90,7 @@ final class AkkadutlTest {
     }
 
     @Test
-    void whatIsRestoredCanBeDefragmentedAndItsLogRead() throws IOException, InterruptedException {
+    void aRestoredDirectoryCanBeDefragmentedAndItsLogRead() throws IOException, InterruptedException {
         String directory = restored(RealFiles.ETCD_3_5_30);
 
         assertThat(run("defrag", "--data-dir", directory).err())

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The comparison that fills docs/BENCHMARKS.md, in small. */
+/** The comparison that fills docs/BENCHMARKS.md, at a small scale. */
 class BenchCompareIT {
     private static final String ROWS = "put100,range10,restart1000";
 
@@ -18,7 +18,7 @@ class BenchCompareIT {
     Path directory;
 
     @Test
-    void rowsOfARoundShareTheirMembersAndWhatIsKeptIsNotMeasuredAgain() throws IOException {
+    void rowsShareTheirMembersAndSavedResultsAreReused() throws IOException {
         Path kept = directory.resolve("kept.jsonl");
 
         Ran first = compare(kept);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Short loads on a real member: what is counted must be what was done. */
+/** Short loads on a real member: the counts must match what was done. */
 @Slow
 class BenchLoadTest {
     private static final int REQUEST_BYTES_MAX = 1_000;
@@ -140,7 +140,7 @@ class BenchLoadTest {
     }
 
     @Test
-    void everyWatcherTellsEveryPut() throws Exception {
+    void everyWatcherReceivesEveryPut() throws Exception {
         long before = revision();
 
         JsonNode report = report("watch --total 20 --watchers 25 --connections 4");
@@ -150,7 +150,7 @@ class BenchLoadTest {
     }
 
     @Test
-    void aWatcherOfThePrefixTellsThePutsOfAllKeys() throws Exception {
+    void aPrefixWatcherReceivesThePutsOfAllKeys() throws Exception {
         JsonNode report = report("watch --prefix --total 500 --clients 20 --keys 100");
 
         assertThat(report.get("count").asLong()).isEqualTo(500);
@@ -164,7 +164,7 @@ class BenchLoadTest {
     }
 
     @Test
-    void aMeasuredTimeCountsWhatEndsInIt() throws Exception {
+    void aTimedRunCountsRequestsThatEndWithinIt() throws Exception {
         JsonNode report = report("put --seconds 0.5 --clients 5");
 
         assertThat(report.get("seconds").asDouble()).isEqualTo(0.5);
@@ -177,7 +177,7 @@ class BenchLoadTest {
     }
 
     @Test
-    void refusedRequestsAreCountedByStatusWithTheWordsOfTheFirst() {
+    void failedRequestsAreCountedByStatusWithTheFirstMessage() {
         long before = revision();
 
         Ran ran = run("put --total 40 --clients 4 --value-size " + 2 * REQUEST_BYTES_MAX);

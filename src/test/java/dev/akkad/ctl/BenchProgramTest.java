@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the program says before it sends anything. */
+/** What the program prints before it sends anything. */
 class BenchProgramTest {
     @ParameterizedTest
     @CsvSource(
@@ -36,7 +36,7 @@ class BenchProgramTest {
                 "compare --members 0 | --members: 0 (expected: 1 to 9)",
                 "compare --servers zetcd | --servers: zetcd (expected: etcd or akkad)",
             })
-    void aCommandLineThatMakesNoSenseIsRefusedInOneLineAndOneOfAdvice(String arguments, String complaint) {
+    void anInvalidCommandLineGetsAnErrorLineAndAHint(String arguments, String complaint) {
         Ran ran = Ran.bench(arguments.isEmpty() ? List.of() : List.of(arguments.split(" ")));
 
         assertThat(ran.err().lines()).hasSize(2).first().isEqualTo("Error: " + complaint);
@@ -54,7 +54,7 @@ class BenchProgramTest {
                 "put --debgu | Did you mean --debug? Run 'akkad bench put --help' for usage.",
                 "compare --nothing-of-the-kind | Run 'akkad bench compare --help' for usage.",
             })
-    void whatWasMeantIsSaidOnTheSecondLine(String arguments, String advice) {
+    void aSuggestionIsOnTheSecondLine(String arguments, String advice) {
         Ran ran = Ran.bench(List.of(arguments.split(" ")));
 
         assertThat(ran.err().lines()).hasSize(2).last().isEqualTo(advice);
@@ -62,7 +62,7 @@ class BenchProgramTest {
     }
 
     @Test
-    void aStackTraceIsShownToWhoeverAsksForIt() {
+    void aStackTraceIsShownOnRequest() {
         assertThat(Ran.bench(List.of("put", "--endpoints", "127.0.0.1:1", "--debug"))
                         .err())
                 .startsWith("Error: cannot connect to 127.0.0.1:1: ")
@@ -70,8 +70,8 @@ class BenchProgramTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsOneLine() {
-        // Nobody listens on the port of TCP's multiplexer.
+    void anUnreachableServerFailsInOneLine() {
+        // Nothing listens on the tcpmux port.
         Ran ran = Ran.bench(List.of("put", "--endpoints", "127.0.0.1:1"));
 
         assertThat(ran.err()).hasLineCount(1).startsWith("Error: cannot connect to 127.0.0.1:1: ");
@@ -79,7 +79,7 @@ class BenchProgramTest {
     }
 
     @Test
-    void aMissingProgramIsOneLine() {
+    void aMissingProgramFailsInOneLine() {
         Ran ran = Ran.bench(List.of("compare", "--servers", "akkad", "--akkad", "/no/such/akkad"));
 
         assertThat(ran.err()).hasLineCount(1).startsWith("Error: no program at /no/such/akkad");

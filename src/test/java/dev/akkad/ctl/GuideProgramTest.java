@@ -82,7 +82,7 @@ final class GuideProgramTest {
 
     /** A program's own help equals the guide's help for it. */
     @Test
-    void helpIsTheSameByEitherWay() throws InterruptedException {
+    void helpIsTheSameEitherWay() throws InterruptedException {
         String own = Ran.bench(List.of("put", "--help")).out();
 
         assertThat(own).isEqualTo(Ran.bench(List.of("help", "put")).out()).contains("EXAMPLES:", "GLOBAL OPTIONS:");
@@ -97,7 +97,7 @@ final class GuideProgramTest {
 
     @ParameterizedTest
     @CsvSource({"bnech,bench", "simm,sim", "snapshto,snapshot", "completon,completion", "loacl,local"})
-    void whatWasMeantIsSaid(String typed, String meant) throws InterruptedException {
+    void aTypoGetsASuggestion(String typed, String meant) throws InterruptedException {
         assertThat(GuideProgram.isMistyped(typed)).isTrue();
         Ran ran = run(typed);
 
@@ -110,7 +110,7 @@ final class GuideProgramTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-name", "--name", "bench", "local", "n1", "something"})
-    void whatIsNoMistakeGoesToTheMember(String word) {
+    void aWordThatIsNoTypoIsPassedToTheMember(String word) {
         assertThat(GuideProgram.isMistyped(word)).isFalse();
     }
 

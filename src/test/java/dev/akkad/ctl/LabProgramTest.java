@@ -33,7 +33,7 @@ final class LabProgramTest {
     }
 
     @Test
-    void eachCommandSaysWhatWasDone() throws IOException {
+    void eachCommandReportsWhatItDid() throws IOException {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (Lab lab = Lab.open(new Lab.Settings("m1", anyPort, null, ""))) {
             assertThat(ask(lab, "pause", "keyspace", "--for", "1.5s")).isEqualTo("m1: keyspace is paused for 1500 ms");
@@ -65,7 +65,7 @@ final class LabProgramTest {
                 "link paint --peer m2 --endpoint h:1 | paint (expected: cut, delay, drop or heal)",
                 "heal --endpoint %% | --endpoint: %% (expected: HOST:PORT)",
             })
-    void aCommandLineThatMakesNoSenseIsRefusedInOneLine(String arguments, String complaint) {
+    void anInvalidCommandLineIsRefusedInOneLine(String arguments, String complaint) {
         assertThat(run(arguments.isEmpty() ? new String[0] : arguments.split(" ")))
                 .isEqualTo(LabProgram.USAGE);
 
@@ -77,15 +77,15 @@ final class LabProgramTest {
     }
 
     @Test
-    void whoMistypesACommandIsToldWhichWasMeant() {
+    void aMistypedCommandGetsASuggestion() {
         assertThat(run("kilk", "keyspace")).isEqualTo(LabProgram.USAGE);
 
         assertThat(err.toString()).contains("Did you mean kill? Run 'akkad lab --help' for usage.");
     }
 
     @Test
-    void aMemberThatIsNotThereIsOneLine() {
-        // Nobody listens on the port of TCP's multiplexer.
+    void anUnreachableMemberFailsInOneLine() {
+        // Nothing listens on the tcpmux port.
         assertThat(run("heal", "--endpoint", "127.0.0.1:1")).isEqualTo(LabProgram.FAILED);
 
         assertThat(err.toString())

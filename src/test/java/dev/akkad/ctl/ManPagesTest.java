@@ -65,7 +65,7 @@ final class ManPagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void noLineOfTextIsTakenForARequest(Page page) throws IOException {
+    void noTextLineIsMistakenForARoffRequest(Page page) throws IOException {
         List<String> requests = Files.readAllLines(Path.of(page.file)).stream()
                 .filter(line -> line.startsWith(".") || line.startsWith("'"))
                 .map(line -> line.split(" ", 2)[0])
@@ -101,7 +101,7 @@ final class ManPagesTest {
     }
 
     @Test
-    void whatRoffWouldTakeForItsOwnIsEscaped() {
+    void roffControlCharactersAreEscaped() {
         Command<Object> root = Command.group(
                 "tool",
                 "A tool.",

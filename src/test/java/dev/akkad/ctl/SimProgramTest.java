@@ -30,7 +30,7 @@ final class SimProgramTest {
     }
 
     @Test
-    void aRunSaysWhatItWasAndWhatCameOfIt() {
+    void aRunPrintsItsSettingsAndResult() {
         assertThat(run("--seed", "2", "--set", "seconds=5")).isZero();
 
         assertThat(out.toString())
@@ -53,7 +53,7 @@ final class SimProgramTest {
     }
 
     @Test
-    void aMutantIsToldByItsExitCodeAndHowToHaveItAgain() {
+    void aMutantIsReportedByExitCodeWithAReplayCommand() {
         assertThat(run("--scenario", "stale-read", "--seed", "1", "--mutant", "read-local", "--no-shrink"))
                 .isEqualTo(1);
 
@@ -61,7 +61,7 @@ final class SimProgramTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() {
+    void invalidArgumentsAreRefused() {
         assertThat(run()).isEqualTo(SimProgram.USAGE);
         assertThat(run("--seed", "1", "--only", "earthquake")).isEqualTo(SimProgram.USAGE);
         assertThat(run("--seed", "1", "--set", "nonsense=1")).isEqualTo(SimProgram.USAGE);
@@ -70,7 +70,7 @@ final class SimProgramTest {
     }
 
     @Test
-    void aMistypedFlagIsAnsweredWithTheOneThatWasMeant() {
+    void aMistypedFlagGetsASuggestion() {
         assertThat(run("--sed", "1")).isEqualTo(SimProgram.USAGE);
 
         assertThat(err.toString().lines())

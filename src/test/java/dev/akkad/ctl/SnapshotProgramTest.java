@@ -70,7 +70,7 @@ final class SnapshotProgramTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsRestoredIsWhatTheRealMemberHad(RealFiles real) throws IOException {
+    void theRestoredDataEqualsTheRealMembers(RealFiles real) throws IOException {
         Ran ran = restore(real.copyTo(root));
 
         assertThat(ran.err()).contains("restored ").contains(" at revision 23 into " + data());
@@ -133,7 +133,7 @@ final class SnapshotProgramTest {
             assertThat(machine.revision()).isEqualTo(1023);
             assertThat(machine.compactRevision()).isEqualTo(1023);
             assertThat(machine.liveKeys()).isEqualTo(146);
-            // As the real etcd says after the same restore.
+            // As the real etcd reports after the same restore.
             assertThat(hashKv(machine, 0)).isEqualTo(3174760349L);
             while (machine.compactSome(1000)) {
                 machine.applied();
@@ -163,7 +163,7 @@ final class SnapshotProgramTest {
                 "restore FILE --initial-advertise-peer-urls http://a:1 | 1 | --initial-cluster has"
                         + " default=http://localhost:2380 but missing from --initial-advertise-peer-urls=http://a:1",
             })
-    void aCommandThatMakesNoSenseIsRefusedInOneLine(String line, int exitCode, String complaint) throws IOException {
+    void anInvalidCommandIsRefusedInOneLine(String line, int exitCode, String complaint) throws IOException {
         Path file = RealFiles.ETCD_3_5_30.copyTo(root);
         String[] arguments = line.isEmpty()
                 ? new String[0]
@@ -179,7 +179,7 @@ final class SnapshotProgramTest {
     }
 
     @Test
-    void aDirectoryThatHoldsSomethingIsLeftAlone() throws IOException {
+    void aNonEmptyDirectoryIsLeftAlone() throws IOException {
         Files.createDirectories(data());
         Files.writeString(data().resolve("mine"), "x", UTF_8);
 
@@ -212,10 +212,10 @@ final class SnapshotProgramTest {
 
     /** A revision of bucket {@code key} that is valid by itself but contradicts its predecessor. */
     @Test
-    void aHistoryThatDoesNotFitTogetherIsRefusedBeforeAMemberStopsOnIt() throws IOException {
+    void anInconsistentHistoryIsRefusedBeforeItCanCrashAMember() throws IOException {
         Path file = RealFiles.ETCD_3_5_30.copyTo(root);
         byte[] bytes = Files.readAllBytes(file);
-        // The version of every put of key often, field 4 behind create and mod revision.
+        // The version of every put of the key "often": field 4, after create and mod revision.
         byte[] put = {'o', 'f', 't', 'e', 'n', 0x10};
         for (int at = 0; at < bytes.length - put.length; at++) {
             if (Arrays.equals(bytes, at, at + put.length, put, 0, put.length)) {
@@ -231,7 +231,7 @@ final class SnapshotProgramTest {
     }
 
     @Test
-    void noMemberStartsBeforeTheRestoreIsThroughAndNoOtherRestoreBegins() throws IOException {
+    void aRunningRestoreBlocksMembersAndOtherRestores() throws IOException {
         Path file = RealFiles.ETCD_3_5_30.copyTo(root);
         RestoredMember member = RestoredMember.of("m1", "m1=" + URL, "token", URL);
         try (SnapshotFile snapshot = SnapshotFile.open(file);
@@ -252,7 +252,7 @@ final class SnapshotProgramTest {
     }
 
     @Test
-    void theNextRestoreClearsAwayWhatIsLeft() throws IOException {
+    void theNextRestoreRemovesLeftovers() throws IOException {
         Files.createDirectories(data().resolve("restoring/member/store-0"));
         Files.writeString(data().resolve("restoring/member/identity"), "half", UTF_8);
         assertUnfinished();

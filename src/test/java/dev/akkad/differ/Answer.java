@@ -3,7 +3,7 @@ package dev.akkad.differ;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 
-/** What a server said to one call. */
+/** A server's response to one call. */
 sealed interface Answer {
     /** A message. */
     record Given(Message message) implements Answer {
@@ -13,7 +13,7 @@ sealed interface Answer {
         }
     }
 
-    /** An error: code and exact text are both what clients go by. */
+    /** An error; clients depend on both its code and its exact text. */
     record Refused(Status.Code code, String text) implements Answer {
         static Refused of(Status status) {
             return new Refused(status.getCode(), status.getDescription() == null ? "" : status.getDescription());

@@ -10,13 +10,13 @@ import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Requests as large as they may be, and larger. What they leave behind is deleted again. */
+/** Requests at and above the size limit. Their keys are deleted afterwards. */
 final class BigSteps {
     static final int SCRIPTS = 4;
 
     private static final int REQUEST_BYTES_MAX = 1_572_864;
     private static final int MESSAGE_BYTES_MAX = REQUEST_BYTES_MAX + 512 * 1024;
-    /** What etcd puts around a request differs by a few bytes from one to the next. */
+    /** The overhead that etcd adds to a request varies by a few bytes. */
     private static final int UNSURE_BYTES = 300;
 
     private static final ByteString KEY = ByteString.copyFromUtf8("big");
@@ -68,7 +68,7 @@ final class BigSteps {
         return new Step.Call(0, Rpc.TXN, txn.build());
     }
 
-    /** One revision that is told in more than one message: three deletes, with what was there before. */
+    /** One revision that is sent in several messages: three deletes, with their previous values. */
     private static List<Step> fragments(State state) {
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -85,7 +85,7 @@ final class BigSteps {
         steps.add(new Step.Watch(WATCH_STREAM, watch));
         steps.add(delete());
         steps.add(new Step.Cancel(WATCH_STREAM, WATCH_ID));
-        // Nobody shall read these values again.
+        // So that these values are never read again.
         steps.add(new Step.Call(
                 0,
                 Rpc.COMPACT,

@@ -12,7 +12,7 @@ import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import io.grpc.Status;
 import java.util.Set;
 
-/** Holds two answers to one call against each other, and knows the intended differences between single answers. */
+/** Compares two responses to one call, allowing for the intended differences. */
 final class Comparison {
     private static final Set<String> PUT_ERRORS =
             Set.of("etcdserver: key not found", "etcdserver: requested lease not found");
@@ -31,7 +31,7 @@ final class Comparison {
         this.ranges = new RangeComparison(coverage);
     }
 
-    /** @throws Difference unless both say the same */
+    /** @throws Difference unless both are the same */
     void call(String where, Message request, Answer judgeAnswer, Answer akkadAnswer) {
         if (judgeAnswer instanceof Answer.Given judged && akkadAnswer instanceof Answer.Given given) {
             Message expected = Normal.of(judgeSide, judged.message());
@@ -57,7 +57,7 @@ final class Comparison {
                 && (ours.code() == Status.Code.OUT_OF_RANGE || ours.code() == Status.Code.NOT_FOUND);
     }
 
-    /** What the judge would have said if it were as new as akkad. */
+    /** What the judge would have answered if it were as new as akkad. */
     private Message intended(Message request, Message expected, Message actual) {
         if (expected instanceof RangeResponse range && actual instanceof RangeResponse ours) {
             return ranges.intended((RangeRequest) request, range, ours);
@@ -102,7 +102,9 @@ final class Comparison {
         return expected.build();
     }
 
-    /** After a compaction at 0 the judge takes a question for the current revision, 0, for one that it has answered. */
+    /**
+     * After a compaction at 0, the judge mistakes a request for the current revision, 0, for one that it has cached.
+     */
     private boolean isOfCurrent(long asked, HashKVResponse judged, HashKVResponse ours) {
         return Intended.HASH_OF_CURRENT.holds()
                 && asked == 0
@@ -113,8 +115,8 @@ final class Comparison {
     }
 
     /**
-     * The remaining time is a matter of each server's clock and of ours: it must lie within what we have measured, and
-     * is then replaced by the time granted.
+     * The remaining time depends on each server's clock and on ours: it must lie within what we have measured, and is
+     * then replaced by the time granted.
      *
      * @param askedNanos before the request was sent
      */

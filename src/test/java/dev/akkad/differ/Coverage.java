@@ -30,7 +30,7 @@ final class Coverage {
         answered += succeeded ? 1 : 0;
     }
 
-    /** Every field that is set in a request, and what enums say. */
+    /** Counts every field that is set in a request, and the values of enums. */
     void message(Message message) {
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
             count(name(field.getKey()));

@@ -2,14 +2,14 @@ package dev.akkad.differ;
 
 import java.io.Serial;
 
-/** akkad did something else than its judge. */
+/** akkad behaved differently from its judge. */
 final class Difference extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
     private final String where;
 
-    /** @param where which call or stream it is about: two differences of one cause have the same */
+    /** @param where the call or stream concerned; equal for two differences with the same cause */
     Difference(String where, String what) {
         super(where + ": " + what);
         this.where = where;

@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Test;
 /**
  * akkad against etcd itself.
  *
- * <p>{@code -Dakkad.differ.requests} says how many requests, {@code -Dakkad.differ.seed} where to begin.
- * The last round runs akkad as a process of its own, the others in this JVM.
+ * <p>{@code -Dakkad.differ.requests} sets the number of requests, {@code -Dakkad.differ.seed} the first seed. The last
+ * round runs akkad as a process of its own, the others in this JVM.
  */
 @SharesTheMachine
 final class DifferentialIT {
     private static final long REQUESTS = Long.getLong("akkad.differ.requests", 20_000);
     private static final long SEED = Long.getLong("akkad.differ.seed", 1);
-    /** Requests from which on everything must have occurred. */
+    /** From this many requests on, coverage must be complete. */
     private static final long ENOUGH = 20_000;
 
-    /** Meets both lies below within its first requests. */
+    /** Triggers both falsifications below within its first requests. */
     private static final long TAMPERED_SEED = 7;
 
     private static final long TAMPERED_REQUESTS = 150;

@@ -91,7 +91,7 @@ final class ExtremeCalls {
         return call.bytes().size() > ExtremeLoads.REQUEST_BYTES_MAX - ExtremeLoads.HEADER_BYTES;
     }
 
-    /** What akkad accepts, and etcd either stores without knowing it or does not survive. */
+    /** What akkad accepts, and etcd either stores without validating it or does not survive. */
     private static boolean wouldDiverge(Message request) {
         if (request instanceof AlarmRequest alarm) {
             return alarm.getAction() == AlarmRequest.AlarmAction.ACTIVATE && alarm.getAlarm() == AlarmType.UNRECOGNIZED;
@@ -104,7 +104,7 @@ final class ExtremeCalls {
                         .anyMatch(put -> put.getIgnoreValue() || put.getIgnoreLease());
     }
 
-    /** What akkad refuses, and etcd either stores without knowing it or does not survive. */
+    /** What akkad refuses, and etcd either stores without validating it or does not survive. */
     private boolean isForAkkadAlone(Message request) {
         if (request instanceof AlarmRequest alarm) {
             return alarm.getAction() == AlarmRequest.AlarmAction.UNRECOGNIZED;
@@ -115,7 +115,7 @@ final class ExtremeCalls {
         return Intended.INVALID_SORT_OPTION.holds() && hasInvalidSort(request);
     }
 
-    /** The text is that of each one's protobuf library. */
+    /** The error text comes from each server's protobuf library. */
     private void malformed(RawCall call) {
         count("malformed");
         for (Side side : isOldJudge ? List.of(pair.akkad()) : List.of(pair.etcd(), pair.akkad())) {
@@ -124,7 +124,8 @@ final class ExtremeCalls {
     }
 
     private void compare(RawCall call, Message request) {
-        // The decoder of 3.5 refuses a wrong wire type and does not merge a doubled choice: it gets what was meant.
+        // The decoder of 3.5 refuses a wrong wire type and does not merge a repeated oneof: it gets the normalized
+        // request.
         Future<Message> judged = pair.etcd().send(isOldJudge ? new RawCall(call.path(), request.toByteString()) : call);
         Answer ours = ask(pair.akkad(), call);
         Answer theirs = pair.etcd().await(judged);

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** Requests at the limits of depth, count, size and memory, which chance would seldom make. */
+/** Requests at the limits of depth, count, size and memory, which random generation would seldom reach. */
 final class ExtremeLoads {
     static final int REQUEST_BYTES_MAX = 1536 * 1024;
     static final int MESSAGE_BYTES_MAX = 2048 * 1024;

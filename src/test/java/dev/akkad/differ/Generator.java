@@ -27,12 +27,12 @@ import java.util.Random;
 import java.util.random.RandomGenerator;
 
 /**
- * What to do next: by the seed, and by what the servers have become. The judge answers the same whenever it is asked
- * the same, so a seed always leads to the same steps.
+ * Chooses the next steps from the seed and the servers' state. The judge is deterministic, so a seed always leads to
+ * the same steps.
  */
 final class Generator {
     private static final int RARE_STEPS = 1_200;
-    /** Rounds of which one begins with a compaction at 0. */
+    /** One in this many rounds begins with a compaction at 0. */
     private static final int ROUNDS_PER_ZERO = 4;
 
     private final RandomGenerator random;
@@ -43,7 +43,7 @@ final class Generator {
     /** Steps that belong together and come next. */
     private final Deque<Step> script = new ArrayDeque<>();
 
-    /** Steps until a rare script begins: once a round, so that no run is without. */
+    /** Steps until a rare script begins: once a round, so that every run has one. */
     private int untilBig;
 
     private int untilTombstone;
@@ -270,7 +270,7 @@ final class Generator {
         return watches.any(choice - 200, 550 - 200);
     }
 
-    /** A compaction at 0, which only a store that was never compacted takes, and the question for the current hash. */
+    /** A compaction at 0, which only a never-compacted store accepts, and a request for the current hash. */
     private static List<Step> zero() {
         return List.of(
                 new Step.Call(0, Rpc.COMPACT, CompactionRequest.getDefaultInstance()),
@@ -294,7 +294,7 @@ final class Generator {
                 call(Rpc.COMPACT, compactionAt(deleted)),
                 new Step.Watch(1, watch),
                 new Step.Settle(),
-                // What that compaction found is told when it is compacted itself.
+                // The result of that compaction shows after the next one.
                 new Step.Call(0, Rpc.PUT, put),
                 new Step.Call(0, Rpc.COMPACT, compactionAt(deleted + 1)),
                 new Step.Call(

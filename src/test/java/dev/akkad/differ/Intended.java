@@ -1,8 +1,8 @@
 package dev.akkad.differ;
 
 /**
- * Where akkad is meant to differ from its judge. Each must be met in a run;
- * {@code docs/COMPATIBILITY.md} lists those that concern etcd 3.7.
+ * Where akkad is meant to differ from its judge. Each must occur in a run; {@code docs/COMPATIBILITY.md} lists those
+ * that concern etcd 3.7.
  */
 enum Intended {
     UNSTABLE_SORT(Judge.ETCD_3_7, "ties in a sort are ordered by key"),
@@ -22,7 +22,7 @@ enum Intended {
     private final Judge newest;
     private final String what;
 
-    /** @param newest the judge up to which it holds */
+    /** @param newest the newest judge to which it applies */
     Intended(Judge newest, String what) {
         this.newest = newest;
         this.what = what;
@@ -32,7 +32,7 @@ enum Intended {
         return judge == Judge.ETCD_3_5 || newest == judge;
     }
 
-    /** Whether it concerns the judge that is there. */
+    /** Whether it applies to the installed judge. */
     boolean holds() {
         return concerns(Judge.present());
     }

@@ -3,7 +3,7 @@ package dev.akkad.differ;
 import dev.akkad.Judges;
 import dev.akkad.it.SingleMember;
 
-/** The etcd whose word counts. */
+/** The reference etcd. */
 enum Judge {
     ETCD_3_7("--watch-progress-notify-interval="),
     ETCD_3_5("--experimental-watch-progress-notify-interval=");
@@ -17,7 +17,7 @@ enum Judge {
         this.notifyFlag = notifyFlag;
     }
 
-    /** The one that is there. */
+    /** The installed one. */
     static Judge present() {
         return Judges.isEtcd35() ? ETCD_3_5 : ETCD_3_7;
     }

@@ -2,7 +2,7 @@ package dev.akkad.differ;
 
 import java.io.Serial;
 
-/** The judge did not survive a request: some sequences end a real etcd. What was compared before counts. */
+/** The judge crashed on a request, as a real etcd does on some sequences. Earlier comparisons still count. */
 final class JudgeEndedException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

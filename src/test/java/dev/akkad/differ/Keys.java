@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Few keys, so that requests meet: prefixes of each other, neighbours, the smallest and the largest bytes. */
+/** Few keys, so that requests overlap: prefixes of each other, neighbours, the smallest and the largest bytes. */
 final class Keys {
     static final ByteString ZERO = bytes(0);
 
@@ -62,7 +62,7 @@ final class Keys {
         return ordered ? new Range(one, other) : new Range(other, one);
     }
 
-    /** The end of all keys that begin like this; a prefix of largest bytes has none and goes to the end of all. */
+    /** The range end of a prefix; a prefix of only 0xff bytes has none, and extends to the end of the keyspace. */
     static ByteString prefixEnd(ByteString prefix) {
         for (int i = prefix.size() - 1; i >= 0; i--) {
             int last = prefix.byteAt(i) & 0xff;

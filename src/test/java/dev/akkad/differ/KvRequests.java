@@ -6,7 +6,7 @@ import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import java.util.random.RandomGenerator;
 
-/** Ranges, puts and deletes with every option, aimed by what is known. */
+/** Ranges, puts and deletes with every option, guided by the known state. */
 final class KvRequests {
     private static final int UNUSUAL = 40;
 
@@ -69,7 +69,7 @@ final class KvRequests {
         };
     }
 
-    /** Readable mostly; else compacted, to come, or less than nothing. */
+    /** Mostly readable; otherwise compacted, in the future, or negative. */
     long revision() {
         return switch (random.nextInt(24)) {
             case 0 -> state.revision() + random.nextInt(1, 4);
@@ -118,7 +118,7 @@ final class KvRequests {
         };
     }
 
-    /** Granted mostly, if there is any. */
+    /** Mostly a granted lease, if there is any. */
     long lease() {
         if (state.leases().isEmpty() || oneIn(60)) {
             return oneIn(3) || state.leases().isEmpty() && !oneIn(8) ? 0 : 4_711 + random.nextInt(3);
@@ -130,7 +130,7 @@ final class KvRequests {
     }
 
     DeleteRangeRequest delete() {
-        // Deleting everything would leave little to look at: rarely, but it must happen too.
+        // Deleting everything leaves little to compare, so it is rare.
         Keys.Range keys = oneIn(30) ? Keys.wide(random) : small();
         return DeleteRangeRequest.newBuilder()
                 .setKey(oneIn(150) ? ByteString.EMPTY : keys.key())

@@ -34,8 +34,8 @@ final class LeaseSteps {
     }
 
     /**
-     * The ids differ: what each side says of its own must be the same but for the id. No key is attached, for its lease
-     * would be in the history that is hashed.
+     * The ids differ, so the responses must match except for the id. No key is attached, because its lease id would
+     * enter the hashed history.
      */
     void anonymous(Step.AnonymousLease step) {
         List<String> theirs = anonymous(judgeSide, step);
@@ -124,7 +124,7 @@ final class LeaseSteps {
                         .build()));
     }
 
-    /** No lease ends before its time, which began no earlier than when we asked. */
+    /** No lease may expire before its TTL, which began no earlier than our request. */
     private static void awaitEnd(Side side, long id, State.Lease lease) {
         long limit = System.nanoTime() + Side.LIMIT.toNanos();
         while (timeToLive(side, id) >= 0) {

@@ -13,8 +13,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Answers without what tells which process gave them: ids, ports, sizes and progress of its own log become 1 where they
- * are what they must be, and stay where not. Lists whose order is open are sorted.
+ * Normalizes responses: ids, ports, sizes and log indexes become 1 where they have the expected value, and are kept
+ * otherwise. Lists with unspecified order are sorted.
  */
 final class Normal {
     private Normal() {}
@@ -47,7 +47,7 @@ final class Normal {
     }
 
     private static StatusResponse status(Side side, StatusResponse status) {
-        // Go's protobuf puts one blank or two between fields, as each build of etcd has it.
+        // Go's protobuf prints one or two spaces between fields, depending on the build of etcd.
         List<String> errors = status.getErrorsList().stream()
                 .map(error -> error.replace("  ", " "))
                 .toList();
@@ -82,7 +82,7 @@ final class Normal {
         }
     }
 
-    /** By remaining time, says the contract, and that of leases granted together is nearly the same. */
+    /** The specified order is by remaining time, which is nearly equal for leases granted together. */
     private static LeaseLeasesResponse leases(LeaseLeasesResponse leases) {
         List<LeaseStatus> sorted = leases.getLeasesList().stream()
                 .sorted(Comparator.comparingLong(LeaseStatus::getID))

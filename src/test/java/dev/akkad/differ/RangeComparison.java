@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /** The intended differences between answers to ranges, alone or within transactions. */
 final class RangeComparison {
-    /** Up to this many entries etcd's sort keeps the order of what sorts alike. */
+    /** Up to this many entries etcd's sort is stable. */
     private static final int STABLE_MAX = 12;
 
     private final Coverage coverage;
@@ -74,7 +74,7 @@ final class RangeComparison {
         return builder.build();
     }
 
-    /** Whether both are in the order asked for, and hold the same but for which ties a limit has cut. */
+    /** Whether both are in the requested order, and differ only in which ties a limit has cut off. */
     private static boolean differInOrderOfTies(RangeRequest request, RangeResponse expected, RangeResponse actual) {
         List<KeyValue> theirs = expected.getKvsList();
         List<KeyValue> ours = actual.getKvsList();
@@ -101,7 +101,7 @@ final class RangeComparison {
             case VERSION -> KeyValue::getVersion;
             case CREATE -> KeyValue::getCreateRevision;
             case MOD -> KeyValue::getModRevision;
-            // The values that keys were sorted by are not in the answer of keys_only: all may be alike.
+            // A keys_only response lacks the values that it was sorted by, so all entries may be ties.
             case VALUE -> kv -> request.getKeysOnly() ? ByteString.EMPTY : kv.getValue();
             case KEY, UNRECOGNIZED -> KeyValue::getKey;
         };

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a whole run must have met: with any of it missing, the run has proven less than it says. */
+/** What a whole run must cover; otherwise it proves less than it claims. */
 final class Required {
     /** Every refusal that one healthy member of etcd can give in these services. */
     private static final List<String> ERRORS = List.of(
@@ -35,7 +35,7 @@ final class Required {
             "mvcc: watcher range is empty",
             "mvcc: duplicate watch ID provided on the WatchStream");
 
-    /** Of newer versions: judged by the contract. */
+    /** Errors of newer versions, checked against the specification. */
     private static final List<String> ERRORS_OF_AKKAD = List.of(
             "etcdserver: invalid sort option",
             "RangeStream does not support custom sort orders",
@@ -108,7 +108,7 @@ final class Required {
         }
     }
 
-    /** But for the first, which is what is meant when nothing is said, unless the field is repeated. */
+    /** Except the first value, which is the default, unless the field is repeated. */
     private static void values(EnumDescriptor type, Set<String> items) {
         type.getValues().stream().skip(1).forEach(value -> items.add(Coverage.name(value)));
     }

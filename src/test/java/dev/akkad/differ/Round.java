@@ -100,7 +100,7 @@ final class Round implements AutoCloseable {
         }
     }
 
-    /** Both are asked at the same time, and the next step waits for both. */
+    /** Calls both concurrently; the next step waits for both. */
     void call(Step.Call call) {
         if (call.rpc() == Rpc.COMPACT) {
             streams.settle();
@@ -136,7 +136,7 @@ final class Round implements AutoCloseable {
         }
     }
 
-    /** Until its compaction is over in the background, and committed, etcd may hash more than what it keeps. */
+    /** Until its background compaction is finished and committed, etcd may hash more than it keeps. */
     private void awaitCompactions() {
         if (hashedCompactions == state.compactionCount()) {
             return;
@@ -260,7 +260,7 @@ final class Round implements AutoCloseable {
                 alarm.setAction(AlarmRequest.AlarmAction.DEACTIVATE).build()));
     }
 
-    /** A key as a request of one. */
+    /** A request for a single key. */
     static RangeRequest single(ByteString key) {
         return RangeRequest.newBuilder().setKey(key).build();
     }

@@ -30,8 +30,8 @@ import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 
-/** The calls of one message and one answer that are compared. */
-@SuppressWarnings("ImmutableEnumChecker") // messages and descriptors are immutable without saying so
+/** The unary calls that are compared. */
+@SuppressWarnings("ImmutableEnumChecker") // messages and descriptors are immutable but not annotated so
 enum Rpc {
     RANGE("KV/Range", RangeRequest.getDefaultInstance(), RangeResponse.getDefaultInstance()),
     PUT("KV/Put", PutRequest.getDefaultInstance(), PutResponse.getDefaultInstance()),

@@ -68,7 +68,7 @@ final class ServerPair implements AutoCloseable {
         return ((Answer.Given) answer).message();
     }
 
-    /** Asks both, which must answer alike. */
+    /** Calls both, which must answer alike. */
     Answer both(RawCall call) {
         Future<Message> theirs = etcd.send(call);
         Answer ours = ask(akkad, call);
@@ -76,7 +76,7 @@ final class ServerPair implements AutoCloseable {
         return ours;
     }
 
-    /** Asks both, which must succeed alike. */
+    /** Calls both, which must succeed alike. */
     Message done(String path, Message.Builder request) {
         return given(both(RawCall.of(path, request)));
     }
@@ -119,7 +119,7 @@ final class ServerPair implements AutoCloseable {
         akkad = akkad.restarted(restarts++ % 2 == 0);
     }
 
-    /** An actor that fails is restarted, which no answer need show. */
+    /** A failed actor is restarted, which the responses may not reveal. */
     private void requireNoErrorLogged() {
         assertThat(akkad.member().log().lines().filter(line -> line.contains("\"level\":\"error\"")))
                 .isEmpty();

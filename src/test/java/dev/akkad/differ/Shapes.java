@@ -9,7 +9,7 @@ import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import java.util.stream.Stream;
 
-/** Forms of requests that single fields do not tell. */
+/** Shapes of requests that the coverage of single fields does not capture. */
 final class Shapes {
     private Shapes() {}
 

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * short.
  */
 final class Shrinker {
-    /** The first cut goes down to this part of the list. */
+    /** The first pass removes chunks down to this fraction of the list. */
     private static final int COARSE = 16;
 
     private final Predicate<List<Step>> fails;

@@ -113,7 +113,7 @@ final class Side implements AutoCloseable {
         return memberId;
     }
 
-    /** Asks and returns at once. */
+    /** Sends a call without waiting. */
     Future<? extends Message> send(int client, Rpc rpc, Message request) {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         return ClientCalls.futureUnaryCall(channels.get(client).newCall(rpc.method(), options), request);
@@ -143,7 +143,7 @@ final class Side implements AutoCloseable {
         return await(send(client, rpc, request));
     }
 
-    /** Has etcd commit what it has deleted, which it does before it hashes its whole store. */
+    /** Makes etcd commit its deletes, which it does before it hashes its whole store. */
     void commit() {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         HashResponse unused =
@@ -169,7 +169,7 @@ final class Side implements AutoCloseable {
         }
     }
 
-    /** Asks to keep a lease; the answers come in order. */
+    /** Sends a keep-alive; the responses come in order. */
     LeaseKeepAliveResponse keepAlive(long lease) {
         sendKeepAlive(lease);
         return awaitKeepAlive();

@@ -32,7 +32,7 @@ final class Simpler {
         return simpler;
     }
 
-    /** The same with a revision, or none if it has none that could be lower. */
+    /** The same step with a lower revision; none if it has no revision to lower. */
     static List<Step> lower(Step step) {
         List<Step> lower = new ArrayList<>();
         if (step instanceof Step.Watch watch && watch.request().getStartRevision() > 1) {

@@ -10,12 +10,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What is known about both servers from the judge's answers: the generator aims by it. */
+/** What is known about both servers from the judge's answers: it guides the generator. */
 final class State {
     /**
      * A lease and when it was granted or renewed last.
      *
-     * @param askedNanos before the request was sent: it ends no earlier than this plus its time
+     * @param askedNanos before the request was sent: it ends no earlier than this plus its TTL
      * @param answeredNanos when the answers were there
      */
     record Lease(long ttlSeconds, long askedNanos, long answeredNanos) {}

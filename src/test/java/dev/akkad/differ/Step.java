@@ -13,7 +13,7 @@ sealed interface Step {
         return 1;
     }
 
-    /** Asks, by one of a few clients. */
+    /** A unary call, by one of a few clients. */
     record Call(int client, Rpc rpc, Message request) implements Step {
         @Override
         public String toString() {
@@ -29,7 +29,7 @@ sealed interface Step {
         }
     }
 
-    /** Asks akkad alone, for the judge would not survive it, or do what akkad must not. */
+    /** Sent to akkad only, because the judge would crash, or do what akkad must not. */
     record Poison(Rpc rpc, Message request, Answer.Refused expected, Intended rule) implements Step {
         @Override
         public String toString() {
@@ -65,7 +65,7 @@ sealed interface Step {
         }
     }
 
-    /** Waits until every watch that wants it was told of the newest revision unasked. */
+    /** Waits until every watch with progress_notify has been notified of the newest revision. */
     record Notice() implements Step {
         @Override
         public int requests() {
@@ -78,7 +78,7 @@ sealed interface Step {
         }
     }
 
-    /** The client goes away, half of it or all. */
+    /** The client half-closes or closes the stream. */
     record Close(int stream, boolean half) implements Step {
         @Override
         public String toString() {
@@ -86,7 +86,7 @@ sealed interface Step {
         }
     }
 
-    /** Waits until all watches have all they want, and compares. */
+    /** Waits until all watches have caught up, and compares. */
     record Settle() implements Step {
         @Override
         public int requests() {
@@ -112,7 +112,7 @@ sealed interface Step {
         }
     }
 
-    /** A lease of the shortest time: granted, attached, and left to end. */
+    /** A lease with the minimum TTL: granted, attached, and left to expire. */
     record Expiry(long lease, long ttlSeconds, boolean keepAlive, List<com.google.protobuf.ByteString> keys)
             implements Step {
         public Expiry {

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
-/** The watch streams of both sides: does the steps that concern them, and compares what came. */
+/** The watch streams of both sides: runs their steps, and compares the responses. */
 final class Streams {
-    /** Watches everything from the beginning, for this class: what happened is known by it. */
+    /** An internal watch of everything from the beginning, by which this class knows what happened. */
     private static final int HISTORY = 0;
 
     private static final WatchCreateRequest EVERYTHING = WatchCreateRequest.newBuilder()
@@ -144,7 +144,7 @@ final class Streams {
         coverage.count("watch progress");
     }
 
-    /** Servers tell, from time to time, watches that want to know. */
+    /** Servers periodically notify watches that asked for progress. */
     void notices() {
         settle();
         for (StreamPair pair : streams.values()) {
@@ -175,12 +175,12 @@ final class Streams {
         }
     }
 
-    /** Nothing can be asked there any more. */
+    /** No more requests can be sent on it. */
     boolean isHalfClosed(int stream) {
         return streams.containsKey(stream) && pair(stream).isHalfClosed;
     }
 
-    /** Waits until everything that is due was told on both sides, and compares it. */
+    /** Waits until everything that is due was delivered on both sides, and compares it. */
     void settle() {
         StreamPair of = pair(HISTORY);
         long revision = state.revision();
@@ -204,7 +204,7 @@ final class Streams {
         endStreamsWithCompactedWatches();
     }
 
-    /** A watch to which history had nothing to tell is behind it for a moment, and no compaction may come then. */
+    /** A watch with no past events is unsynced for a moment, and no compaction may happen then. */
     private void awaitCaughtUp() {
         long end = System.nanoTime() + Side.LIMIT.toNanos();
         while (judgeSide.member().metric("etcd_debugging_mvcc_slow_watcher_total") > 0) {
@@ -248,7 +248,7 @@ final class Streams {
         pair.violations(coverage);
     }
 
-    /** The judge never forgets them: it takes their ids for used, and waits for them before it tells of progress. */
+    /** The judge never forgets them: it treats their ids as in use, and waits for them before it reports progress. */
     private void endStreamsWithCompactedWatches() {
         for (int number : List.copyOf(streams.keySet())) {
             StreamPair pair = pair(number);
@@ -284,7 +284,7 @@ final class Streams {
         }
     }
 
-    /** What a watch from the past is told again has been read already. */
+    /** Events that a watch from the past receives again have already been read. */
     private void readAgain(Watching watching) {
         pair(HISTORY).judge.changes(history.judge, 0).subList(0, historyRead).forEach(watching::happened);
     }

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Rounds one after the other, each with the next seed; a failure is shrunk and told as text. */
+/** Rounds one after the other, each with the next seed; a failure is shrunk and reported as text. */
 final class Sweep {
     static final int ROUND_REQUESTS = 2_000;
     private static final int SHRINK_TRIES_MAX = 250;
     private static final int PROGRESS_ROUNDS = 10;
-    /** More often than once in so many rounds no judge may end, or too little would be compared. */
+    /** The judge may crash at most once in this many rounds, or too little would be compared. */
     private static final int ROUNDS_OF_A_MORTAL_JUDGE = 20;
 
     private final Supplier<SingleMember> akkad;
@@ -118,7 +118,7 @@ final class Sweep {
         } catch (Difference difference) {
             return difference;
         } catch (RuntimeException broken) {
-            // A judge that cannot go on is no judge: these steps say nothing.
+            // The judge crashed, so these steps prove nothing.
             System.out.println("a try gave no verdict: " + broken);
             return null;
         }

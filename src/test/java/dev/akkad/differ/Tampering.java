@@ -2,7 +2,7 @@ package dev.akkad.differ;
 
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 
-/** Puts words into akkad's mouth, to prove that a lie is found. */
+/** Falsifies akkad's responses, to prove that the comparison detects it. */
 interface Tampering {
     Tampering NONE = new Tampering() {};
 

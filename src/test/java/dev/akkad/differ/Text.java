@@ -3,7 +3,7 @@ package dev.akkad.differ;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 
-/** Messages for people. */
+/** Formats messages for people. */
 final class Text {
     private static final int LENGTH_MAX = 1500;
 

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one watch was told, revision by revision. How revisions were gathered into responses is up to the server; that
+ * What one watch received, revision by revision. How revisions were batched into responses is up to the server; that
  * none is split, repeated or late is checked here.
  *
  * <p>Guarded by the lock of the {@link WatchLog} it belongs to.
  */
 final class Told {
-    /** All that one revision brought. */
+    /** All events of one revision. */
     record Change(long revision, List<Event> events) {
         Change {
             events = List.copyOf(events);
@@ -26,10 +26,10 @@ final class Told {
 
     final long watchId;
     final List<Change> changes = new ArrayList<>();
-    /** Revisions of notices that nothing else came up to them. */
+    /** The revisions of progress notifications. */
     final List<Long> notices = new ArrayList<>();
 
-    /** Revision that everything was said to be told up to. */
+    /** The revision up to which the server has reported progress. */
     private long promised;
     /** Set when it was cancelled for being behind the compaction; 0 = not. */
     long compactRevision;
@@ -66,12 +66,12 @@ final class Told {
                 : "";
     }
 
-    /** Everything up to {@code revision} is said to be told. */
+    /** Records reported progress up to {@code revision}. */
     void promise(long revision) {
         promised = Math.max(promised, revision);
     }
 
-    /** Whether events came that were said not to come any more. */
+    /** Whether the response has events at or before the reported progress. */
     boolean broken(WatchResponse response) {
         return response.getEvents(0).getKv().getModRevision() <= promised;
     }

@@ -39,7 +39,7 @@ final class TxnRequests {
         return readOnly ? readOnly() : txn(DEPTH_MAX);
     }
 
-    /** One whose only put is nested, for the quota a put like any other. */
+    /** A transaction whose only put is nested; the quota must count it like any other. */
     TxnRequest nestedPut() {
         PutRequest put = PutRequest.newBuilder()
                 .setKey(Keys.any(random))
@@ -123,11 +123,11 @@ final class TxnRequests {
                 : op.setRequestTxn(txn(depth - 1)).build();
     }
 
-    /** Each key once mostly, or nearly all would be refused. */
+    /** Mostly puts each key once, or nearly all transactions would be refused. */
     private RequestOp put(RequestOp.Builder op) {
         PutRequest put = kv.put();
         if (openDelete) {
-            // After a delete from a key on, etcd finds no value to keep in the middle of applying, and ends.
+            // After an open-ended delete, etcd finds no value to keep while it applies the put, and crashes.
             put = put.toBuilder().clearIgnoreLease().clearIgnoreValue().build();
         }
         return careless || written.add(put.getKey())
@@ -155,7 +155,7 @@ final class TxnRequests {
         return op.setRequestDeleteRange(delete).build();
     }
 
-    /** One more than may be, or as many, at the top or below. */
+    /** At the limit of operations or one above, at the top level or nested. */
     private TxnRequest tooMany() {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         int ops = 126 + random.nextInt(4);

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that came on one watch stream of one side, taken apart by watch. Answers arrive on a thread of gRPC. */
+/** Everything received on one watch stream of one side, split by watch. Responses arrive on a gRPC thread. */
 final class WatchLog implements StreamObserver<WatchResponse> {
     /** The id that names no watch. */
     static final long NO_WATCH = -1;
@@ -83,7 +83,7 @@ final class WatchLog implements StreamObserver<WatchResponse> {
         return answers.get(answersTaken++);
     }
 
-    /** Waits until this watch was told of {@code revision}, and of compaction if it must have been. */
+    /** Waits until this watch has received {@code revision}, and the compaction notice if one is due. */
     synchronized void await(Told told, long revision, boolean compacted) {
         await(
                 "watch " + told.watchId + " at revision " + revision + (compacted ? ", compacted" : "") + ", is at "
@@ -91,7 +91,7 @@ final class WatchLog implements StreamObserver<WatchResponse> {
                 () -> told.last() >= revision && (!compacted || told.compactRevision != 0));
     }
 
-    /** Asks for progress, again and again as clients do, until the server says that all is told. */
+    /** Requests progress repeatedly, as clients do, until the server reports that it has sent everything. */
     void askProgressUntilAnswered() {
         int before = progressCount();
         allowProgress(true);
@@ -105,12 +105,12 @@ final class WatchLog implements StreamObserver<WatchResponse> {
         }
     }
 
-    /** An answer to {@link #askProgress} comes late if asked often, but never if it was not due. */
+    /** After repeated {@link #askProgress} a response may come late, but never when none was due. */
     private synchronized void allowProgress(boolean allowed) {
         progressAllowed = allowed;
     }
 
-    /** Asks when there must be no answer. */
+    /** Requests progress when there must be no response. */
     void askProgressInVain() {
         allowProgress(false);
         askProgress();
@@ -171,7 +171,7 @@ final class WatchLog implements StreamObserver<WatchResponse> {
         notifyAll();
     }
 
-    /** Parts of one response come one after the other; null while more must come. */
+    /** Merges the consecutive fragments of a response; null while more must come. */
     private @Nullable WatchResponse merged(WatchResponse response) {
         WatchResponse.Builder before = parts;
         if (before == null && !response.getFragment()) {

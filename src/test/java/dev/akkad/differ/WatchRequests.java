@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 
 /** Watches from the past, from now on and from the future, on a few streams. */
 final class WatchRequests {
-    /** Streams without a watch from the future: they can always be told that they are complete. */
+    /** Streams without a watch from the future: they can always get a progress response. */
     private static final int STREAMS = 2;
 
     private static final int STREAM_OF_THE_FUTURE = STREAMS + 1;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.mvccpb.Event;
 
-/** One watch on both sides, and what it must have been told by now. */
+/** One watch on both sides, and what it must have received by now. */
 final class Watching {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[] {0});
 
@@ -30,7 +30,7 @@ final class Watching {
         this.compacted = request.getStartRevision() > 0 && request.getStartRevision() < compactRevision;
     }
 
-    /** Takes note of a revision that happened; every one, in order, those before its start too. */
+    /** Records a revision. Called for each one in order, including those before the watch's start. */
     void happened(Told.Change change) {
         boolean wanted = change.events().stream().anyMatch(this::wants);
         if (change.revision() >= from && wanted) {
@@ -38,7 +38,7 @@ final class Watching {
         }
     }
 
-    /** The newest revision it must have been told of, 0 = none. */
+    /** The newest revision it must have received, 0 = none. */
     long expected() {
         return compacted ? 0 : expected;
     }

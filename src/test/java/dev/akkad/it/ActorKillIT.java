@@ -33,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every kind of actor dies while a cluster is under {@link Load} and does its {@link Chores}: no acknowledged write is
- * lost, no linearizable read is stale, no watch skips or doubles an event, a lease that is kept alive stays, and every
- * request is answered. A time-out is an answer; the test prints how many there were.
+ * lost, no linearizable read is stale, no watch skips or duplicates an event, a lease that is kept alive stays, and
+ * every request is answered. A time-out is an answer; the test prints how many there were.
  *
  * <p>{@code -Dakkad.it.kills=1000} makes it a thousand deaths by exception.
  */
@@ -82,7 +82,9 @@ final class ActorKillIT {
 
     private record Run(MortalCluster cluster, Load load, Chores chores) {}
 
-    /** Members take turns, so that even of a thousand deaths no actor has the hundred that end its member. */
+    /**
+     * Members take turns, so that even in a thousand kills no actor reaches the hundred restarts that end its member.
+     */
     @Test
     void nothingIsLostWhenActorsDieOfExceptions() throws IOException {
         underLoad(run -> {
@@ -92,7 +94,7 @@ final class ActorKillIT {
                 Collections.shuffle(actors, random);
                 for (String actor : actors) {
                     var unused = kill(run, actor, round + ACTORS.indexOf(actor), Deaths::exception);
-                    // Without any between them, they die together.
+                    // With no writes between the kills, the actors die together.
                     run.load().awaitProgress(random.nextBoolean() ? 0 : WRITES_BETWEEN_KILLS, LIMIT);
                 }
                 actors.forEach(actor -> awaitDeath(run.cluster(), actor));
@@ -104,7 +106,7 @@ final class ActorKillIT {
     }
 
     @Test
-    void anErrorEndsTheMemberAndItsNextStartHasItAll() throws IOException {
+    void anErrorEndsTheMemberAndARestartRecoversEverything() throws IOException {
         underLoad(run -> {
             for (String actor : ACTORS) {
                 ends(
@@ -153,7 +155,7 @@ final class ActorKillIT {
             boolean areAllAlive = IntStream.range(0, cluster.size()).allMatch(cluster::isAlive);
             boolean hasDied = !cluster.deaths.ordered().contains(actor);
             if (!hasDied && !areAllAlive) {
-                assertNoneEnded(cluster); // says why
+                assertNoneEnded(cluster); // fails with the reason
             }
             return hasDied;
         });
@@ -168,7 +170,7 @@ final class ActorKillIT {
         try (MortalCluster cluster = new MortalCluster(directory, LOG_BYTES_MAX, 1);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
-            load.putLarge("large", 300_000, LIMIT); // so that a snapshot has more than one piece
+            load.putLarge("large", 300_000, LIMIT); // so that a snapshot has more than one chunk
             try (Chores chores = new Chores(cluster, watchers)) {
                 kills.accept(new Run(cluster, load, chores));
                 load.awaitProgress(WRITES_BETWEEN_KILLS, LIMIT);
@@ -194,7 +196,9 @@ final class ActorKillIT {
         }
     }
 
-    /** What a member lists now is what another has at that revision; asked again only when one of them refuses. */
+    /**
+     * Each member's current keys must equal another's at that revision; retried only when one of them returns an error.
+     */
     private static void awaitSameKeys(MortalCluster cluster, int member) {
         Eventually.holds("two members list their keys", LIMIT, () -> {
             try {
@@ -270,7 +274,7 @@ final class ActorKillIT {
             return ask((index, reply) -> cluster.member(index).submit(request, reply::complete));
         }
 
-        /** Asks the members in turn until one gives a good answer. */
+        /** Tries the members in turn until one succeeds. */
         private Response ask(BiConsumer<Integer, CompletableFuture<Outcome>> question) {
             for (int tries = 0; ; tries++) {
                 CompletableFuture<Outcome> reply = new CompletableFuture<>();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** akkadctl as a process: what goes on until it is stopped, what works on files, and what only akkadctl has. */
+/** akkadctl as a process: long-running commands, commands on files, and commands that etcdctl lacks. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class AkkadctlIT {
@@ -52,7 +52,7 @@ final class AkkadctlIT {
         }
     }
 
-    /** Its revision. */
+    /** Returns the revision of the put. */
     private static String put(Etcdctl akkadctl, String key, String value) {
         return akkadctl.run("put", key, value, "-w", "json").ok().replaceAll(".*\"revision\":(\\d+).*", "$1");
     }
@@ -146,7 +146,7 @@ final class AkkadctlIT {
 
     @ParameterizedTest
     @EnumSource
-    void candidatesAreElectedAndListenedTo(Server server) {
+    void candidatesAreElectedAndObserved(Server server) {
         Etcdctl akkadctl = server.akkadctl();
         try (Etcdctl.Running listener = akkadctl.start("elect", "-l", "office");
                 Etcdctl.Running first = akkadctl.start("elect", "office", "one")) {
@@ -168,7 +168,7 @@ final class AkkadctlIT {
     }
 
     @Test
-    void aMirrorCopiesWhatIsThereAndFollows() {
+    void aMirrorCopiesExistingKeysAndFollowsChanges() {
         Etcdctl source = Server.AKKAD.akkadctl();
         Etcdctl target = Server.ETCD.akkadctl();
         source.run("put", "mirror/before", "1").ok();
@@ -213,7 +213,7 @@ final class AkkadctlIT {
 
     @ParameterizedTest
     @EnumSource
-    void historyAndDiffTellHowKeysCameToBe(Server server) {
+    void historyAndDiffShowHowKeysChanged(Server server) {
         Etcdctl akkadctl = server.akkadctl();
         String begin = put(akkadctl, "h/a", "one\ntwo");
         akkadctl.run("put", "h/a", "one\nthree").ok();
@@ -257,7 +257,7 @@ final class AkkadctlIT {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsExportedCanBeImportedAndBothGoOn(Server server) throws IOException {
+    void anExportCanBeImportedAndBothCanBeResumed(Server server) throws IOException {
         Etcdctl akkadctl = server.akkadctl();
         for (int i = 1; i <= 5; i++) {
             akkadctl.run("put", "e/" + i, "value " + i).ok();
@@ -326,9 +326,9 @@ final class AkkadctlIT {
                 .isEqualTo("1");
     }
 
-    /** What is put while nobody listens is seen all the same, once and in order. */
+    /** Puts made while the watch is disconnected are still delivered, once and in order. */
     @Test
-    void aWatchGoesOnWhereItWasWhenTheMemberComesBack() {
+    void aWatchResumesWhenTheMemberComesBack() {
         try (ProcessCluster cluster = ProcessCluster.of(Program.AKKAD, 1)) {
             Etcdctl akkadctl = cluster.etcdctl().akkadctl();
             try (Etcdctl.Running watch = akkadctl.start("watch", "--prefix", "r/", "--rev=1")) {

@@ -36,7 +36,7 @@ final class AuthClusterIT {
     private static final String RANGE_A = "{\"key\":\"YQ==\"}";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static ProcessCluster cluster;
-    /** Found out while everybody might ask who leads. */
+    /** Determined before authentication is enabled. */
     private static int follower;
 
     @BeforeAll
@@ -103,7 +103,7 @@ final class AuthClusterIT {
     }
 
     @Test
-    void aTokenOfOneMemberIsGoodOnAllAtOnce() {
+    void aTokenOfOneMemberIsValidOnAllAtOnce() {
         String token = token(follower, "alice", ALICE_PASSWORD);
 
         for (int index = 0; index < 3; index++) {
@@ -146,7 +146,7 @@ final class AuthClusterIT {
     }
 
     @Test
-    void jetcdLogsInAndIsHeldToItsRole() {
+    void jetcdLogsInAndIsLimitedToItsRole() {
         try (Client client = jetcd("alice", ALICE_PASSWORD)) {
             await(client.getKVClient().put(bytes("b"), bytes("1")));
             assertThat(await(client.getKVClient().get(bytes("b"))).getKvs()).hasSize(1);
@@ -155,12 +155,12 @@ final class AuthClusterIT {
         }
         try (Client client = jetcd("alice", "wrong")) {
             assertThatThrownBy(() -> await(client.getKVClient().get(bytes("b"))))
-                    .hasMessageContaining("UNAUTHENTICATED"); // jetcd's own word for what Authenticate said
+                    .hasMessageContaining("UNAUTHENTICATED"); // jetcd's own message for the error of Authenticate
         }
     }
 
     @Test
-    void leasesRunOutAlthoughNobodyAsksForIt() {
+    void leasesExpireWithoutAnAuthenticatedCaller() {
         try (Client client = jetcd("alice", ALICE_PASSWORD)) {
             long lease = Jetcd.lease(client, 8);
             await(client.getKVClient()
@@ -180,7 +180,7 @@ final class AuthClusterIT {
     }
 
     @Test
-    void aWatchEndsWhenItsRightsAreTakenAway() {
+    void aWatchEndsWhenItsPermissionIsRevoked() {
         asRoot("user", "add", "watcher:watches-only-w");
         asRoot("role", "add", "w");
         asRoot("role", "grant-permission", "w", "read", "w");
@@ -232,7 +232,7 @@ final class AuthClusterIT {
     }
 
     @Test
-    void usersOutliveAMembersDeathAndItsTokensDoNot() {
+    void usersSurviveAMembersCrashButItsTokensDoNot() {
         int victim = follower;
         try (Client client = jetcd("alice", ALICE_PASSWORD)) {
             await(client.getKVClient().put(bytes("a"), bytes("before")));
@@ -249,7 +249,7 @@ final class AuthClusterIT {
         }
     }
 
-    /** CVE-2021-28235, and passwords in the log of entries: what is nowhere cannot be read there. */
+    /** Guards against CVE-2021-28235, and against passwords in the Raft log. */
     @Test
     void noPasswordIsWrittenAnywhere() throws IOException {
         token(1, "alice", ALICE_PASSWORD);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator's session with users and roles, typed to akkad and to etcd: both say the same, word for word. */
+/** An operator's session with users and roles, run against akkad and etcd: the output must be identical. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class AuthIT {
@@ -70,7 +70,7 @@ final class AuthIT {
     }
 
     @Test
-    void aWholeSessionReadsTheSame() {
+    void aWholeSessionPrintsTheSame() {
         usersAndRoles();
         same("auth enable");
         same("auth enable --user root:rp");
@@ -155,7 +155,7 @@ final class AuthIT {
         same("\nput a 3\n\nput z 4\n\n", "txn --user alice:ap");
     }
 
-    /** The whole store, passwords of others among it, is for root alone. */
+    /** Only root may take a snapshot: it holds the whole store, including other users' passwords. */
     private static void snapshots() {
         String save = "snapshot save " + directory.resolve("saved.db");
         refused(save, "user name is empty");
@@ -165,7 +165,9 @@ final class AuthIT {
         same(save + " --user root:rp");
     }
 
-    /** Without the log between, 3.5 tells the reason in the words of its auth store; since 3.6 as everywhere. */
+    /**
+     * For requests that bypass the log, 3.5 returns its auth store's error text; 3.6 and later return the usual one.
+     */
     private static void refused(String line, String reason) {
         if (!Judges.isEtcd35()) {
             same(line);

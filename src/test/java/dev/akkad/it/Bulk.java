@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Writes a lot through one member's client port: many calls under way at once, every answer looked at. */
+/** Writes in bulk through one member's client port: many calls in flight, every response checked. */
 final class Bulk implements AutoCloseable {
     private static final int UNDER_WAY_MAX = 512;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -55,7 +55,7 @@ final class Bulk implements AutoCloseable {
         Futures.addCallback(answer, new Answered(), MoreExecutors.directExecutor());
     }
 
-    /** Waits for every answer and demands that all be good; returns the revision now. */
+    /** Waits for all responses, requires that all succeeded, and returns the current revision. */
     long await() {
         try {
             assertThat(room.tryAcquire(UNDER_WAY_MAX, PATIENCE.toMillis(), TimeUnit.MILLISECONDS))

@@ -20,10 +20,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A cable between every two members: all that goes over their peer ports goes through here, byte by byte, and can be
- * held one way or both, torn, or made long. Nothing is ever left out of a stream: no network does that either.
+ * A TCP proxy between every two members. All peer traffic passes through it, and can be held in one or both directions,
+ * reset, or delayed. As on a real network, no bytes are ever dropped from a stream.
  *
- * <p>Members advertise a door of ours instead of their port. Who comes in is known by the process behind the socket.
+ * <p>Members advertise a proxy port instead of their own. The connecting member is identified by the process that owns
+ * the socket.
  */
 final class Cables implements Wires {
     private static final int CHUNK_BYTES = 64 * 1024;
@@ -55,7 +56,7 @@ final class Cables implements Wires {
         this.cluster = cluster;
     }
 
-    /** Before any of the members has ever run. */
+    /** Call before any member is first started. */
     static Cables lay(ProcessCluster cluster) {
         Cables cables = new Cables(cluster);
         for (int member = 0; member < cluster.size(); member++) {
@@ -79,7 +80,7 @@ final class Cables implements Wires {
         return cluster;
     }
 
-    /** What {@code from} says stays on its way to {@code to}; what it says first, and what it says at all. */
+    /** Holds all bytes from {@code from} to {@code to}, on existing and new connections. */
     @Override
     public void cut(int from, int to) {
         synchronized (held) {
@@ -87,17 +88,17 @@ final class Cables implements Wires {
         }
     }
 
-    /** Every connection between the two ends; new ones may begin. */
+    /** Closes every connection between the two; new ones are accepted. */
     void tear(int one, int other) {
         cables.stream().filter(cable -> cable.isBetween(one, other)).forEach(Cable::tear);
     }
 
-    /** Everything everywhere takes so much longer. */
+    /** Adds this delay to all links. */
     void stretch(Duration delay) {
         delayNanos = delay.toNanos();
     }
 
-    /** What was held goes on its way. */
+    /** Delivers what was held. */
     @Override
     public void heal() {
         delayNanos = 0;
@@ -114,7 +115,7 @@ final class Cables implements Wires {
                 threads.execute(() -> connect(near, to));
             }
         } catch (IOException e) {
-            // The door is closed.
+            // The listener is closed.
         }
     }
 
@@ -131,7 +132,7 @@ final class Cables implements Wires {
                 carry(far, near, new Way(to, from));
             }
         } catch (IOException e) {
-            // Nobody is there: the caller sees its connection end.
+            // The member is down: the caller sees its connection close.
         } finally {
             cable.tear();
             cables.remove(cable);
@@ -157,7 +158,7 @@ final class Cables implements Wires {
         }
     }
 
-    /** @return false: all is over */
+    /** @return false if the proxy was closed */
     private boolean awaitFree(Way way) {
         synchronized (held) {
             while (held.contains(way) && !closed) {
@@ -172,7 +173,7 @@ final class Cables implements Wires {
         return !closed;
     }
 
-    /** Whose socket is at the other end; -1 if it is gone by now. */
+    /** The member that owns the other end of the socket; -1 if it is gone by now. */
     private int caller(Socket near) {
         long inode = SocketOwners.inode(near.getPort(), near.getLocalPort());
         for (int member = 0; inode != 0 && member < cluster.size(); member++) {
@@ -193,12 +194,12 @@ final class Cables implements Wires {
         threads.shutdownNow();
     }
 
-    /** Whatever comes of it. */
+    /** Ignores errors. */
     static void close(AutoCloseable socket) {
         try {
             socket.close();
         } catch (Exception e) {
-            // Closed enough.
+            // Nothing more to do.
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.akkad.it;
 
-/** A call that got no good answer. */
+/** A call that failed or timed out. */
 final class CallFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

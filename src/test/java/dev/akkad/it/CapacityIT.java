@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * How much a member holds. By default a slice of it; with {@code -Dakkad.it.capacity=full} the whole: a million keys in
- * a heap of 1 GiB, a million puts whose history is compacted away as they come, and a snapshot of a gibibyte.
+ * How much a member can hold. Runs a fraction by default, and with {@code -Dakkad.it.capacity=full} a million keys in a
+ * heap of 1 GiB, a million puts with continuous compaction, and a snapshot of 1 GiB.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class CapacityIT {
@@ -33,10 +33,10 @@ final class CapacityIT {
     private static final int VALUE_BYTES = 256;
     private static final long DISK_BYTES_MAX = 1L << 30;
 
-    /** Fifteen seconds are promised for a million keys; of a slice, on a machine that does much else, it says less. */
+    /** The promise is fifteen seconds for a million keys; a fraction on a busy machine proves less. */
     private static final Duration RESTART_LIMIT = Duration.ofSeconds(FULL ? 15 : 60);
 
-    /** More than any heap of these tests, so that nobody can hold it. */
+    /** Larger than any heap in these tests, so that no process can buffer it. */
     private static final int SNAPSHOT_VALUES = FULL ? 16_384 : 5_120;
 
     private static final int SNAPSHOT_VALUE_BYTES = 64 * 1024;
@@ -45,7 +45,7 @@ final class CapacityIT {
     private final Random random = new Random(1);
 
     @Test
-    void aMillionKeysFitAHeapOfOneGibibyteAndAreServedAgainSoon() {
+    void aMillionKeysFitInOneGibibyteAndRestartQuickly() {
         try (ProcessCluster cluster = ProcessCluster.create(1)) {
             MemberProcess member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
             cluster.startAll();
@@ -112,7 +112,7 @@ final class CapacityIT {
     }
 
     @Test
-    void aSnapshotLargerThanEveryHeapIsSavedLookedAtAndRestored() throws IOException {
+    void aSnapshotLargerThanTheHeapIsSavedInspectedAndRestored() throws IOException {
         try (ProcessCluster cluster = ProcessCluster.create(1);
                 ProcessCluster restored = ProcessCluster.create(1)) {
             MemberProcess member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx256m");
@@ -162,7 +162,7 @@ final class CapacityIT {
         }
     }
 
-    /** All of it is read for that. */
+    /** Reads all the data. */
     private static String hash(ProcessCluster cluster) {
         return new Etcdctl(cluster.endpoints())
                 .run(SNAPSHOT_LIMIT, "endpoint", "hashkv", "--command-timeout=" + SNAPSHOT_LIMIT.toSeconds() + "s")
@@ -170,7 +170,7 @@ final class CapacityIT {
                 .split(", ", -1)[1];
     }
 
-    /** @return the memory that {@code akkad snapshot …} took at most, in a heap of 64 MiB */
+    /** @return the peak memory of {@code akkad snapshot …} with a heap of 64 MiB */
     private static long peakOf(String... arguments) throws IOException {
         List<String> command =
                 new ArrayList<>(List.of(Program.AKKAD.executable().toString(), "snapshot"));
@@ -215,7 +215,7 @@ final class CapacityIT {
         System.err.println("capacity: " + String.format(Locale.ROOT, format, values));
     }
 
-    /** The most that a directory ever took, as often as one can look. */
+    /** Samples the size of a directory as often as possible, and keeps the maximum. */
     private static final class Peak implements AutoCloseable {
         private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 final class Changes {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** What an operator waits for and tries again. */
+    /** Transient errors, which an operator would retry. */
     private static final List<String> PASSING = List.of(
             "etcdserver: unhealthy cluster",
             "etcdserver: request timed out",
@@ -35,7 +35,7 @@ final class Changes {
         return begin(cluster.enlarge(), index, flags);
     }
 
-    /** The same for a member that {@link ProcessCluster#enlarge} gave. */
+    /** The same for a member that {@link ProcessCluster#enlarge} returned. */
     MemberProcess begin(MemberProcess member, int index, String... flags) {
         String[] command = new String[4 + flags.length];
         command[0] = "member";
@@ -76,7 +76,7 @@ final class Changes {
         return cluster.etcdctl(index).run("member", "list").lines();
     }
 
-    /** Until it works: an operator would do the same. */
+    /** Retries until it succeeds, as an operator would. */
     String insist(int index, String... command) {
         return Eventually.find(String.join(" ", command), LIMIT, () -> {
             String[] patient = Arrays.copyOf(command, command.length + 1);

@@ -35,8 +35,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Keeps everything under way on each member that {@link Load} does not ask for, and that makes no revision. Snapshots
- * are sent to followers as long as an actor is to die that only works then.
+ * Keeps each member busy with the requests that {@link Load} does not send and that create no revision. Also causes
+ * snapshot transfers to followers while an actor that is only active then is due to be killed.
  */
 final class Chores implements AutoCloseable {
     static final List<String> TRANSFER_ACTORS = List.of("snapshot-sender", "snapshots", "peers-bulk", "overflow");
@@ -56,7 +56,7 @@ final class Chores implements AutoCloseable {
 
     private final MortalCluster cluster;
     private final Watchers watchers;
-    /** The address of a learner that never starts: bound, so that nobody else listens there. */
+    /** The address of a learner that never starts: bound, so that no other process listens there. */
     private final Socket learner = new Socket();
 
     private final Map<String, CompletableFuture<Outcome>> underWay = new TreeMap<>();
@@ -81,7 +81,7 @@ final class Chores implements AutoCloseable {
                 threads.scheduleWithFixedDelay(this::transfer, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS));
     }
 
-    /** The TTL of the lease that has been kept alive from the start, 0 = it has ended. */
+    /** Returns the TTL of the lease that has been kept alive from the start; 0 = it has expired. */
     long renew() {
         return Eventually.find("a renewal", MortalCluster.LIMIT, () -> {
             Outcome outcome = MortalCluster.await("a renewal", cluster.ask(0, "keep-alive", Chores::keepAlive));
@@ -99,7 +99,7 @@ final class Chores implements AutoCloseable {
         return (member, reply) -> member.submit(request, reply);
     }
 
-    /** Asks a member for all that it is not busy with already. */
+    /** Sends a member each kind of request that is not already in flight there. */
     synchronized void begin(int index) {
         if (!cluster.isAlive(index)) {
             return;
@@ -173,7 +173,7 @@ final class Chores implements AutoCloseable {
         failed.forEach(loop -> assertThat(loop).succeedsWithin(Duration.ZERO));
     }
 
-    /** Takes a copy of the store to its last byte. */
+    /** Reads a snapshot stream to its end. */
     private static final class Download implements SnapshotStreamListener {
         private final Reply<Outcome> reply;
         private final CompletableFuture<SnapshotStream> export = new CompletableFuture<>();

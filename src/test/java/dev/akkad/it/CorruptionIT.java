@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Hashes are etcd's own, and a member that holds something else than the others is found by them. */
+/** Hashes equal etcd's, and detect a member whose data differs from the others'. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 final class CorruptionIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int STEPS = 120;
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
-    /** What etcd hashed; each question names its revision. */
+    /** The hashes to compare with etcd's; each request names its revision. */
     private static List<String> hashes(ProcessCluster cluster, int member, long from, long to) {
         List<String> hashes = new ArrayList<>();
         for (long revision = from; revision <= to; revision++) {
@@ -69,7 +69,7 @@ final class CorruptionIT {
                 }
             }
             assertThat(akkad.client(0).hashKv(revision - 21)).isEqualTo(COMPACTED);
-            // What compactions left behind is forgotten with the process, as in etcd.
+            // As in etcd, the hashes of compactions are lost on restart.
             for (ProcessCluster cluster : List.of(akkad, etcd)) {
                 cluster.member(0).terminate(LIMIT);
                 cluster.start(0);
@@ -79,7 +79,7 @@ final class CorruptionIT {
     }
 
     @Test
-    void thePeriodicCheckNamesTheMemberThatDiffersAndNothingIsWrittenAnyMore() {
+    void thePeriodicCheckNamesTheCorruptMemberAndStopsWrites() {
         try (ProcessCluster cluster = ProcessCluster.of(3, "--corrupt-check-time=1s")) {
             int wrong = cluster.follower();
             String id = memberId(cluster, wrong);
@@ -101,7 +101,7 @@ final class CorruptionIT {
                     .containsExactly("etcd_debugging_server_alarms{alarm_type=\"CORRUPT\",server_id=\""
                             + Long.toHexString(Long.parseUnsignedLong(id)) + "\"} 1");
 
-            // As long as it holds something else, the alarm comes back.
+            // The alarm is raised again as long as the member's data differs.
             cluster.etcdctl().run("alarm", "disarm").ok();
             assertNamed(cluster, id);
             cluster.passed();
@@ -109,7 +109,7 @@ final class CorruptionIT {
     }
 
     @Test
-    void compactionsAndTheCheckBeforeServingFindItToo() {
+    void theCompactionCheckAndTheInitialCheckFindCorruption() {
         try (ProcessCluster cluster = ProcessCluster.of(
                 3, "--experimental-compact-hash-check-enabled=true", "--compact-hash-check-time=1s")) {
             int wrong = cluster.follower();
@@ -160,11 +160,11 @@ final class CorruptionIT {
                         .run("alarm", "list")
                         .stdout()
                         .strip()
-                        .replaceAll(" +", " ") // Go's text of a message has one or two, as the build decides
+                        .replaceAll(" +", " ") // Go prints one or two spaces between fields, depending on the build
                         .equals("memberID:" + id + " alarm:CORRUPT"));
     }
 
-    /** The member has something else under one key afterwards, which no checksum tells. */
+    /** Changes the value of one key in the member's store, in a way that no checksum detects. */
     private static void corrupt(ProcessCluster cluster, int wrong) {
         cluster.client(wrong).execute(Action.Write.put("k", "right"), LIMIT);
         awaitStored(cluster, wrong);
@@ -173,7 +173,7 @@ final class CorruptionIT {
         cluster.start(wrong);
     }
 
-    /** Until the store has been written twice more: once may have begun before. */
+    /** Waits for two more store writes, because the first may have begun earlier. */
     private static void awaitStored(ProcessCluster cluster, int member) {
         double before = commits(cluster, member);
         Eventually.holds("it is in the store", LIMIT, () -> {

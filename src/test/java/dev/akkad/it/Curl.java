@@ -11,7 +11,7 @@ import java.util.Map;
 record Curl(String url) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** What came back; for a stream that the time limit cut, what had come by then. */
+    /** The response; for a stream cut off by the time limit, the part received by then. */
     record Answer(int status, String contentType, String body) {}
 
     /** @param arguments of curl, before the address */

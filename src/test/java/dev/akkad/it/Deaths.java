@@ -14,10 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Makes actors of members in this JVM throw, as a bug would. Each method that orders a death returns at once. */
 public final class Deaths {
-    /** In place of a member: the first whose actor of that name gets a message. */
+    /** Matches any member: the first whose actor of that name gets a message. */
     static final int ANY = -1;
 
-    /** What an actor dies of that ordinary work sends nothing. */
+    /** A message that kills an actor which normal work leaves idle. */
     private enum Poke {
         INSTANCE
     }
@@ -32,7 +32,7 @@ public final class Deaths {
     private final Map<String, Order> orders = new ConcurrentHashMap<>();
     private final Map<String, Map<Integer, ActorRef<Object>>> started = new ConcurrentHashMap<>();
 
-    /** An exception in place of handling the next message of this type. */
+    /** Throws instead of handling the next message of this type. */
     public CompletableFuture<Integer> at(String actor, Class<?> message) {
         return order(actor, new Order(ANY, message, false, Deaths::exception, new CompletableFuture<>()));
     }
@@ -56,18 +56,18 @@ public final class Deaths {
         throw new AssertionError("killed on purpose");
     }
 
-    /** One that Akka takes for fatal, and does not catch. */
+    /** Throws an error that Akka treats as fatal and does not catch. */
     @SuppressWarnings("DoNotCallSuggester") // throwing is its purpose
     static void fatalError() {
         throw new LinkageError("killed on purpose");
     }
 
-    /** The actors whose death is still to come. */
+    /** The actors that are yet to be killed. */
     Set<String> ordered() {
         return Set.copyOf(orders.keySet());
     }
 
-    /** Of all actors that were ever started. */
+    /** The names of all actors that were ever started. */
     Set<String> names() {
         return Set.copyOf(started.keySet());
     }

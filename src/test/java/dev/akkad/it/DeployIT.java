@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Debian package, installed into a root of its own: what it brings, that it runs, and what it leaves behind. */
+/** The Debian package, installed into a private root: its contents, that it runs, and what removal leaves behind. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 final class DeployIT {
     private static final Path PACKAGE = Program.CHECKOUT.resolve("target/akkad.deb");
@@ -30,10 +30,10 @@ final class DeployIT {
     private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(2);
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
 
-    /** systemd's own measure, times ten: 100 is unsafe, below 20 it smiles. */
+    /** systemd's exposure score, times ten: 100 is unsafe, below 20 is good. */
     private static final int EXPOSURE_MAX = 15;
 
-    /** Prints each datagram as one line, until the service says that it stops. */
+    /** Prints each datagram as one line, until the service reports that it is stopping. */
     private static final String LISTENER = """
             import socket, sys
             manager = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -49,7 +49,7 @@ final class DeployIT {
     Path root;
 
     @Test
-    void theInstalledPackageServesAndIsRemovedWithoutItsData() throws Exception {
+    void theInstalledPackageServesAndRemovalKeepsItsData() throws Exception {
         install();
         assertThat(inRoot("usr/bin/akkad")).isSymbolicLink();
         assertThat(inRoot("usr/bin/akkad").toRealPath())
@@ -80,7 +80,7 @@ final class DeployIT {
     }
 
     @Test
-    void thePackageBringsWhatItSays() {
+    void thePackageHasTheExpectedContents() {
         List<String> files = Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--contents", PACKAGE.toString()))
                 .lines();
         Shell.Result control = Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--info", PACKAGE.toString()));
@@ -131,10 +131,10 @@ final class DeployIT {
     }
 
     @Test
-    void theUnitIsCleanAndGivesAwayLittle() throws Exception {
+    void theUnitIsValidAndHasLowExposure() throws Exception {
         install();
         Path unit = root.resolve("akkad.service");
-        // What it starts lies in this root, and the judge looks for it.
+        // systemd-analyze looks for the unit's executable, which is in this root.
         Files.writeString(
                 unit,
                 Files.readString(inRoot("usr/lib/systemd/system/akkad.service"))
@@ -224,7 +224,7 @@ final class DeployIT {
         dpkg("--install", PACKAGE.toString());
     }
 
-    /** No Java is installed in there, and nothing to change root into: its scripts run here and are told the root. */
+    /** The root has no Java and cannot be chrooted into, so the package's scripts run here and are passed the root. */
     private void dpkg(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 "dpkg",
@@ -250,7 +250,7 @@ final class DeployIT {
         return root.resolve(path);
     }
 
-    /** Whatever is named after akkad below a directory. */
+    /** All files named after akkad below a directory. */
     private List<Path> belonging(String directory) throws IOException {
         if (!Files.exists(inRoot(directory))) {
             return List.of();

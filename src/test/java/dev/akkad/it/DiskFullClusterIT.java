@@ -16,22 +16,22 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The disk of one member runs full: nobody dies of it, nothing acknowledged is lost, all hold the same in the end. */
+/** One member's disk fills up: no member dies, no acknowledged write is lost, and all converge in the end. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class DiskFullClusterIT {
     /** The member with the small volume. */
     private static final int FULL = 2;
 
-    /** Below the mark at which nothing at all is written (96 MiB). */
+    /** Below the threshold at which nothing at all is written (96 MiB). */
     private static final long STOPPED_BYTES = 64 * FullDisk.MIB;
 
-    /** More than the log keeps for who is behind. */
+    /** More than the log keeps for lagging followers. */
     private static final int ENTRIES = 300;
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** The others' logs are cut meanwhile: it has what it was sent, or is sent a snapshot. */
+    /** The others compact their logs meanwhile, so it catches up from entries already sent, or from a snapshot. */
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     void aFollowerWaitsForSpaceWhileTheOthersServeAndThenCatchesUp(String driver) {
@@ -49,7 +49,7 @@ final class DiskFullClusterIT {
             volume.awaitRest(LIMIT);
             volume.leave(0);
 
-            // Puts grow the store, and are refused; whatever does not is taken by the two others.
+            // Puts grow the store and are refused; other writes are accepted by the two other members.
             for (int i = 0; i < ENTRIES; i++) {
                 cluster.client(i % 2).execute(Action.Write.delete("none"), LIMIT);
             }
@@ -73,7 +73,7 @@ final class DiskFullClusterIT {
         }
     }
 
-    /** What an operator does who cannot make space at once. */
+    /** The remedy for an operator who cannot free space at once. */
     @Test
     void theOthersTakeWritesAgainWhenTheMemberWithTheFullDiskIsStopped() {
         try (ProcessCluster cluster = ProcessCluster.create(3);
@@ -99,7 +99,7 @@ final class DiskFullClusterIT {
         }
     }
 
-    /** Whether it goes on leading is its own affair; clients are refused, and told why. */
+    /** It may or may not stay leader; clients get an error that names the cause. */
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     void theLeadersDiskRunsFullUnderLoadAndNothingAcknowledgedIsLost(String driver) {
@@ -139,7 +139,7 @@ final class DiskFullClusterIT {
         }
     }
 
-    /** What it has room for is not enough, and each attempt would fill its disk again. */
+    /** The snapshot does not fit, and each attempt would fill its disk again. */
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     void aNewMemberWithoutRoomForTheSnapshotWaitsAndThenJoins(String driver) {
@@ -188,7 +188,7 @@ final class DiskFullClusterIT {
                 () -> cluster.etcdctl(0)
                         .run("alarm", "list")
                         .stdout()
-                        .replaceAll(" +", " ") // Go's text of a message has one or two, as the build decides
+                        .replaceAll(" +", " ") // Go prints one or two spaces between fields, depending on the build
                         .contains("memberID:" + id + " alarm:NOSPACE"));
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The disk under a member runs full, a real one, to its last byte: writes are refused, and nothing else happens. */
+/** A member's real disk fills to the last byte: writes are refused, and nothing else goes wrong. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 final class DiskFullIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -49,7 +49,7 @@ final class DiskFullIT {
                     .ok();
             FullDisk.assertAllThere(cluster.client(0), acknowledged);
 
-            // Who takes the last byte while a table is being written ends the process.
+            // Taking the last byte while a table is being written would end the process.
             volume.awaitRest(LIMIT);
             volume.leave(0);
             assertNotDefragmented(cluster);
@@ -72,10 +72,10 @@ final class DiskFullIT {
         }
     }
 
-    /** What is already in the log's way to the disk waits there, and is neither lost nor done twice. */
+    /** A write that is already on its way to the journal waits, and is neither lost nor applied twice. */
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
-    void whatWaitsForSpaceIsDoneWhenThereIsSome(String driver) {
+    void aPendingWriteCompletesWhenSpaceIsFreed(String driver) {
         try (ProcessCluster cluster = ProcessCluster.create(1);
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(0))) {
             MemberProcess member = start(cluster, volume, driver);
@@ -83,7 +83,7 @@ final class DiskFullIT {
             volume.awaitRest(LIMIT);
             volume.leave(0);
 
-            // A delete frees space, so it is taken; but not even that can be written now.
+            // A delete frees space, so it is accepted; but even that cannot be written now.
             assertThatThrownBy(() -> cluster.client(0).execute(Action.Write.delete("k"), Duration.ofSeconds(1)))
                     .isInstanceOf(CallFailedException.class);
             assertThat(found(cluster, "k", true))
@@ -123,9 +123,9 @@ final class DiskFullIT {
         }
     }
 
-    /** With too little to begin with, and with enough to begin but not to end. */
+    /** Tried with too little space to begin, and with enough to begin but not to finish. */
     @Test
-    void aRestoreWithoutRoomLeavesNothingAndTheSameCommandDoesItWhenThereIsSome(@TempDir Path directory) {
+    void aRestoreWithoutSpaceLeavesNothingAndCanBeRepeated(@TempDir Path directory) {
         Path file = directory.resolve("backup.db");
         List<Integer> ports = Ports.free(2);
         Path small = directory.resolve("small");
@@ -176,7 +176,7 @@ final class DiskFullIT {
         return member;
     }
 
-    /** Rewriting takes space before it gives any. */
+    /** Defragmentation needs space before it frees any. */
     private static void assertNotDefragmented(ProcessCluster cluster) {
         Shell.Result defrag = cluster.etcdctl().run("defrag");
         assertThat(defrag.exit()).as("%s", defrag).isEqualTo(1);

@@ -17,14 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What operators do at a shell: the scripts in {@code drop-in}, on akkad and, to prove them, on etcd 3.7. */
+/** What operators do at a shell: the scripts in {@code drop-in}, on akkad and, to validate them, on etcd 3.7. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class DropInIT {
     private static final Path SCRIPTS = Program.CHECKOUT.resolve("src/test/resources/drop-in");
 
     static Stream<Arguments> scripts() {
-        // etcd 3.5 does much of it otherwise.
+        // etcd 3.5 behaves differently in many of them.
         List<Program> programs = Judges.isEtcd35() ? List.of(Program.AKKAD) : List.of(Program.values());
         return Stream.concat(
                 Stream.of("bytes", "port", "members", "directories")
@@ -34,7 +34,7 @@ final class DropInIT {
 
     @ParameterizedTest
     @MethodSource("scripts")
-    void holds(String script, Program program, @TempDir Path directory) {
+    void theScriptPasses(String script, Program program, @TempDir Path directory) {
         Map<String, String> variables = new HashMap<>(program.environment());
         Map.of(
                         "server",

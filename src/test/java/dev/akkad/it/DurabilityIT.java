@@ -28,10 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the kernel saw: no put is answered before a quorum has synced its journal.
+ * Checks by system call traces that no put is answered before a quorum has synced its journal.
  *
- * <p>Each put asks for the value before, so both can be found on the wire: the request carries its own value, the
- * answer that of the put before it.
+ * <p>Each put asks for the previous value, so that both messages can be found on the wire: the request carries its own
+ * value, the response that of the previous put.
  */
 final class DurabilityIT {
     private static final int MEMBERS = 3;
@@ -65,11 +65,11 @@ final class DurabilityIT {
         }
     }
 
-    /** The test of the test above: it would notice, and {@code --unsafe-no-fsync} is what it says. */
+    /** Shows that the test above would notice a missing sync, and that {@code --unsafe-no-fsync} works. */
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    void nobodyWaitsForTheDiskWhereThatIsAskedFor(String driver) throws Exception {
+    void unsafeNoFsyncAnswersWithoutSyncing(String driver) throws Exception {
         assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
         try (ProcessCluster cluster = ProcessCluster.create(1, "--unsafe-no-fsync")) {
             cluster.member(0)
@@ -121,8 +121,8 @@ final class DurabilityIT {
         String calls =
                 String.join(",", SYNCS) + "," + String.join(",", READS) + "," + String.join(",", WRITES) + ",mmap";
         return List.of(
-                // -D: the member is our child, and the tracer goes with it. -E: what strace needs, the member must not
-                // see.
+                // -D: the member is our child, and the tracer ends with it. -E: hides strace's environment from the
+                // member.
                 Judges.strace().toString(),
                 "-E",
                 "LD_LIBRARY_PATH",
@@ -164,7 +164,7 @@ final class DurabilityIT {
         return "the value of put %04d".formatted(i);
     }
 
-    /** Whoever hears of the first put first is the client's connection; peers are told the same later. */
+    /** The first socket to carry the first put is the client's connection; peers get the same bytes later. */
     private static List<SystemCalls.Call> onClientSocket(List<SystemCalls.Call> calls) {
         String socket = calls.stream()
                 .filter(call -> READS.contains(call.name()) && call.data().contains(value(0)))
@@ -174,7 +174,7 @@ final class DurabilityIT {
         return calls.stream().filter(call -> call.descriptor().equals(socket)).toList();
     }
 
-    /** The call with which {@code text} was complete; a read may end anywhere. */
+    /** The call that completed {@code text}; a read may end anywhere. */
     private static SystemCalls.Call carrying(List<SystemCalls.Call> calls, Set<String> kind, String text) {
         String before = "";
         for (SystemCalls.Call call : calls) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Elections through jetcd, on akkad and on etcd alike; each candidate asks another member. */
+/** Elections through jetcd, on akkad and on etcd alike; each candidate uses a different member. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class ElectionIT {
@@ -48,7 +48,7 @@ final class ElectionIT {
 
             Jetcd.await(one.getElectionClient().proclaim(first, Jetcd.bytes("b")));
             assertThat(seen.next()).isEqualTo("b");
-            // Running again is proclaiming.
+            // Campaigning again acts as a proclaim.
             assertThat(campaign(one, lease, "c").getRevision()).isEqualTo(first.getRevision());
             assertThat(seen.next()).isEqualTo("c");
 
@@ -62,11 +62,11 @@ final class ElectionIT {
             assertThat(leader(one)).isEqualTo("d");
             assertThatThrownBy(() -> Jetcd.await(one.getElectionClient().proclaim(first, Jetcd.bytes("e"))))
                     .hasCauseInstanceOf(NotLeaderException.class);
-            // Whoever no longer leads may say so again.
+            // A former leader may resign again.
             Jetcd.await(one.getElectionClient().resign(first));
             assertThat(leader(one)).isEqualTo("d");
 
-            // A leader whose lease ends is none.
+            // A leader whose lease ends loses the leadership.
             Jetcd.await(two.getLeaseClient().revoke(other));
             assertThat(campaign(one, lease, "f").getRevision()).isGreaterThan(second.getRevision());
             assertThat(seen.next()).isEqualTo("f");
@@ -87,7 +87,7 @@ final class ElectionIT {
                 .toString();
     }
 
-    /** What an observer is told. */
+    /** Collects what an observer receives. */
     private static final class Seen implements Election.Listener {
         private final BlockingQueue<String> values = new LinkedBlockingQueue<>();
         private volatile boolean ended;

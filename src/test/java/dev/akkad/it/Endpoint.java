@@ -4,11 +4,11 @@ import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import java.time.Duration;
 
-/** A way to ask one member: one try, one deadline. */
+/** Sends requests to one member: one attempt, one deadline. */
 interface Endpoint {
     Duration DEADLINE = Duration.ofSeconds(3);
 
-    /** @throws CallFailedException without an answer in time, or with an error for one */
+    /** @throws CallFailedException on a time-out or an error response */
     Result execute(Action action, Duration deadline);
 
     default Result execute(Action action) {
@@ -18,6 +18,6 @@ interface Endpoint {
     /** Watches keys in [from, to) from a revision on, with previous values. */
     Watching watch(String name, String from, String to, long startRevision);
 
-    /** Forgets how long it was going to wait before connecting again. */
+    /** Resets the reconnect backoff. */
     void hurry();
 }

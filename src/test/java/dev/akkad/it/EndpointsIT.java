@@ -55,7 +55,7 @@ final class EndpointsIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void whatOneMemberAcknowledgedEveryOtherShows(int index) {
+    void aWriteOnOneMemberIsVisibleOnAllOthers(int index) {
         for (int round = 0; round < 5; round++) {
             String value = index + "-" + round;
             cluster.etcdctl(index).run("put", "shared", value).ok();
@@ -93,7 +93,7 @@ final class EndpointsIT {
     }
 
     @Test
-    void aLeaseThatRunsOutTakesItsKeysWithIt() {
+    void anExpiredLeaseDeletesItsKeys() {
         Etcdctl etcdctl = cluster.etcdctl(cluster.follower());
         String key = "expiring";
         String lease = etcdctl.run("lease", "grant", "8").ok().split(" ", -1)[1];

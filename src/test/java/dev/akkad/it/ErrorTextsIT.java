@@ -22,10 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The refusals of Auth, Cluster and Maintenance, each met once over the wire with its code and its text, by stories
- * that go through all of them.
- */
+/** Provokes each error of Auth, Cluster and Maintenance once over the wire, and checks its code and text. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class ErrorTextsIT {
@@ -85,7 +82,7 @@ final class ErrorTextsIT {
     }
 
     @Test
-    void everyRefusalOfTheAuthServiceIsMet() throws IOException {
+    void everyErrorOfTheAuthServiceOccurs() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "a shared secret");
         try (SingleMember member = SingleMember.akkadHere(
                 "--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,priv-key=" + secret + ",ttl=2m")) {
@@ -172,7 +169,7 @@ final class ErrorTextsIT {
     }
 
     @Test
-    void theRefusalsOfTheMaintenanceServiceAreMet() {
+    void theErrorsOfTheMaintenanceServiceOccur() {
         try (SingleMember member = SingleMember.akkadHere()) {
             String put = "{\"key\":\"YQ==\",\"value\":\"YQ==\"}";
             done(member, NOBODY, "kv/put", put);
@@ -192,9 +189,9 @@ final class ErrorTextsIT {
         }
     }
 
-    /** All but an id that is taken, which nobody can ask for, and a transfer that takes too long. */
+    /** All but a duplicate id, which no client can request, and a leader transfer that times out. */
     @Test
-    void theRefusalsOfTheClusterServiceAreMet() {
+    void theErrorsOfTheClusterServiceOccur() {
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
             int leader = cluster.leader();
             int follower = cluster.follower();
@@ -244,7 +241,7 @@ final class ErrorTextsIT {
         }
     }
 
-    /** The member that is asked says whether the change has to pass the strict check; here one that was down. */
+    /** The member that receives the request decides whether the strict check applies; here it is one that was down. */
     private void whoIsNotStrictLetsItThrough(ProcessCluster cluster, int leader, int lax) {
         cluster.member(lax).flags("--strict-reconfig-check=false");
         cluster.start(lax);
@@ -258,7 +255,7 @@ final class ErrorTextsIT {
         added(cluster.member(lax).clientUrl(), 5, true);
     }
 
-    /** Members become healthy, and cease to be, some seconds after they are there or gone. */
+    /** A member's health changes some seconds after it starts or stops. */
     private void met(String url, String path, String json, int status, int code, String text) {
         Eventually.holds(
                 text, Duration.ofSeconds(60), () -> ask(url, NOBODY, path, json).equals(refusal(status, code, text)));

@@ -29,9 +29,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A bare gRPC client of one member: one try, one deadline, no other member asked behind the caller's back.
+ * A bare gRPC client of one member: one attempt, one deadline, no failover.
  *
- * <p>Its messages are jetcd's, not ours, so that a mistake in our schemas cannot hide.
+ * <p>It uses jetcd's messages, not ours, so that a mistake in our schemas cannot hide.
  */
 final class EtcdClient implements Endpoint, AutoCloseable {
     private static final Set<Status.Code> REFUSALS = Set.of(
@@ -41,7 +41,7 @@ final class EtcdClient implements Endpoint, AutoCloseable {
             Status.Code.RESOURCE_EXHAUSTED,
             Status.Code.UNIMPLEMENTED);
 
-    /** As large as etcd's own clients allow an answer to be, or nearly so. */
+    /** About the largest response that etcd's own clients accept. */
     private static final int MESSAGE_BYTES_MAX = 1 << 28;
 
     private final ManagedChannel channel;
@@ -113,7 +113,7 @@ final class EtcdClient implements Endpoint, AutoCloseable {
                 .status(StatusRequest.getDefaultInstance());
     }
 
-    /** Whether the member answers and says that it leads. */
+    /** Whether the member answers and reports that it is the leader. */
     boolean leads() {
         try {
             channel.resetConnectBackoff();
@@ -159,7 +159,7 @@ final class EtcdClient implements Endpoint, AutoCloseable {
         }
     }
 
-    /** {@code hash compactRevision} of the keys at {@code revision} of the member's own store, or why there is none. */
+    /** {@code hash compactRevision} of the keys at {@code revision} of the member's own store, or the error. */
     String hashKv(long revision) {
         try {
             HashKVResponse response = MaintenanceGrpc.newBlockingStub(channel)

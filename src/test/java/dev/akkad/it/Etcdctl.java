@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The real etcdctl, or another tool like it, with some endpoints. */
+/** Runs the real etcdctl, or a compatible tool, against some endpoints. */
 record Etcdctl(Path program, String endpoints) {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -19,7 +19,7 @@ record Etcdctl(Path program, String endpoints) {
         this(Judges.etcdctl(), endpoints);
     }
 
-    /** akkad's own, with the same endpoints. */
+    /** akkadctl, with the same endpoints. */
     Etcdctl akkadctl() {
         return new Etcdctl(Program.CHECKOUT.resolve("bin/akkadctl"), endpoints);
     }
@@ -42,7 +42,7 @@ record Etcdctl(Path program, String endpoints) {
         return command;
     }
 
-    /** Starts a command that goes on until it is stopped. */
+    /** Starts a command that runs until it is stopped. */
     Running start(String... arguments) {
         try {
             Path output = Files.createTempFile("etcdctl", "");
@@ -57,7 +57,7 @@ record Etcdctl(Path program, String endpoints) {
         }
     }
 
-    /** A command under way. */
+    /** A running command. */
     record Running(Process process, Path file) implements AutoCloseable {
         /** What it has printed so far. */
         String output() {

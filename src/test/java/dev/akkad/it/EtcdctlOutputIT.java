@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The same commands to akkad and to etcd, in every format: etcdctl prints the same, but for ids and sizes. Every test
- * gives both the same commands, so that revisions stay the same as well.
+ * The same commands to akkad and to etcd, in every format: etcdctl prints the same, except for ids and sizes. Every
+ * test sends both the same commands, so that their revisions stay equal.
  */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
@@ -44,7 +44,7 @@ final class EtcdctlOutputIT {
                 + withoutIds(errors(result.stderr()));
     }
 
-    /** Not the client's log of its retries. */
+    /** Without the client's log of its retries. */
     private static String errors(String stderr) {
         return stderr.lines().filter(line -> !line.startsWith("{")).collect(Collectors.joining("\n"));
     }

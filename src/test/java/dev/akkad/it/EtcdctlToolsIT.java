@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What of etcdctl runs for longer: watches, locks, elections, mirrors; the same on akkad and on etcd. */
+/** etcdctl's long-running commands behave the same on akkad and on etcd: watches, locks, elections, mirrors. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 final class EtcdctlToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -51,7 +51,7 @@ final class EtcdctlToolsIT {
         }
     }
 
-    /** Ids differ, and so do revisions, for other tests write in between. */
+    /** Ids differ, and so do revisions, because other tests write in between. */
     private static String withoutNumbers(String text) {
         return text.replaceAll("(?i)((revision|id|raft_?term)\" ?: ?)\\d+", "$1N");
     }
@@ -78,7 +78,7 @@ final class EtcdctlToolsIT {
     }
 
     @Test
-    void candidatesAreElectedAndListenedTo() {
+    void candidatesAreElectedAndObserved() {
         for (ProcessCluster cluster : List.of(sideBySide.akkad(), sideBySide.etcd())) {
             try (Etcdctl.Running listener = cluster.etcdctl().start("elect", "--listen", "office");
                     Etcdctl.Running first = cluster.etcdctl().start("elect", "office", "one")) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Judges a healed cluster by everything that its clients and watchers saw. */
+/** Checks a healed cluster against everything that its clients and watchers saw. */
 final class Evidence {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WINDOW_REVISIONS = 150;
@@ -27,9 +27,9 @@ final class Evidence {
     private Evidence() {}
 
     /**
-     * Takes the log from each member that runs, demands that all be the same, and holds it against the history.
+     * Reads the log from each running member, requires that all are equal, and checks it against the history.
      *
-     * @param ops everything that was ever asked of this cluster
+     * @param ops every operation ever sent to this cluster
      */
     static void judge(Members cluster, List<Op> ops, Watchers watchers) {
         judge(cluster, ops, watchers, (member, revision) -> log(cluster, member, revision));
@@ -68,7 +68,7 @@ final class Evidence {
         }
     }
 
-    /** None from a member that has just come back and does not serve yet. */
+    /** Empty for a member that has just restarted and does not serve yet. */
     private static Optional<Long> revision(Endpoint endpoint) {
         try {
             return Optional.of(endpoint.execute(Action.Read.of("k0")).revision());
@@ -87,7 +87,7 @@ final class Evidence {
         }
     }
 
-    /** Everything from revision 2 to {@code revision}, as a watch on {@code member} tells it. */
+    /** Everything from revision 2 to {@code revision}, as a watch on {@code member} reports it. */
     private static List<Commit> log(Members cluster, int member, long revision) {
         try (Watching watch = cluster.endpoint(member).watch("log", Watchers.FROM, Watchers.TO, 1)) {
             Eventually.holds(
@@ -98,7 +98,9 @@ final class Evidence {
         }
     }
 
-    /** The search does not trust revisions, but cannot take in the whole: it gets five parts spread evenly. */
+    /**
+     * The search does not rely on revisions, but is too slow for the whole history: it gets five evenly spread samples.
+     */
     private static void searchSamples(List<Op> ops, List<Commit> log) {
         long last = 1L + log.size();
         for (int part = 0; part < 5; part++) {
@@ -110,7 +112,7 @@ final class Evidence {
         }
     }
 
-    /** How long it took until a write was acknowledged that was asked for after this moment. */
+    /** The time until the first acknowledgement of a write that was sent after this moment. */
     static Duration firstWriteAfter(long nanos, List<Op> ops) {
         return ops.stream()
                 .filter(op -> op.result() instanceof Result.Wrote wrote && wrote.changed())

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Members die, freeze and stay away under load: what was acknowledged stays, and nobody sees time run backwards. */
+/** Members crash, freeze and stay down under load: acknowledged writes survive, and no read is stale. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 final class FaultsIT {
     private static final Duration SERVICE_LIMIT = Duration.ofSeconds(20);
@@ -34,11 +34,11 @@ final class FaultsIT {
 
     /**
      * A survivor waits at most two election time-outs before it campaigns; one more is for two rounds of votes and the
-     * first entry of the new term. That is the three seconds that are promised, unless the vote was split. What else
-     * the machine does can be seen in part only: one death of several is told without it.
+     * first entry of the new term. That is the three seconds that are promised, unless the vote was split. Other load
+     * on the machine can only partly be measured, so the best of several kills must meet the limit.
      */
     @Test
-    void writesGoOnWithinThreeElectionTimeoutsOfEveryLeadersDeath() {
+    void writesResumeWithinThreeElectionTimeoutsOfALeaderCrash() {
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
@@ -100,7 +100,7 @@ final class FaultsIT {
     }
 
     @Test
-    void aLeaderThatSleptServesNothingStale() {
+    void aPausedLeaderServesNoStaleRead() {
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
@@ -128,7 +128,7 @@ final class FaultsIT {
 
     /** It would vote a second time and forget what it acknowledged. */
     @Test
-    void aMemberThatLostItsDirectoryIsTurnedAway() {
+    void aMemberThatLostItsDirectoryIsRejected() {
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
             int leader = cluster.leader();
@@ -139,16 +139,16 @@ final class FaultsIT {
             member.kill();
             FileTree.delete(member.dataDirectory());
 
-            // A machine that is busy must not keep the others from answering its question.
+            // A busy machine must not keep the others from answering its cluster query.
             member.flags("--election-timeout=20000");
-            // The second time the directory is not empty any more, but it still holds nothing that was promised.
+            // The second time the directory is no longer empty, but it still holds no Raft state.
             for (int i = 0; i < 2; i++) {
                 Shell.Result result = Shell.run(
                         REFUSAL_LIMIT, Program.underTest().environment(), member.command(cluster.initialCluster()));
                 assertThat(result.exit()).as("%s", result).isEqualTo(1);
                 assertThat(result.stderr()).contains("member " + id + " has already been bootstrapped");
                 if (Program.underTest() == Program.ETCD) {
-                    break; // it has the file of its store by now, and forgets to ask again
+                    break; // its store file exists by now, so it skips the check
                 }
             }
             awaitWrite(cluster, leader, SERVICE_LIMIT);
@@ -156,7 +156,7 @@ final class FaultsIT {
         }
     }
 
-    /** Nobody answers its question in time: it waits until somebody does, and votes for nobody before. */
+    /** No peer answers its cluster query in time: it waits for an answer, and does not vote until then. */
     @Test
     void aMemberThatLostItsDirectoryWaitsUntilTheOthersAnswer() {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd goes on, and may vote a second time");
@@ -193,9 +193,9 @@ final class FaultsIT {
     }
 
     /**
-     * Kills the leader and brings it back.
+     * Kills the leader and restarts it.
      *
-     * @return for how much longer than promised no write was acknowledged that was asked for then
+     * @return by how much the first acknowledgement of a later write exceeded the promised time
      */
     private static Duration killLeader(ProcessCluster cluster, Load load) {
         int leader = cluster.leader();
@@ -219,7 +219,7 @@ final class FaultsIT {
         }
     }
 
-    /** What was written meanwhile must show in the first answer of the member that slept. */
+    /** The first response of the paused member must include what was written meanwhile. */
     private static void readAtOnce(ProcessCluster cluster, int old) {
         long known = cluster.client(cluster.others(old)[0])
                 .execute(Action.Read.of("k0"))
@@ -229,7 +229,7 @@ final class FaultsIT {
                 assertThat(cluster.client(old).execute(Action.Read.of("k0")).revision())
                         .isGreaterThanOrEqualTo(known);
             } catch (CallFailedException e) {
-                // No answer is right too: it may not know yet who leads.
+                // A failure is acceptable too: it may not know the leader yet.
                 cluster.client(old).hurry();
             }
         }

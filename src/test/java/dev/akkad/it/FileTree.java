@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class FileTree {
     private FileTree() {}
 
-    /** What every file and directory holds, by its path below {@code root}. */
+    /** The contents of every file and directory, by path below {@code root}. */
     static SortedMap<Path, String> hashes(Path root) throws IOException {
         SortedMap<Path, String> hashes = new TreeMap<>();
         for (Path path : all(root)) {
@@ -51,7 +51,7 @@ final class FileTree {
         }
     }
 
-    /** Bytes of all files; files that vanish meanwhile count or not. */
+    /** Bytes of all files; files that vanish meanwhile may or may not count. */
     static long bytes(Path root) {
         try (Stream<Path> files = Files.walk(root)) {
             return files.mapToLong(

@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** What tests of a full disk do alike. */
+/** Helpers shared by the full-disk tests. */
 final class FullDisk {
     static final long MIB = 1024 * 1024;
 
-    /** Above the mark at which a member takes no more (160 MiB), and not far. */
+    /** Slightly above the threshold at which a member refuses writes (160 MiB). */
     static final long NEARLY_FULL_BYTES = 190 * MIB;
 
     static final String VALUE = "v".repeat(100_000);
@@ -50,7 +50,9 @@ final class FullDisk {
         return member.tracedBy(volume.entering()).environment("AKKAD_JAVA_OPTS", "-Xmx256m -Dakkad.leveldb=" + driver);
     }
 
-    /** More than fits between {@link #NEARLY_FULL_BYTES} and the mark at which nothing is written, in any encoding. */
+    /**
+     * More than fits between {@link #NEARLY_FULL_BYTES} and the threshold at which nothing is written, in any encoding.
+     */
     static void fill(String endpoint) {
         Random random = new Random(1);
         byte[] value = new byte[VALUE.length()];
@@ -86,7 +88,7 @@ final class FullDisk {
         assertThat(all.versions()).extracting(Result.Version::key).containsExactlyInAnyOrderElementsOf(keys);
     }
 
-    /** Waiting for space is no work: a thread that asked again and again would take a processor for itself. */
+    /** Waiting for space must be idle: a polling thread would use a whole processor. */
     static void assertRests(MemberProcess member) {
         Eventually.holds("what was under way at first has ended", LIMIT, () -> {
             Duration before = processorTime(member);
@@ -102,7 +104,7 @@ final class FullDisk {
                 .orElseThrow();
     }
 
-    /** Until the member has seen that there is space again, it raises its alarm anew. */
+    /** The member raises its alarm again until it has noticed the free space. */
     static void disarm(ProcessCluster cluster, int index) {
         Eventually.holds("the alarm stays away", LIMIT, () -> {
             cluster.etcdctl(index).run("alarm", "disarm").ok();

@@ -60,7 +60,7 @@ final class GatewayIT {
     }
 
     @Test
-    void whatOneSidePutsTheOtherSees() {
+    void theGatewayAndGrpcSeeEachOthersPuts() {
         assertThat(curl().post("/v3/kv/put", "{\"key\":\"Z2F0ZXdheQ==\",\"value\":\"YmFy\"}")
                         .status())
                 .isEqualTo(200);
@@ -75,7 +75,7 @@ final class GatewayIT {
     }
 
     @Test
-    void refusalsHaveTheStatusAndTheCodeOfTheContract() {
+    void errorsHaveTheSpecifiedStatusAndCode() {
         assertThat(curl().post("/v3/kv/put", "{}"))
                 .isEqualTo(refused(400, "{\"code\":3,\"message\":\"etcdserver: key is not provided\"}"));
         assertThat(curl().post("/v3/lease/revoke", "{\"ID\":\"1234\"}"))
@@ -118,7 +118,7 @@ final class GatewayIT {
             http.head();
             assertThat(line(http).at("/result/TTL").textValue()).isEqualTo("6");
 
-            // Longer than it would live by itself.
+            // Longer than its TTL.
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
             while (System.nanoTime() < end) {
                 http.chunk("{\"ID\":777}");
@@ -183,7 +183,7 @@ final class GatewayIT {
                 .endsWith("all held");
     }
 
-    /** What a script prints that drives a client of Debian's, unmodified. */
+    /** The output of a script that drives one of Debian's Python clients, unmodified. */
     private static List<String> python(String script, String... more) {
         List<String> command = new ArrayList<>(List.of(
                 Judges.python().toString(),
@@ -197,7 +197,7 @@ final class GatewayIT {
     }
 
     @Test
-    void pagesForProbesAreThere() {
+    void probeEndpointsAreServed() {
         assertThat(curl().run("/health").body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
         assertThat(curl().run("/readyz?verbose").body())
                 .contains("[+]linearizable_read ok\n")

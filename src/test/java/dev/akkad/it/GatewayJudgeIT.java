@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @SharesTheMachine
 final class GatewayJudgeIT {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** Puts among the requests from the revision on where the history is asked for. */
+    /** The number of puts among the requests, from the revision at which the watch starts. */
     private static final int PUTS_SINCE = 4;
 
     private static Path directory;
@@ -63,7 +63,7 @@ final class GatewayJudgeIT {
         return requests;
     }
 
-    /** Without what tells one cluster from another. */
+    /** Without the fields that differ between clusters. */
     private static String anonymous(String body) {
         return body.replaceAll("\"(cluster_id|member_id|raft_term)\":\"\\d+\"", "\"$1\":\"\"");
     }
@@ -110,7 +110,7 @@ final class GatewayJudgeIT {
         bothStreamTheSameHistory();
     }
 
-    /** After the requests. How many events share a line is for each server to choose. */
+    /** Runs after the requests. Each server may group events into lines as it likes. */
     private static void bothStreamTheSameHistory() {
         String create = "{\"create_request\":{\"key\":\"AA==\",\"range_end\":\"AA==\",\"start_revision\":\"9\","
                 + "\"prev_kv\":true,\"filters\":[\"NODELETE\"]}}";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Who gets in with which certificate or token: each case on akkad, and on etcd 3.7 where that is the judge. */
+/** Which certificates and tokens are accepted: each case on akkad, and on etcd 3.7 if that is the judge. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class GuardsIT {
@@ -39,7 +39,7 @@ final class GuardsIT {
                 .filter(program -> program.version().startsWith("3.7"));
     }
 
-    /** With authentication on; the certificate is one that the JDK alone would not take. */
+    /** With authentication on; the certificate is one that the JDK alone would not accept. */
     private SingleMember start(Program program, String flag) {
         authority = new Pki(directory, "authority");
         root = authority.issue("root");
@@ -71,7 +71,7 @@ final class GuardsIT {
                         .split(" ", -1));
     }
 
-    /** Heads and body; asks for a host with an underscore. */
+    /** Returns headers and body; uses a host name with an underscore. */
     private String curl(String path, String... more) {
         String common =
                 "%s -si --noproxy * --cacert %s --cert %s --key %s --resolve etcd_1:%d:127.0.0.1 https://etcd_1:%<d%s"
@@ -86,7 +86,7 @@ final class GuardsIT {
 
     @ParameterizedTest
     @MethodSource("programs")
-    void whereCertificatesNameUsers(Program program) throws IOException {
+    void authenticationByCertificate(Program program) throws IOException {
         SingleMember member = start(program, "--client-cert-auth");
         try (member) {
             Pki.Pair stranger = authority.issue("no-user");
@@ -137,7 +137,7 @@ final class GuardsIT {
 
     @ParameterizedTest
     @MethodSource("programs")
-    void whereTokensDo(Program program) {
+    void authenticationByToken(Program program) {
         Path key = directory.resolve("jwt.key");
         Pki.openssl("ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key.toString());
         SingleMember member = start(program, "--auth-token=jwt,sign-method=ES256,priv-key=" + key);

@@ -20,13 +20,13 @@ final class GuideIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"docs/GUIDE.md", "docs/KUBERNETES.md", "docs/SECURITY.md"})
-    void thePageDoesWhatItSays(String page) throws IOException {
+    void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"failures", "pod", "security"})
-    void theScenarioHolds(String name) throws IOException {
+    void theScenarioPasses(String name) throws IOException {
         String file = "src/test/resources/walks/" + name + ".md";
 
         GuideRun.run(file, Files.readAllLines(Program.CHECKOUT.resolve(file)), directory);

@@ -27,7 +27,10 @@ final class GuideRun {
         this.directory = directory;
     }
 
-    /** @param page to name in what is said of a failure; @param lines what of it is run, other lines blank */
+    /**
+     * @param page named in failure messages
+     * @param lines the lines to run, with all others blank
+     */
     static void run(String page, List<String> lines, Path directory) throws IOException {
         new GuideRun(page, directory).run(Guide.parse(withFreePorts(lines)));
     }
@@ -65,7 +68,7 @@ final class GuideRun {
         }
     }
 
-    /** The page runs beside whatever else uses its ports, and beside itself. */
+    /** Replaces the page's ports, so that it can run beside other programs and other runs of itself. */
     private static List<String> withFreePorts(List<String> page) {
         List<Integer> free = Ports.free(PORTS.size());
         return page.stream()

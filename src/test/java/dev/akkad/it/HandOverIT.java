@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What runs before a pod is stopped: {@code deploy/hand-over}. It speaks the gateway, so it serves etcd as well. */
+/** Tests the pre-stop hook {@code deploy/hand-over}. It uses the gateway, so it works with etcd as well. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 final class HandOverIT {
     /** Ten seconds for all its calls, and a busy machine. */
@@ -21,7 +21,7 @@ final class HandOverIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void aLeaderLetsAnotherMemberLeadAndServesOn(Program program) {
+    void aLeaderHandsOverAndKeepsServing(Program program) {
         try (ProcessCluster cluster = ProcessCluster.of(program, 3)) {
             int leader = cluster.leader();
             int follower = cluster.others(leader)[0];
@@ -39,7 +39,7 @@ final class HandOverIT {
     }
 
     @Test
-    void nobodyToAskIsNoReasonToFail() {
+    void anUnreachableMemberIsNoFailure() {
         handOver("http://127.0.0.1:" + Ports.free(1).get(0));
     }
 

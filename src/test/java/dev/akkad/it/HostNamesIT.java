@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that are called as containers are: {@code db_1}, which etcd takes and Java's URIs do not. */
+/** Members with container-style host names such as {@code db_1}, which etcd accepts and Java's URIs do not. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class HostNamesIT {
@@ -21,7 +21,7 @@ final class HostNamesIT {
     private Path directory;
 
     @Test
-    void membersMeetByNamesWithAnUnderscore() throws IOException {
+    void membersConnectByNamesWithAnUnderscore() throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost db_1 db_2 db_3 later_2\n");
         try (ProcessCluster cluster = ProcessCluster.create(3)) {
             for (int i = 0; i < cluster.size(); i++) {

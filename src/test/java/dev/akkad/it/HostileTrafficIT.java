@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Whatever strangers send to the two ports of a member, it changes nothing: the members live, go on serving, and hold
- * what their clients wrote and nothing else.
+ * Malformed traffic on a member's two ports changes nothing: the members keep serving, and hold only what their clients
+ * wrote.
  */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 final class HostileTrafficIT {
@@ -38,7 +38,7 @@ final class HostileTrafficIT {
     private final Random random = new Random(3);
 
     @Test
-    void strangersChangeNothing() {
+    void malformedTrafficChangesNothing() {
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
@@ -70,12 +70,12 @@ final class HostileTrafficIT {
         }
     }
 
-    /** HTTP/2 that begins well: frames of any kind, length and stream, whole and cut short. */
+    /** A valid HTTP/2 preface, then frames of any kind, length and stream, whole and truncated. */
     private void brokenFrames(int port) {
         for (int i = 0; i < CONNECTIONS; i++) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             out.writeBytes(HTTP2_PREFACE);
-            out.writeBytes(frame(4, 0, 0, 0)); // SETTINGS, as everybody sends
+            out.writeBytes(frame(4, 0, 0, 0)); // SETTINGS, as every client sends
             for (int frames = random.nextInt(8); frames >= 0; frames--) {
                 out.writeBytes(frame(random.nextInt(12), random.nextInt(256), random.nextInt(7), random.nextInt(300)));
             }
@@ -97,7 +97,7 @@ final class HostileTrafficIT {
                 .array();
     }
 
-    /** Peers that begin well: frames of random content, of impossible length, and half sent. */
+    /** A valid peer preamble, then frames of random content, of impossible length, or truncated. */
     private void brokenPeers(int port) {
         for (int i = 0; i < CONNECTIONS; i++) {
             ByteBuffer out = ByteBuffer.allocate(2048).order(ByteOrder.LITTLE_ENDIAN);
@@ -127,13 +127,13 @@ final class HostileTrafficIT {
                 .doesNotContain("xxx");
     }
 
-    /** The other side may hang up at any byte: that is its right. */
+    /** The other side may close the connection at any byte. */
     private static void send(int port, byte[] bytes) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(bytes);
         } catch (IOException hungUp) {
             if (hungUp instanceof java.net.ConnectException) {
-                throw new UncheckedIOException(hungUp); // nobody listens any more
+                throw new UncheckedIOException(hungUp); // the connection was closed
             }
         }
     }

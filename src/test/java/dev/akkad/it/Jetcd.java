@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Short words for jetcd. */
+/** Shorthands for jetcd. */
 final class Jetcd {
     private static final long PATIENCE_SECONDS = 30;
 

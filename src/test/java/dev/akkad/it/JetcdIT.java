@@ -53,7 +53,7 @@ final class JetcdIT {
         sideBySide.close();
     }
 
-    /** Of a follower, so that everything goes the longer way. */
+    /** A client of a follower, so that every request is forwarded. */
     private static Client client(Program program) {
         ProcessCluster cluster = sideBySide.cluster(program);
         return Jetcd.client(cluster, cluster.follower());
@@ -208,7 +208,7 @@ final class JetcdIT {
         Answers answers = new Answers();
         try (var keeping = client.getLeaseClient().keepAlive(lease, answers)) {
             assertThat(keeping).isNotNull();
-            // One comes after each third of its time.
+            // A keep-alive is sent after each third of the TTL.
             for (int i = 0; i < 5; i++) {
                 assertThat(answers.next().getTTL()).isEqualTo(5);
             }

@@ -31,7 +31,7 @@ final class JetcdWatchIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WRITES = 300;
 
-    /** What a watcher is told, and how it ended. */
+    /** Collects what a watcher receives, and how it ended. */
     private static final class Told implements Watch.Listener {
         private final Queue<String> events = new ConcurrentLinkedQueue<>();
         private final Queue<Long> revisions = new ConcurrentLinkedQueue<>();
@@ -143,7 +143,7 @@ final class JetcdWatchIT {
     /** The member that serves the watcher is killed and comes back, while another takes writes all the time. */
     @ParameterizedTest
     @EnumSource(Program.class)
-    void aWatcherMissesAndDoublesNothingWhenItsMemberDies(Program program) {
+    void aWatcherMissesAndRepeatsNothingWhenItsMemberDies(Program program) {
         ProcessCluster cluster = sideBySide.cluster(program);
         int victim = cluster.follower();
         int other = cluster.others(victim)[0];
@@ -165,7 +165,7 @@ final class JetcdWatchIT {
 
                 told.await(WRITES);
                 assertThat(watcher.isClosed()).isFalse();
-                // jetcd tells that the stream broke, and goes on by itself.
+                // jetcd reports that the stream broke, and resumes by itself.
                 assertThat(told.errors).isNotEmpty();
                 assertThat(new ArrayList<>(told.revisions))
                         .isEqualTo(
@@ -176,7 +176,7 @@ final class JetcdWatchIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void progressIsToldOnRequest(Program program) {
+    void progressIsReportedOnRequest(Program program) {
         try (Client client = Jetcd.client(sideBySide.cluster(program), 0)) {
             long begin = put(client, "p", "1");
             Told told = new Told();

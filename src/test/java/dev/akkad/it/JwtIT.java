@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** akkad and etcd with the same keys and the same users: each takes the tokens of the other. (3.5 has no EdDSA.) */
+/** akkad and etcd with the same keys and the same users: each accepts the other's tokens. (3.5 has no EdDSA.) */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class JwtIT {
@@ -80,7 +80,7 @@ final class JwtIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"HS256", "RS256", "PS384", "ES256"})
-    void eachTakesTheTokensOfTheOther(String method) throws IOException, GeneralSecurityException {
+    void eachAcceptsTheOthersTokens(String method) throws IOException, GeneralSecurityException {
         String flag = "--auth-token=jwt,sign-method=" + method + "," + keys(method) + ",ttl=2m";
         try (SingleMember akkad = SingleMember.akkadHere("--bcrypt-cost=4", flag);
                 SingleMember etcd = SingleMember.etcd("--bcrypt-cost=4", flag)) {

@@ -33,7 +33,7 @@ final class KeepLogIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
-    void theLogIsWholeThoughItWasCompactedUntilNobodyWantsItAnyMore() {
+    void theWholeLogSurvivesCompactionUntilKeepLogIsTurnedOff() {
         try (ProcessCluster cluster =
                 ProcessCluster.create(1, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
             MemberProcess member = cluster.member(0);

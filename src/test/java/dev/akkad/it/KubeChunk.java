@@ -41,7 +41,7 @@ record KubeChunk(RangeResponse part) {
         return new KubeChunk(part.build());
     }
 
-    /** What a client makes of all chunks: keys in turn, everything else from the last. */
+    /** Merges the chunks as a client does: keys in order, all other fields from the last chunk. */
     static RangeResponse merge(Iterator<KubeChunk> chunks) {
         RangeResponse.Builder whole = RangeResponse.newBuilder();
         chunks.forEachRemaining(chunk -> whole.mergeFrom(chunk.part()));

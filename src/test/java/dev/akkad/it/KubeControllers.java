@@ -21,8 +21,8 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that create, change and delete objects without pause, each write a transaction on what was seen before, and
- * write down what was acknowledged. As nobody else writes there, that is the whole truth: one change for a revision.
+ * Clients that continuously create, change and delete objects, each write a transaction on the last seen state, and
+ * record what was acknowledged. They are the only writers, so the record is complete: one change per revision.
  */
 final class KubeControllers implements AutoCloseable {
     /**
@@ -132,7 +132,7 @@ final class KubeControllers implements AutoCloseable {
             }
         }
 
-        /** Tries again with what it finds, as long as others are faster. */
+        /** Retries with the current value for as long as other clients win the race. */
         private void write(String key, boolean isShared) {
             boolean done = false;
             while (!done && !stopping) {
@@ -166,7 +166,7 @@ final class KubeControllers implements AutoCloseable {
                     .isNull();
         }
 
-        /** What the other branch found; a create has none, and must look. */
+        /** The value that the failure branch read; a create has no such branch, and needs a separate read. */
         private long current(String key, TxnResponse refused) {
             List<KeyValue> found = refused.getResponsesCount() == 0
                     ? storage.get(key).getKvsList()

@@ -45,7 +45,9 @@ final class KubeListIT {
         cluster.close();
     }
 
-    /** All pages show one revision: none skips a key or shows it twice, and each counts right what is left. */
+    /**
+     * All pages show one revision: none skips a key or shows it twice, and each has the right count of remaining keys.
+     */
     @Test
     void pagesShowOneRevisionWhileOthersWrite() {
         List<KubeReflector> lists = new ArrayList<>();
@@ -102,9 +104,11 @@ final class KubeListIT {
         }
     }
 
-    /** The same as the one answer would be, in pieces; a server without it says so, and the client asks in pages. */
+    /**
+     * The chunks add up to the unary response. A server without the call returns an error, and the client uses pages.
+     */
     @Test
-    void aStreamedListIsTheListInPieces() {
+    void aStreamedListEqualsTheUnaryList() {
         String prefix = "/registry/configmaps/";
         ByteString value = ByteString.copyFrom(new byte[2_000]);
         try (Bulk bulk = new Bulk(cluster.member(0).endpoint())) {

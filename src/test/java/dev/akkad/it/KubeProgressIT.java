@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Progress on request, by which a watch cache knows that it has seen all there was: one that comes too early corrupts
- * it for good, one that comes late holds up every consistent read.
+ * Requested progress notifications, by which a watch cache knows that it is up to date. One that comes too early
+ * corrupts the cache permanently; one that comes late delays every consistent read.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SharesTheMachine
@@ -27,7 +27,7 @@ final class KubeProgressIT {
     private static final String LEASES = "/registry/leases/";
     private static final String QUIET = "/registry/namespaces/";
 
-    /** How often a server asks while somebody waits. */
+    /** How often kube-apiserver requests progress while a read waits. */
     private static final Duration ASKED_EVERY = Duration.ofMillis(100);
 
     private static final int SAMPLES = 25;
@@ -78,13 +78,13 @@ final class KubeProgressIT {
         }
     }
 
-    /** How long a reader waits until its cache is known to hold what was acknowledged before, next to etcd's. */
+    /** How long a read waits until its cache is known to include all earlier writes, compared with etcd. */
     @Test
-    void aCacheIsKnownToBeUpToDateAsSoonAsWithEtcd() {
+    void aCacheIsConfirmedFreshAsFastAsWithEtcd() {
         Waits etcd = waits(Program.ETCD);
         Waits tested = waits(Program.underTest());
         if (tested.isMuchLongerThan(etcd)) {
-            // They ran one after the other: what else the machine did may have fallen on one of them.
+            // They ran one after the other, so other load on the machine may have hit only one of them.
             etcd = etcd.shorter(waits(Program.ETCD));
             tested = tested.shorter(waits(Program.underTest()));
         }

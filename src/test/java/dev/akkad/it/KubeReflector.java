@@ -63,7 +63,7 @@ final class KubeReflector {
         return prefix;
     }
 
-    /** Of the list. */
+    /** The revision of the list. */
     long revision() {
         return revision;
     }
@@ -80,7 +80,7 @@ final class KubeReflector {
         return listed;
     }
 
-    /** What its watch was told, by revision; the rules make sure that there is one event for each. */
+    /** The events of its watch, by revision; the rules ensure that there is one for each. */
     NavigableMap<Long, KubeControllers.Change> told(List<WatchResponse> responses) {
         NavigableMap<Long, KubeControllers.Change> told = new TreeMap<>();
         for (WatchResponse response : responses) {

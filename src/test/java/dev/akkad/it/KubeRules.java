@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a watch cache takes for granted and does not check: one wrong response and it serves wrong state for ever.
+ * What a watch cache assumes without checking: after one wrong response it serves wrong state forever.
  *
- * <p>Per watch: nothing before it is created; events in order of revision; all of one revision in one response; the
- * value before, with everything but a creation; no event at or before a revision that progress has shown.
+ * <p>Per watch: nothing before it is created; events in revision order; all events of a revision in one response; a
+ * previous value with every event but a creation; no event at or before a revision that progress has reported.
  */
 final class KubeRules {
     private final boolean withProgress;
@@ -22,7 +22,7 @@ final class KubeRules {
     private final Map<Long, Long> told = new HashMap<>();
     private final Map<Long, Long> promised = new HashMap<>();
 
-    /** @param withProgress whether progress is judged */
+    /** @param withProgress whether progress is checked */
     private KubeRules(boolean withProgress) {
         this.withProgress = withProgress;
     }

@@ -9,13 +9,13 @@ import io.etcd.jetcd.api.WatchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The judge complains about each thing that it is there for, and about nothing else. */
+/** {@link KubeRules} reports each violation that it is meant to, and nothing else. */
 final class KubeRulesTest {
     private static final WatchResponse CREATED =
             WatchResponse.newBuilder().setCreated(true).build();
 
     @Test
-    void aGoodStreamIsGood() {
+    void aValidStreamPasses() {
         assertThat(complaints(
                         CREATED, events(created(2)), progress(0, 5), events(updated(6), deleted(6)), progress(-1, 6)))
                 .isEmpty();
@@ -38,7 +38,7 @@ final class KubeRulesTest {
     }
 
     @Test
-    void theValueBeforeComesWithAllButCreations() {
+    void everyEventButACreationHasThePreviousValue() {
         Event bare = Event.newBuilder()
                 .setType(Event.EventType.DELETE)
                 .setKv(KeyValue.newBuilder().setModRevision(2))
@@ -57,7 +57,7 @@ final class KubeRulesTest {
     }
 
     @Test
-    void nothingAtOrBeforeProgressComesAfterIt() {
+    void noEventFollowsProgressThatCoversIt() {
         assertThat(complaints(CREATED, progress(-1, 2), events(created(2)))).hasSize(1);
         assertThat(complaints(CREATED, progress(0, 2), events(created(2)))).hasSize(1);
         assertThat(complaints(CREATED, progress(1, 2), events(created(2)))).isEmpty();

@@ -24,13 +24,13 @@ import io.grpc.stub.ClientCalls;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 
-/** Asks one member what kube-apiserver's storage asks, in the same shapes, and nothing else. */
+/** Sends one member exactly the requests that kube-apiserver's storage layer sends. */
 final class KubeStorage implements AutoCloseable {
     static final String COMPACTION_KEY = "compact_rev_key";
     private static final long PATIENCE_SECONDS = 60;
     private static final long HEALTH_SECONDS = 20;
 
-    /** Younger than the schemas that the tests use; each message holds a RangeResponse as its field 1. */
+    /** Newer than the schemas that the tests use; each message holds a RangeResponse as its field 1. */
     private static final MethodDescriptor<RangeRequest, KubeChunk> RANGE_STREAM =
             MethodDescriptor.<RangeRequest, KubeChunk>newBuilder()
                     .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
@@ -64,12 +64,12 @@ final class KubeStorage implements AutoCloseable {
                         RangeRequest.newBuilder().setKey(bytes(key)).setLimit(1).build());
     }
 
-    /** All of a prefix at the revision now. */
+    /** All keys of a prefix at the current revision. */
     RangeResponse list(String prefix) {
         return page(prefix, prefixEnd(prefix), 0, 0);
     }
 
-    /** One page; {@code revision} 0 for the first, then the one in the header of that. */
+    /** One page; {@code revision} is 0 for the first page, then that of the first page's header. */
     RangeResponse page(String from, String end, long limit, long revision) {
         return kv().range(pageRequest(from, end, limit, revision));
     }
@@ -122,7 +122,7 @@ final class KubeStorage implements AutoCloseable {
                 .build());
     }
 
-    /** Of all servers that say the same {@code version}, one wins and may compact; all learn what is there now. */
+    /** Of all servers that pass the same {@code version}, one wins and may compact; all get the current value. */
     TxnResponse claimCompaction(long version, long revision) {
         return kv().txn(TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
@@ -163,7 +163,7 @@ final class KubeStorage implements AutoCloseable {
         channel.shutdownNow();
     }
 
-    /** The first key behind all that begin with {@code prefix}, which ends with a slash. */
+    /** The first key after all that begin with {@code prefix}, which ends with a slash. */
     static String prefixEnd(String prefix) {
         int last = prefix.length() - 1;
         return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What kube-apiserver asks with one call, and what it makes of the answers; at the leader and elsewhere. */
+/** kube-apiserver's unary calls and what it expects of the responses, on the leader and on followers. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class KubeStorageIT {
@@ -69,7 +69,7 @@ final class KubeStorageIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void writesAreTransactionsOnWhatWasSeenBefore(int index) {
+    void writesAreTransactionsOnTheLastSeenRevision(int index) {
         KubeStorage storage = STORAGES.get(index);
         String key = "/registry/pods/default/web-" + index;
         ByteString[] values = {bytes("created"), bytes("bound"), bytes("running")};
@@ -131,9 +131,9 @@ final class KubeStorageIT {
                         .build());
     }
 
-    /** Of many that see the same object, one wins; the others learn in the same call what there is now. */
+    /** The losers get the current object in the same call. */
     @Test
-    void ofManyWritersWithTheSameSightOneWins() {
+    void oneOfManyConcurrentWritersWins() {
         String key = "/registry/leases/kube-system/scheduler";
         long seen = revision(STORAGES.get(0).create(key, bytes("nobody"), 0));
         for (int round = 0; round < 20; round++) {
@@ -177,9 +177,9 @@ final class KubeStorageIT {
                                 .isIn(Status.Code.INVALID_ARGUMENT, Status.Code.RESOURCE_EXHAUSTED));
     }
 
-    /** Every server of a cluster tries each round; to lose is no error, and to compact what is compacted neither. */
+    /** Every kube-apiserver tries in each round; neither losing nor compacting twice is an error. */
     @Test
-    void ofManyServersOneCompactsAndTheOthersLearnOfIt() {
+    void oneOfManyServersCompactsAndTheOthersLearnOfIt() {
         RangeResponse before = STORAGES.get(0).get(KubeStorage.COMPACTION_KEY);
         long version = before.getKvsCount() == 0 ? 0 : before.getKvs(0).getVersion();
         for (int round = 0; round < 3; round++) {
@@ -205,7 +205,7 @@ final class KubeStorageIT {
     /** The page after a compaction ends in 410 Gone and a new list. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void aPageOlderThanTheCompactionIsRefusedInTheWordsThatAreLookedFor(int index) {
+    void aPageOlderThanTheCompactionFailsWithTheExpectedText(int index) {
         KubeStorage storage = STORAGES.get(index);
         String prefix = "/registry/old%d/".formatted(index);
         for (int i = 0; i < 10; i++) {
@@ -274,7 +274,7 @@ final class KubeStorageIT {
         return response.getHeader().getRevision();
     }
 
-    /** What the other branch of a refused transaction found. */
+    /** What the failure branch of a transaction read. */
     private static KeyValue found(TxnResponse refused) {
         return refused.getResponses(0).getResponseRange().getKvs(0);
     }

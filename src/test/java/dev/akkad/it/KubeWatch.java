@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One watch stream with all its watches, and every response in the order in which it came. */
 final class KubeWatch implements ClientResponseObserver<WatchRequest, WatchResponse>, AutoCloseable {
-    /** The id in a progress response that is true for every watch of the stream. */
+    /** The id in a progress response that applies to every watch of the stream. */
     static final long EVERY_WATCH = -1;
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -77,7 +77,7 @@ final class KubeWatch implements ClientResponseObserver<WatchRequest, WatchRespo
                 .build();
     }
 
-    /** Asks for a watch of a prefix and does not wait. */
+    /** Requests a watch of a prefix without waiting. */
     synchronized void ask(String prefix, long startRevision) {
         creates++;
         send(createRequest(prefix, startRevision, false));
@@ -96,14 +96,14 @@ final class KubeWatch implements ClientResponseObserver<WatchRequest, WatchRespo
                 .findFirst();
     }
 
-    /** Asks how far all watches of the stream are; the server may well not answer. */
+    /** Requests progress for all watches of the stream; the server need not answer. */
     synchronized void requestProgress() {
         send(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                 .build());
     }
 
-    /** Sends what says that it is a request to create a watch, and is none; the server ends the stream for it. */
+    /** Sends a malformed create request, on which the server ends the stream. */
     synchronized void sendMalformed() {
         ByteString noCreate = ByteString.copyFrom(new byte[] {(byte) 0xff});
         send(WatchRequest.newBuilder()
@@ -127,7 +127,7 @@ final class KubeWatch implements ClientResponseObserver<WatchRequest, WatchRespo
         return requestedProgress;
     }
 
-    /** Waits for progress up to a revision, and returns for how many nanoseconds. */
+    /** Waits for progress up to a revision, and returns the nanoseconds waited. */
     synchronized long awaitProgress(long revision) {
         long begin = System.nanoTime();
         try {
@@ -149,7 +149,7 @@ final class KubeWatch implements ClientResponseObserver<WatchRequest, WatchRespo
         return List.copyOf(responses);
     }
 
-    /** The first response that is what one waits for, whether it came already or comes within a minute. */
+    /** The first matching response, already received or arriving within a minute. */
     WatchResponse await(String what, Predicate<WatchResponse> wanted) {
         return Eventually.find(what, LIMIT, () -> find(wanted));
     }
@@ -162,7 +162,7 @@ final class KubeWatch implements ClientResponseObserver<WatchRequest, WatchRespo
         return found;
     }
 
-    /** Waits until a watch has told an event of a revision, or of a later one. */
+    /** Waits until a watch has delivered an event of a revision, or of a later one. */
     void awaitEvent(long watchId, long revision) {
         var unused = await(
                 "watch %d tells revision %d".formatted(watchId, revision),

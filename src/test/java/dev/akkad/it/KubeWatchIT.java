@@ -53,7 +53,7 @@ final class KubeWatchIT {
         cluster.close();
     }
 
-    /** Whatever is not in the list comes as an event, once and in order, to each of many that begin at any time. */
+    /** Every change after the list arrives as an event, once and in order, for many clients that start at any time. */
     @Test
     void aListAndTheWatchAfterItMissNothing() {
         Map<KubeReflector, KubeWatch> reflectors = new HashMap<>();
@@ -93,9 +93,9 @@ final class KubeWatchIT {
                 .isEqualTo(expected);
     }
 
-    /** A cache of what nobody writes learns that it is up to date while others write elsewhere. */
+    /** The cache of an idle prefix learns that it is up to date while other keys are written. */
     @Test
-    void bookmarksComeToWatchesOfWhatNobodyWrites() {
+    void idleWatchesGetBookmarks() {
         List<KubeWatch> streams = new ArrayList<>();
         try (KubeControllers controllers = KubeControllers.start(cluster, NODES)) {
             for (KubeStorage storage : STORAGES) {
@@ -132,7 +132,7 @@ final class KubeWatchIT {
                 .getRevision();
     }
 
-    /** Events and endpoints of masters live as long as leases that many share and nobody keeps alive. */
+    /** Kubernetes events and master endpoints use shared leases that are never kept alive. */
     @Test
     void objectsThatShareALeaseAreGoneInOneRevision() {
         String prefix = "/registry/events/";

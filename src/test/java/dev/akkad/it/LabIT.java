@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Faults asked for from outside, on real processes: what {@code --lab} lets one do, and that nothing does without. With
- * {@code -Dakkad.it.lab=full} at every kind of point, which takes twice as long.
+ * Fault injection on real processes: what {@code --lab} allows, and that nothing is possible without it.
+ * {@code -Dakkad.it.lab=full} covers every kind of failpoint, and takes twice as long.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
@@ -33,7 +33,7 @@ final class LabIT {
     private static final String FSYNC_SUM = "etcd_disk_wal_fsync_duration_seconds_sum";
 
     @Test
-    void withoutTheFlagNothingOfItIsThere() throws IOException {
+    void withoutTheFlagThereIsNoLab() throws IOException {
         int gofail = Ports.free(1).get(0);
         try (ProcessCluster cluster = ProcessCluster.create(1)) {
             Path classes = cluster.directory().resolve("classes.log");
@@ -55,7 +55,7 @@ final class LabIT {
     }
 
     @Test
-    void aVariableIsNotEnough() {
+    void anEnvironmentVariableDoesNotEnableTheLab() {
         try (ProcessCluster cluster = ProcessCluster.create(1)) {
             cluster.member(0).environment("ETCD_LAB", "true");
             cluster.launch(0);
@@ -67,7 +67,7 @@ final class LabIT {
     }
 
     @Test
-    void nothingIsLostWhateverIsDoneToAMemberThatLives() {
+    void nothingIsLostUnderNonFatalFaults() {
         try (Labs labs = Labs.start(3);
                 Watchers watchers = Watchers.start(labs.cluster());
                 Load load = Load.start(labs.cluster())) {
@@ -91,7 +91,7 @@ final class LabIT {
         }
     }
 
-    /** SoakIT does it to all of them. */
+    /** SoakIT covers all actors. */
     private static void killAndPauseActors(Labs labs, Load load) {
         int victim = labs.cluster().leader();
         labs.ask(victim, "kill", "raft-member");
@@ -117,7 +117,7 @@ final class LabIT {
                 LIMIT,
                 () -> cluster.client(alone).status().getLeader() != 0);
 
-        // It is not heard, but hears: nobody may lose their leader for that.
+        // It can receive but not send, which must not cause an election.
         labs.ask(alone, "link", "cut", "--to", cluster.name(cluster.leader()));
         load.awaitProgress(SOME_WRITES, LIMIT);
         labs.ask(alone, "link", "drop", "--percent", "30", "--peer", "all");
@@ -147,7 +147,7 @@ final class LabIT {
         return Double.parseDouble(line.substring(FSYNC_SUM.length()).strip());
     }
 
-    /** The time of day says nothing about how long a lease lives. */
+    /** The wall clock must not affect when a lease expires. */
     private static void setTheClocks(Labs labs, Load load) {
         Etcdctl ctl = new Etcdctl(
                 Program.CHECKOUT.resolve("bin/akkadctl"), labs.cluster().endpoints());
@@ -220,7 +220,7 @@ final class LabIT {
     }
 
     @Test
-    void whatCannotBeDoneIsOneLine() {
+    void anImpossibleCommandFailsInOneLine() {
         try (Labs labs = Labs.start(3)) {
             refused(labs.tried(0, "kill", "ceo"), "actor: \"ceo\" (expected: raft-member, ");
             refused(labs.tried(0, "link", "cut", "--peer", "m9"), "peer: \"m9\" (expected: m2, m3, all)");

@@ -21,8 +21,8 @@ import java.util.Map;
 /**
  * Members with a lab each.
  *
- * @param lab where each listens
- * @param gofail where each listens as a program with gofail does
+ * @param lab the address of each lab
+ * @param gofail the address of each gofail listener
  */
 record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofail) implements AutoCloseable {
     /** Exit code after a panic, as of a Go program. */
@@ -33,14 +33,14 @@ record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofail) imp
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** A cluster that serves. */
+    /** A running cluster. */
     static Labs start(int size, String... flags) {
         Labs labs = create(size, flags);
         labs.cluster().startedOrClosed();
         return labs;
     }
 
-    /** A cluster of which nothing runs yet. */
+    /** A cluster that is not started yet. */
     static Labs create(int size, String... flags) {
         ProcessCluster cluster = ProcessCluster.create(size, flags);
         Labs labs = new Labs(cluster, Ports.free(size), Ports.free(size));
@@ -56,7 +56,7 @@ record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofail) imp
         return "127.0.0.1:" + lab.get(index);
     }
 
-    /** {@code akkad lab} of one member, whatever comes of it. */
+    /** Runs {@code akkad lab} against one member; it may fail. */
     Shell.Result tried(int index, String... words) {
         List<String> command = new ArrayList<>(List.of("bin/akkad", "lab"));
         command.addAll(Arrays.asList(words));
@@ -64,12 +64,12 @@ record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofail) imp
         return Shell.run(LIMIT, Map.of(), command);
     }
 
-    /** The same, and it must work; returns what it says. */
+    /** The same, but it must succeed; returns its output. */
     String ask(int index, String... words) {
         return tried(index, words).ok();
     }
 
-    /** What a command would ask for, without a process for each. */
+    /** Sends a command's request directly, to save starting a process. */
     void fault(int index, String fault, Map<String, Object> request) {
         String body;
         try {
@@ -106,7 +106,7 @@ record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofail) imp
         }
     }
 
-    /** The process ends by itself, saying why, and comes back. */
+    /** Waits for the process to exit and log the reason, then restarts it. */
     void awaitEndAndRestart(int index, int exitCode, String lastWords) {
         MemberProcess member = cluster.member(index);
         assertThat(member.awaitEnd(LIMIT)).isEqualTo(exitCode);

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The metrics of etcd that {@link MetricsJudgeIT} and {@link PeerMetricsJudgeIT} have no judge for: etcd 3.6 and 3.7
- * brought them, or etcd shows them only once something has happened. What is expected is written down from what is
- * known of etcd 3.7, not from akkad.
+ * The metrics of etcd that {@link MetricsJudgeIT} and {@link PeerMetricsJudgeIT} cannot compare: those added in etcd
+ * 3.6 and 3.7, and those that appear only after some event. The expectations come from what is known of etcd 3.7, not
+ * from akkad.
  */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
@@ -31,10 +31,14 @@ final class LaterMetricsIT {
     private static final String SENDS = "etcd_debugging_server_watch_send_loop_";
     private static final String IN_SYNC = "etcdserver: can only promote a learner member which is in sync with leader";
 
-    /** A family as it is to be shown. @param bounds of a histogram's buckets, as they are written */
+    /**
+     * An expected metric family.
+     *
+     * @param bounds of a histogram's buckets, as they are written
+     */
     private record Family(String name, String type, Set<String> labels, Set<String> bounds) {}
 
-    /** There from the start of a member. */
+    /** Present from the start of a member. */
     private static final List<Family> ALWAYS = List.of(
             counter("etcd_server_healthchecks_total", "type", "name", "status"),
             gauge("etcd_server_feature_enabled", "name", "stage"),
@@ -45,17 +49,17 @@ final class LaterMetricsIT {
             histogram(SENDS + "control_stream_duration_seconds", "0.001", 14),
             histogram(SENDS + "progress_duration_seconds", "0.001", 14));
 
-    /** There once somebody has done what they count. */
+    /** Present once what they count has happened. */
     private static final List<Family> LATER = List.of(
             gauge("etcd_server_healthcheck", "type", "name"),
             counter("etcd_server_learner_promote_failures", "Reason"),
             counter("etcd_network_server_stream_failures_total", "Type", "API"));
 
-    /** There while there is one. */
+    /** Present while an alarm is raised. */
     private static final List<Family> ALARMS =
             List.of(gauge("etcd_debugging_server_alarms", "server_id", "alarm_type"));
 
-    /** On one that has sent a snapshot to another. */
+    /** Present on a member that has sent a snapshot. */
     private static final List<Family> SENDER = List.of(
             gauge("etcd_network_active_peers", "Local", "Remote"),
             gauge("etcd_network_known_peers", "Local", "Remote"),
@@ -69,7 +73,7 @@ final class LaterMetricsIT {
             gauge("etcd_network_snapshot_receive_inflights_total", "From"),
             histogram("etcd_network_snapshot_receive_total_duration_seconds", "0.1", 10, "From"));
 
-    /** Gates of etcd 3.7 and whether they are open when nobody says otherwise; of another, a flag says it. */
+    /** The feature gates of etcd 3.7 and their defaults; one more is set by a flag. */
     private static final Map<String, Boolean> GATES = Map.of(
             "StopGRPCServiceOnDefrag", false,
             "InitialCorruptCheck", false,
@@ -88,7 +92,7 @@ final class LaterMetricsIT {
         return new Family(name, "counter", Set.of(labels), Set.of());
     }
 
-    /** @param first upper bound; each next one is twice the one before, {@code count} of them, and one without bound */
+    /** @param first the first of {@code count} upper bounds, each twice the one before; an unbounded bucket follows */
     private static Family histogram(String name, String first, int count, String... labels) {
         Set<String> bounds = Stream.iterate(new BigDecimal(first), bound -> bound.add(bound))
                 .limit(count)
@@ -121,7 +125,7 @@ final class LaterMetricsIT {
     }
 
     @Test
-    void eachIsThereInItsFormAndMovesByItsCause() {
+    void eachMetricHasItsFormAndCountsItsEvents() {
         try (ProcessCluster cluster = ProcessCluster.of(
                 Program.AKKAD,
                 1,
@@ -188,7 +192,7 @@ final class LaterMetricsIT {
         }
     }
 
-    /** One watch of four events of the past, which come at once, and of one to come; then nothing happens to it. */
+    /** One watch that gets four past events at once and one new event, and then stays idle. */
     private static void watch(MemberProcess member) {
         MetricsPage before = MetricsPage.of(member);
         try (KubeStorage storage = new KubeStorage(member.endpoint());
@@ -224,7 +228,7 @@ final class LaterMetricsIT {
         return after.sum(count) - before.sum(count);
     }
 
-    /** A client of a watch stream that cannot be understood. */
+    /** Sends a malformed request on a watch stream. */
     private static void misbehave(MemberProcess member) {
         try (KubeStorage storage = new KubeStorage(member.endpoint());
                 KubeWatch watch = storage.watch()) {
@@ -257,7 +261,7 @@ final class LaterMetricsIT {
                 "the alarm is over", LIMIT, () -> MetricsPage.of(member).sum("etcd_debugging_server_alarms") == 0);
     }
 
-    /** @return what etcdctl says of the learner, which does not run yet */
+    /** @return etcdctl's error for the learner, which does not run yet */
     private static String refuseToPromote(ProcessCluster cluster) {
         MemberProcess learner = cluster.enlarge();
         Changes changes = new Changes(cluster);
@@ -271,7 +275,7 @@ final class LaterMetricsIT {
         return added;
     }
 
-    /** To a learner that comes when the log does not reach back to the beginning any more. */
+    /** Adds a learner after the log has been compacted. */
     private static void giveASnapshot(ProcessCluster cluster, String added) {
         MemberProcess member = cluster.member(0);
         for (int i = 0; i < 100; i++) {

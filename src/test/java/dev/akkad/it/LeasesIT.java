@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a client was told about a lease holds when it asks at once, on the thread that told it. */
+/** A lease response is already true for a request sent at once, from the thread that delivered the response. */
 final class LeasesIT {
     private static final int ROUNDS = 300;
     private static final int DEATHS = 40;
@@ -49,7 +49,7 @@ final class LeasesIT {
     }
 
     @Test
-    void noLeaseSeemsToBeGoneWhileItsKeeperIsRebuilt() {
+    void noLeaseAppearsMissingWhileItsActorRestarts() {
         leasesAfter(new Request.LeaseGrant(7, TTL_SECONDS));
         for (int i = 0; i < DEATHS; i++) {
             cluster.kill(0, ActorKind.LEASE_MANAGER);

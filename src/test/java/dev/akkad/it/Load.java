@@ -15,11 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients that write and read a few keys without pause and write down what they see.
+ * Clients that continuously write and read a few keys, and record what they see.
  *
- * <p>Client {@code i} asks member {@code i mod N} as long as that answers, then the next. Each tries once: whatever
- * fails
- * stays failed or unknown. Values are unique.
+ * <p>Client {@code i} uses member {@code i mod N} as long as that responds, then the next. There are no retries: a
+ * failed operation is recorded as failed or unknown. Values are unique.
  */
 final class Load implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
@@ -63,7 +62,7 @@ final class Load implements AutoCloseable {
         threads.execute(() -> new Client(member, mix).run());
     }
 
-    /** Puts a value of about this size, as part of the history; asks again until that is acknowledged. */
+    /** Puts a value of about this size, as part of the history; retries until that is acknowledged. */
     void putLarge(String key, int bytes, Duration limit) {
         Client client = new Client(0, Mix.WRITES);
         Eventually.holds("a large put", limit, () -> {
@@ -72,7 +71,7 @@ final class Load implements AutoCloseable {
         });
     }
 
-    /** Sends each client back to its first member: after many faults they would all ask the same. */
+    /** Sends each client back to its first member: after many faults they would all use the same one. */
     void spread() {
         spreads.incrementAndGet();
     }

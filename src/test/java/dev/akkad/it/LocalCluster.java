@@ -21,7 +21,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Members in this JVM, each with an actor system and ports of its own: what {@code akkad local} runs, within reach. */
+/**
+ * Members in this JVM, each with an actor system and ports of its own: like {@code akkad local}, but accessible to
+ * tests.
+ */
 final class LocalCluster implements Members, AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
@@ -29,7 +32,7 @@ final class LocalCluster implements Members, AutoCloseable {
     private final List<ActorMember> members = new ArrayList<>();
     private final List<Endpoint> endpoints = new ArrayList<>();
 
-    /** A cluster that serves, its data under {@code directory}. */
+    /** A running cluster, with its data under {@code directory}. */
     static LocalCluster start(int size, Path directory) {
         List<Integer> ports = Ports.free(2 * size);
         String initialCluster = IntStream.range(0, size)

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
-/** Asks a member in this JVM, past the client port. */
+/** Sends requests to a member in this JVM, bypassing the client port. */
 final class LocalEndpoint implements Endpoint {
     private final Member member;
     private final BiConsumer<Request, Reply<Outcome>> requests;
@@ -45,7 +45,7 @@ final class LocalEndpoint implements Endpoint {
         // There is no connection.
     }
 
-    /** Every refusal leaves a write open: the fault may have struck after it was passed on. */
+    /** Any error leaves the outcome of a write unknown: the fault may have struck after it was forwarded. */
     private Response submit(Request request, Duration deadline) {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         requests.accept(request, answer::complete);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code bin/akkad local}: a whole cluster as one process. */
 @Timeout(value = 540, unit = TimeUnit.SECONDS)
 final class LocalIT {
-    /** Two seconds are promised; the rest is for {@code kill} and for noticing. */
+    /** Two seconds are promised; the rest is for {@code kill} and for detecting the exit. */
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
 
     private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(60);
@@ -91,7 +91,7 @@ final class LocalIT {
     }
 
     @Test
-    void aSecondOneOnTheSamePortsIsRefusedAndWritesNothing() {
+    void aSecondInstanceOnTheSamePortsIsRefusedAndWritesNothing() {
         int basePort = Ports.freePairs(3);
         try (LocalProcess first = LocalProcess.start(directory.resolve("a"), basePort);
                 LocalProcess second = start(first, directory.resolve("b"), basePort)) {
@@ -113,7 +113,7 @@ final class LocalIT {
     }
 
     @Test
-    void whatAnotherNumberOfMembersLeftIsNotTakenOver() throws IOException {
+    void dataOfADifferentClusterSizeIsRefused() throws IOException {
         int basePort = Ports.freePairs(3);
         try (LocalProcess first = LocalProcess.start(directory.resolve("a"), basePort, "--members=1")) {
             first.awaitReady(1);

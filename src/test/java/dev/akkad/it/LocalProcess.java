@@ -75,7 +75,7 @@ final class LocalProcess implements AutoCloseable {
         return root.resolve("data");
     }
 
-    /** Waits for the line of each member. */
+    /** Waits for the ready line of each member. */
     void awaitReady(int members) {
         Eventually.holds("all members say they are ready", READY_LIMIT, () -> {
             assertThat(process.isAlive())

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code akkadctl lock}, and the other commands that go on for long, while processes pause, end and start again. */
+/** {@code akkadctl lock}, and the other long-running commands, while processes pause, exit and restart. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class LockCommandIT {
@@ -49,7 +49,7 @@ final class LockCommandIT {
         cluster.close();
     }
 
-    /** Their leases, oldest first. */
+    /** The leases of the holder and the waiters, oldest first. */
     private static List<String> seats(String name) {
         return etcdctl.run("get", "--prefix", name + "/", "--keys-only", "--sort-by=CREATE").lines().stream()
                 .filter(line -> !line.isEmpty())
@@ -145,7 +145,7 @@ final class LockCommandIT {
     }
 
     @Test
-    void aCommandIsStoppedWithItsLockWhereThatIsAskedFor() {
+    void stopOnLossStopsTheCommandWhenTheLockIsLost() {
         try (Etcdctl.Running holder = hold("d", "--stop-on-loss")) {
             etcdctl.run("del", "--prefix", "d/").ok();
             assertThat(exit(holder)).isEqualTo(143);
@@ -154,7 +154,7 @@ final class LockCommandIT {
     }
 
     @Test
-    void aCommandHasOurOutputsAndNoInput() {
+    void aCommandInheritsOutputsButNoInput() {
         Shell.Result ran = akkadctl.runWithInput("of the loop\n", "lock", "e", "--", "sh", "-c", "cat; echo oops >&2");
         assertThat(List.of(ran.ok(), ran.stderr())).containsExactly("", "oops\n");
     }
@@ -209,7 +209,7 @@ final class LockCommandIT {
                 .isEqualTo("PUT");
     }
 
-    /** More than the stream's window holds, while the target stands still. */
+    /** More than the stream's window holds, while the target is paused. */
     @Test
     void aMirrorOutlastsABurstAndAPauseOfItsTarget() {
         burst("h/", 1, 1);
@@ -240,7 +240,7 @@ final class LockCommandIT {
     /** {@code -Dakkad.it.locks=1000} for the long form. */
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void neverTwoAtOnce() throws IOException {
+    void theLockNeverHasTwoHolders() throws IOException {
         int tries = Integer.getInteger("akkad.it.locks", 20);
         String command = "mkdir $0/held || touch $0/twice; echo $ETCD_LOCK_REV >> $0/runs; sleep 0.4; rmdir $0/held";
         Random random = new Random(20);
@@ -300,7 +300,7 @@ final class LockCommandIT {
         }
     }
 
-    /** As the end of its lease does; in one step with the proof that somebody is still ahead of it. */
+    /** Deletes a waiter's key, as lease expiry does, in a transaction that checks that it is not the holder. */
     private static void unseatAWaiter() {
         List<String> seats = seats("n");
         if (seats.size() > 1) {

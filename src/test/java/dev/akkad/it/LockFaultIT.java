@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The leader is killed while many wait for one lock: at most one has it at any time, and they have it in turn. */
+/** The leader is killed while many clients wait for one lock: at most one holds it at any time, in queue order. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class LockFaultIT {
@@ -86,7 +86,7 @@ final class LockFaultIT {
         }
     }
 
-    /** What a client does whose call fails because a member died: it asks again. A lease keeps its place meanwhile. */
+    /** Retries, as a client does when a member dies. Its lease keeps its place in the queue meanwhile. */
     private static <T> T insist(java.util.function.Supplier<T> call) {
         for (int tries = 1; ; tries++) {
             try {

@@ -63,7 +63,7 @@ final class LockIT {
 
             LockResponse held = Jetcd.await(client.getLockClient().lock(name, first));
             assertThat(held.getKey()).isEqualTo(Jetcd.bytes("turn/" + Long.toHexString(first)));
-            // The same lease has it already.
+            // The same lease already holds the lock.
             assertThat(Jetcd.await(client.getLockClient().lock(name, first)).getKey())
                     .isEqualTo(held.getKey());
             var waiting = client.getLockClient().lock(name, second);
@@ -79,7 +79,7 @@ final class LockIT {
             assertThat(next.getKey()).isEqualTo(Jetcd.bytes("turn/" + Long.toHexString(second)));
             assertThat(next.getHeader().getRevision()).isEqualTo(freed);
             assertThat(last).isNotDone();
-            // A lease that ends gives the lock back.
+            // Ending a lease releases its lock.
             Jetcd.await(client.getLeaseClient().revoke(second));
             assertThat(Jetcd.await(last).getKey()).isEqualTo(Jetcd.bytes("turn/" + Long.toHexString(third)));
             // Nothing to unlock is no error.
@@ -93,7 +93,7 @@ final class LockIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void aLeaseOfItsOwnComesWithALockWithoutOne(Program program) {
+    void aLockRequestWithoutALeaseGetsItsOwn(Program program) {
         try (Client client = client(program)) {
             String key = Jetcd.await(client.getLockClient().lock(Jetcd.bytes("fresh"), 0))
                     .getKey()
@@ -106,7 +106,7 @@ final class LockIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void aWaiterThatGoesOrIsLateLeavesNoKey(Program program) {
+    void aWaiterThatCancelsOrTimesOutLeavesNoKey(Program program) {
         try (Client client = client(program)) {
             ManagedChannel channel = channel(program);
             try {
@@ -120,7 +120,7 @@ final class LockIT {
                 Status late = refusal(
                         channel,
                         stub -> stub.withDeadlineAfter(1, TimeUnit.SECONDS).lock(request));
-                // Client and server watch the same clock, and either may be the one to say so.
+                // Client and server have the same deadline, and either may report it.
                 assertThat(late.getDescription()).contains("deadline exceeded");
                 Eventually.holds("its key is gone", LIMIT, () -> Jetcd.count(client, "late/") == 1);
             } finally {
@@ -131,7 +131,7 @@ final class LockIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void refusalsAreTextsWithoutACode(Program program) {
+    void errorsHaveATextAndTheCodeUnknown(Program program) {
         try (Client client = client(program)) {
             ManagedChannel channel = channel(program);
             try {
@@ -151,7 +151,7 @@ final class LockIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void aWaiterWhoseLeaseEndedIsToldSo(Program program) {
+    void aWaiterWhoseLeaseEndedGetsAnError(Program program) {
         try (Client client = client(program)) {
             ManagedChannel channel = channel(program);
             ByteSequence held = Jetcd.await(

@@ -19,17 +19,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The same commands about members to akkad and to etcd print the same: with etcdctl, and where akkadctl takes its
- * place on either side.
- */
+/** Member commands print the same on akkad and on etcd, with etcdctl or with akkadctl on either side. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class MemberCommandsIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final List<Program> PROGRAMS = List.of(Program.AKKAD, Program.ETCD);
 
-    /** Words that stand for what differs between the two clusters. */
+    /** Placeholders for what differs between the two clusters. */
     private record Words(Map<String, String> byWord) {
         String fill(String argument) {
             String filled = argument;
@@ -39,7 +36,7 @@ final class MemberCommandsIT {
             return filled;
         }
 
-        /** Ids and addresses by their words; any other id is just an id. */
+        /** Replaces known ids and addresses by their placeholders, and any other id by a generic one. */
         String blank(String text) {
             String blanked = text;
             for (Map.Entry<String, String> word : byWord.entrySet()) {
@@ -51,7 +48,7 @@ final class MemberCommandsIT {
         }
     }
 
-    /** What asks akkad, and what asks etcd. */
+    /** The tool used for akkad, and the tool used for etcd. */
     enum Pairing {
         ETCDCTL,
         AKKADCTL_ON_AKKAD,
@@ -65,7 +62,7 @@ final class MemberCommandsIT {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsPrintedAboutMembersIsTheSame(Pairing pairing) {
+    void memberCommandsPrintTheSame(Pairing pairing) {
         try (SideBySide sideBySide = SideBySide.start(1, Program.AKKAD, Program.ETCD)) {
             Session session = new Session(sideBySide, pairing);
             session.same("member", "list");
@@ -118,7 +115,7 @@ final class MemberCommandsIT {
             learn("SELF", "SELF_URL");
         }
 
-        /** Gives the id of the member at an address a word. */
+        /** Assigns a placeholder to the id of the member at an address. */
         void learn(String word, String urlWord) {
             for (Program program : PROGRAMS) {
                 Words known = java.util.Objects.requireNonNull(words.get(program));
@@ -150,7 +147,7 @@ final class MemberCommandsIT {
             return "exit " + result.exit() + "\n" + output + "\n" + known.blank(errors);
         }
 
-        /** Members come in the order of their ids, and columns are as wide as those: both are chance. */
+        /** The order of members and the column widths depend on the ids, which are random. */
         private static String inOrder(String output) {
             return output.lines()
                     .map(line -> line.replaceAll("─+", "─").replaceAll("-{3,}", "---"))

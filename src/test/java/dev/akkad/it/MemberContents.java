@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Everything that a member holds for its clients, as a few lines of text: two that hold the same are told alike. */
+/** A member's client-visible state as a few lines of text; equal states give equal text. */
 final class MemberContents {
     private static final Bytes ZERO = Bytes.wrap(new byte[1]);
     private static final KeyRange ALL_KEYS = new KeyRange(ZERO, ZERO);

@@ -39,7 +39,7 @@ final class MemberProcess implements AutoCloseable {
     private String peerHost = "127.0.0.1";
     /** "" = the host it listens on. */
     private String advertisedPeerHost = "";
-    /** Where clients reach it besides, "" = nowhere. */
+    /** An additional client URL, "" = none. */
     private String socketUrl = "";
 
     private @Nullable Process process;
@@ -81,12 +81,12 @@ final class MemberProcess implements AutoCloseable {
         return peerScheme + "://" + host + ":" + (advertisedPeerPort == 0 ? peerPort : advertisedPeerPort);
     }
 
-    /** Others are told of another port than the one it listens on. */
+    /** Advertises a different port than it listens on. */
     void advertise(int otherPeerPort) {
         advertisedPeerPort = otherPeerPort;
     }
 
-    /** Others are told of another host than the one it listens on. */
+    /** Advertises a different host than it listens on. */
     MemberProcess knownAs(String host) {
         advertisedPeerHost = host;
         return this;
@@ -108,7 +108,7 @@ final class MemberProcess implements AutoCloseable {
         return this;
     }
 
-    /** In a network of its own, where it has this address; clients outside of that have the socket only. */
+    /** Gives it this address in a network of its own; outside clients can only use the Unix socket. */
     MemberProcess livesAt(String address, Path socket) {
         peerHost = address;
         socketUrl = ",unix://" + socket;
@@ -119,7 +119,7 @@ final class MemberProcess implements AutoCloseable {
         return directory.resolve(name + ".etcd");
     }
 
-    /** The name of this process among all that the member has been. */
+    /** A name that distinguishes this process from the member's earlier ones. */
     String incarnation() {
         return name + "#" + incarnation;
     }
@@ -130,7 +130,7 @@ final class MemberProcess implements AutoCloseable {
         return this;
     }
 
-    /** Every later start is of this one, another release of the same program, as it is. */
+    /** Later starts run this executable, another release of the same program, unchanged. */
     MemberProcess program(Path otherExecutable) {
         executable = otherExecutable;
         return environment("AKKAD_NO_BUILD", "1");
@@ -167,7 +167,7 @@ final class MemberProcess implements AutoCloseable {
     /**
      * Starts the process and returns at once.
      *
-     * @param initialCluster "" = nothing is said of the others nor of its own address: it has data
+     * @param initialCluster "" = omit the cluster and its own peer URL, because it has data
      */
     void start(String initialCluster) {
         assertThat(isAlive()).as("%s runs already", name).isFalse();
@@ -230,7 +230,7 @@ final class MemberProcess implements AutoCloseable {
         Shell.signal("CONT", pid());
     }
 
-    /** Most memory this process ever had in use at once, 0 where the system does not tell. */
+    /** The peak resident memory of this process, 0 if the system does not report it. */
     long peakResidentBytes() {
         return peakResidentBytes(pid());
     }

@@ -1,6 +1,6 @@
 package dev.akkad.it;
 
-/** A cluster as load, watchers and judges see it, whether its members are processes or live in this JVM. */
+/** A cluster as load, watchers and checkers see it, whether its members are processes or live in this JVM. */
 interface Members {
     int size();
 
@@ -8,9 +8,9 @@ interface Members {
 
     String name(int index);
 
-    /** The name of what the member is at the moment; a new one after each start. */
+    /** The name of the member's current incarnation; a new one after each start. */
     String incarnation(int index);
 
-    /** Asks this member only. */
+    /** An endpoint for this member only. */
     Endpoint endpoint(int index);
 }

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Members come and go while clients write and read, and nothing that was acknowledged is lost. */
+/** Members join and leave while clients write and read, and nothing that was acknowledged is lost. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 final class MembershipIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -98,9 +98,9 @@ final class MembershipIT {
         }
     }
 
-    /** Its log has the commands that bring it back, whatever a start that was refused has left in its directory. */
+    /** It logs the commands that bring it back, whatever a refused start has left in its directory. */
     @Test
-    void aMemberThatLostItsDataIsNotLetInUnderItsOldId() throws IOException {
+    void aMemberThatLostItsDataCannotRejoinUnderItsOldId() throws IOException {
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
             MemberProcess member = cluster.member(2);
             long id = Long.parseUnsignedLong(
@@ -192,9 +192,9 @@ final class MembershipIT {
         }
     }
 
-    /** Killed while it receives its first snapshot, while it is given a vote, and the leader while it is put out. */
+    /** The new member is killed during its first snapshot and its promotion, and the leader during its removal. */
     @Test
-    void theOneThatJoinsDiesWhileTheMembershipChanges() {
+    void aJoiningMemberDiesWhileTheMembershipChanges() {
         Random random = new Random(2);
         try (ProcessCluster cluster =
                         ProcessCluster.create(3, "--snapshot-count=100").startedOrClosed();
@@ -250,7 +250,7 @@ final class MembershipIT {
                 () -> cluster.etcdctl().run("member", change, id, "--command-timeout=15s"));
     }
 
-    /** What all members say about a member with this address, once they say the same. */
+    /** Waits until all members agree about the member with this address, and returns that. */
     private static Optional<String> agreed(ProcessCluster cluster, Changes changes, String url) {
         return Eventually.find("all members name the same members", LIMIT, () -> {
             List<Optional<String>> said = IntStream.range(0, cluster.size())
@@ -261,7 +261,7 @@ final class MembershipIT {
         });
     }
 
-    /** And when it does restart, its store says where it is, and who the others are. */
+    /** After a later restart, it finds its own address and the others' in its store. */
     @Test
     void anAddressChangesWithoutAnyRestart() {
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
@@ -274,9 +274,9 @@ final class MembershipIT {
         }
     }
 
-    /** Its actor system ends for that: whoever waits for it would wait for an election. */
+    /** The change replaces its actor system; without a hand-over, clients would have to wait for an election. */
     @Test
-    void aLeaderThatIsGivenAnotherAddressLetsAnotherLeadFirst() {
+    void aLeaderHandsOverBeforeItsAddressChanges() {
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
@@ -302,7 +302,7 @@ final class MembershipIT {
         }
     }
 
-    /** The last of three is reached under another host, also when one of the two others is gone. */
+    /** Moves the third member to another host name, also while one of the other two is down. */
     static void movesWithoutAnyRestart(ProcessCluster cluster, String host) {
         Changes changes = new Changes(cluster);
         MemberProcess renamed = cluster.member(2);
@@ -319,7 +319,7 @@ final class MembershipIT {
     }
 
     @Test
-    void oneOfThreeGoesOnAloneWithWhatItHas() {
+    void oneOfThreeContinuesAloneWithItsData() {
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
             Changes changes = new Changes(cluster);
             cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 final class MetricsJudgeIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** What only a Go program has, and the store of etcd 2. */
+    /** Metrics of the Go runtime and of etcd's v2 store. */
     private static final List<String> LEFT_OUT =
             List.of("go_", "etcd_debugging_store_", "process_network_", "process_virtual_memory_max_bytes");
 
@@ -113,7 +113,7 @@ final class MetricsJudgeIT {
         return Objects.requireNonNull(PAGES.get(program));
     }
 
-    /** Families of etcd that akkad is to have. */
+    /** Families of etcd that akkad must have. */
     private static Stream<String> families(Program etcd) {
         return page(etcd).types().keySet().stream()
                 .filter(family -> LEFT_OUT.stream().noneMatch(family::startsWith));
@@ -169,7 +169,7 @@ final class MetricsJudgeIT {
             boolean isApply = theirs.name().equals("etcd_server_apply_duration_seconds_count")
                     && "v3".equals(theirs.labels().get("version"));
             if (isApply) {
-                // akkad's members tell more of themselves.
+                // akkad's members export additional ones.
                 boolean isAnyCount = String.valueOf(theirs.labels().get("op")).startsWith("Cluster");
                 assertThat(ours.samples())
                         .as("%s", theirs.labels())
@@ -180,7 +180,7 @@ final class MetricsJudgeIT {
         }
     }
 
-    /** But for what a member asks of itself at its start. */
+    /** Except for the requests that a member makes itself at startup. */
     @Test
     void requestsAreTimedUnderEtcdsNames() {
         if (Judges.isEtcd35()) {

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A page of metrics, read strictly.
+ * A page of metrics, parsed strictly.
  *
  * @param types by name of the family
  */

@@ -17,7 +17,7 @@ class MonitoringFilesTest {
     private static final Pattern DURATION = Pattern.compile("[0-9]+[smhd]");
 
     @Test
-    void theReaderOfExpressionsFindsTheMetrics() {
+    void theExpressionParserFindsTheMetrics() {
         assertThat(PromQl.metrics("sum by (a, le) (rate(x_total{job=\"j\", code=~\"A|B\"}[5m])) / on (a) y > bool 0.5"))
                 .containsExactly("x_total", "y");
         assertThat(PromQl.metrics("increase((max without (instance) (x_total) or 0 * absent(z))[15m:1m]) >= 4"))
@@ -25,7 +25,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void theReaderOfExpressionsFindsTheLabelsItReliesOn() {
+    void theExpressionParserFindsTheLabels() {
         assertThat(PromQl.labels("sum by (a, le) (rate(x_total{job=\"j\", code=~\"A|B\"}[5m])) / on (b) y > bool 0.5"))
                 .extracting(PromQl.Label::toString)
                 .map(text -> text.replaceAll("Label\\[metric=|name=|operator=|value=|\\]", ""))
@@ -64,12 +64,12 @@ class MonitoringFilesTest {
                 "x{job=\"akkad\"",
                 "x & y",
             })
-    void slipsOfThePenAreFound(String expression) {
+    void syntaxErrorsAreFound(String expression) {
         assertThatThrownBy(() -> PromQl.metrics(expression)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void everyExpressionCanBeRead() {
+    void everyExpressionParses() {
         assertThat(MonitoringFiles.expressions()).hasSizeGreaterThan(60).allSatisfy(expression -> {
             assertThat(PromQl.metrics(expression)).isNotEmpty();
         });

@@ -44,7 +44,7 @@ import java.util.stream.IntStream;
 
 /**
  * Three members in this JVM, on real disks and sockets but without client ports, whose actors can be killed and which
- * can be started again. Every request is followed until it is answered, however soon its client gives up.
+ * can be started again. Every request is tracked until it is answered, however soon its client gives up.
  */
 final class MortalCluster implements Members, AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(90);
@@ -143,7 +143,7 @@ final class MortalCluster implements Members, AutoCloseable {
         return members.get(index).actorSystems.get();
     }
 
-    /** Completes with the reason when the member ends by itself. */
+    /** Completes with the reason when the member stops by itself. */
     CompletableFuture<String> end(int index) {
         return members.get(index).end;
     }
@@ -154,12 +154,12 @@ final class MortalCluster implements Members, AutoCloseable {
         await("a restart", members.get(index).system.whenReady());
     }
 
-    /** @param kind under which the answer is counted */
+    /** @param kind the name under which the response is counted */
     CompletableFuture<Outcome> ask(int index, String kind, BiConsumer<Member, Reply<Outcome>> request) {
         return members.get(index).ask(kind, request);
     }
 
-    /** How often each answer was given, such as {@code Put done} or {@code Put TIMEOUT}, once all are there. */
+    /** How often each response occurred, such as {@code Put done} or {@code Put TIMEOUT}, once all have arrived. */
     Map<String, Long> awaitAnswers() {
         members.values()
                 .forEach(member -> List.copyOf(member.open)
@@ -199,7 +199,7 @@ final class MortalCluster implements Members, AutoCloseable {
 
     private record Call(String kind, CompletableFuture<Outcome> answer) {}
 
-    /** One member from its start to its end. */
+    /** One incarnation of a member. */
     private final class Incarnation implements PortDecorator, Endpoint {
         private final int index;
         private final String name;
@@ -330,7 +330,7 @@ final class MortalCluster implements Members, AutoCloseable {
             };
         }
 
-        /** Akka makes the plugin, so it is struck from below. */
+        /** Akka creates the plugin, so the fault is injected into the storage below it. */
         @Override
         public JournalLog journal(JournalLog real) {
             Class<?>[] types = {JournalLog.class};

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A network of its own for each member, and one between them that routes, or loses packets without a word: whoever
- * speaks learns nothing, connections stay, and what is said again and again comes when the way is free. Namespaces of
- * the kernel; nothing of them is seen outside, and they end with the processes that hold them.
+ * A network namespace for each member, and a router between them that can drop packets silently: the sender gets no
+ * error, connections stay open, and retransmissions arrive once the route is back. The namespaces are invisible
+ * outside, and end with the processes that hold them.
  *
- * <p>Clients come through sockets in the file system, behind {@link Relay}s on loopback.
+ * <p>Clients connect through Unix sockets, behind {@link Relay}s on loopback.
  */
 final class Networks implements Wires {
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -34,7 +34,7 @@ final class Networks implements Wires {
         intoTheMiddle = into(hold(List.of(), IS_ROOT ? List.of() : List.of("--user", "--map-root-user")));
     }
 
-    /** Whether this machine lets a test have networks. */
+    /** Whether this machine lets a test create network namespaces. */
     static boolean areAllowed() {
         try (ProcessCluster nobody = ProcessCluster.create(1)) {
             nobody.passed();
@@ -45,7 +45,7 @@ final class Networks implements Wires {
         }
     }
 
-    /** Before any of the members has ever run. */
+    /** Call before any member is first started. */
     static Networks lay(ProcessCluster cluster) {
         try {
             Networks networks = new Networks(cluster);
@@ -91,12 +91,12 @@ final class Networks implements Wires {
         return "10.77." + member + ".1";
     }
 
-    /** A process that holds a network which nobody else sees. */
+    /** Starts a process that holds a private network namespace. */
     private Process hold(List<String> from, List<String> owner) throws IOException {
         List<String> command = new ArrayList<>(from);
         command.addAll(List.of("unshare", "--net"));
         command.addAll(owner);
-        // exec: what is ended is what holds the namespace.
+        // exec, so that the process we kill is the one that holds the namespace.
         command.addAll(List.of("sh", "-c", "echo held && exec sleep 3600"));
         Process holder = new ProcessBuilder(command).redirectErrorStream(true).start();
         Leftovers.watch(holder);

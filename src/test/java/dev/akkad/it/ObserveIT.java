@@ -34,7 +34,7 @@ final class ObserveIT {
     @TempDir
     private Path directory;
 
-    /** Whoever was not 0 on any member at some time. */
+    /** The metrics that were ever non-zero on any member. */
     private final Set<String> moved = new TreeSet<>();
 
     private final Set<String> seen = new TreeSet<>();
@@ -142,7 +142,7 @@ final class ObserveIT {
                 "the alarm is seen", LIMIT, () -> MetricsPage.of(member).sum("etcd_debugging_server_alarms") == 1);
     }
 
-    /** A leader whose process is held up, while a follower asks it for a read. */
+    /** Pauses the leader's process while a follower sends it a read. */
     private void holdTheLeaderUp(ProcessCluster cluster) {
         Eventually.holds("heartbeats are late", LIMIT, () -> {
             MemberProcess leader = cluster.member(cluster.leader());
@@ -188,7 +188,7 @@ final class ObserveIT {
     }
 
     @Test
-    void slowRequestsAreToldOfWithEtcdsFieldsAndTheirCause() {
+    void slowRequestsAreLoggedWithEtcdsFieldsAndTheirCause() {
         String[] ours = {"--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns"};
         String[] theirs = Judges.isEtcd35() ? new String[] {"--experimental-warning-apply-duration=1ns"} : ours;
         try (ProcessCluster akkad = ProcessCluster.of(Program.AKKAD, 1, ours);
@@ -206,7 +206,7 @@ final class ObserveIT {
                 }
             }
             JsonNode stats = line(akkad, "request stats", "/etcdserverpb.KV/Put");
-            if (!Judges.isEtcd35()) { // which tells of calls from 300 ms on, and has no flag for less
+            if (!Judges.isEtcd35()) { // which logs calls from 300 ms on, and has no flag to lower that
                 assertThat(names(stats))
                         .isEqualTo(with(names(line(etcd, "request stats", "/etcdserverpb.KV/Put")), "cause"));
             }
@@ -252,14 +252,14 @@ final class ObserveIT {
     }
 
     @Test
-    void aLogFileIsPutAsideWhenItIsLong() throws IOException {
+    void aLongLogFileIsRotated() throws IOException {
         Path log = directory.resolve("akkad.log");
         try (ProcessCluster cluster = ProcessCluster.of(
                 1,
                 "--log-outputs=stderr," + log,
                 "--enable-log-rotation",
                 "--log-rotation-config-json={\"maxsize\":1,\"maxbackups\":1,\"compress\":true}",
-                "--log-level=debug")) { // of what is alike above that only some lines are written
+                "--log-level=debug")) { // above that, repeated lines are sampled
             Eventually.holds("a file is put aside and compressed", LIMIT, () -> {
                 puts(cluster.member(0), 2000, 10);
                 return files().stream().anyMatch(name -> name.matches("akkad-[0-9T.-]{23}\\.log\\.gz"));
@@ -280,7 +280,7 @@ final class ObserveIT {
     }
 
     @Test
-    void aMemberWhoseDirectoryIsTakenAwaySaysSoAndEnds() {
+    void aMemberWhoseDirectoryIsRemovedLogsItAndExits() {
         try (ProcessCluster cluster = ProcessCluster.of(1)) {
             MemberProcess member = cluster.member(0);
             FileTree.delete(member.dataDirectory());

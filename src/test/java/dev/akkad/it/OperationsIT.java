@@ -26,7 +26,7 @@ final class OperationsIT {
     private Path directory;
 
     @Test
-    void thePageDoesWhatItSays() throws IOException {
+    void theCommandsOfThePageWork() throws IOException {
         List<String> lines = Files.readAllLines(Program.CHECKOUT.resolve(PAGE)).stream()
                 .map(OperationsIT::onLoopback)
                 .toList();
@@ -41,7 +41,7 @@ final class OperationsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"members", "space", "corruption", "snapshots", "metrics", "flags"})
-    void theScenarioHolds(String name) throws IOException {
+    void theScenarioPasses(String name) throws IOException {
         String file = WALKS + name + ".md";
 
         GuideRun.run(file, Files.readAllLines(Program.CHECKOUT.resolve(file)), directory);

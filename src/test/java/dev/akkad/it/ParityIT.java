@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * akkadctl beside etcdctl: the same command lines, each against a server of its own that has been told the same before,
- * and the same output, errors and exit code, but for the differences that {@link ParityRule} names.
+ * Compares akkadctl with etcdctl. Each runs the same command lines against its own server with the same history.
+ * Output, errors and exit code must match, except for the differences in {@link ParityRule}.
  */
 @Timeout(value = 720, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class ParityIT {
-    /** They go on until they are stopped, take a minute, or are akkad's own: other tests run them. */
+    /** Commands that run until stopped, take a minute, or exist only in akkadctl: other tests cover them. */
     private static final Set<String> ELSEWHERE = Set.of(
             "watch",
             "lock",
@@ -76,7 +76,7 @@ final class ParityIT {
         allRan |= server == Program.AKKAD;
     }
 
-    /** Tables are as wide as the ids in them: none of a member begins with zeros, which are not shown. */
+    /** Tables are as wide as their ids, so no member id may begin with zeros, which are not printed. */
     private static ProcessCluster withLongId(Program program) {
         while (true) {
             ProcessCluster cluster = ProcessCluster.create(program, 1);
@@ -138,7 +138,7 @@ final class ParityIT {
         return names;
     }
 
-    /** What is excused must occur, and so must every class of failure. */
+    /** Every tolerated difference must occur, and so must every class of failure. */
     @AfterAll
     static void everyRuleAndEveryExitCodeWasMet() {
         if (allRan) {

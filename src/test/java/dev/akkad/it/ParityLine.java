@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /**
  * One command line of {@code parity.txt}.
  *
- * @param input what stands on standard input
+ * @param input the text on standard input
  */
 record ParityLine(String text, Map<String, String> variables, List<String> words, String input) {
     private static final Path SCRIPT = Path.of("src/test/resources/ctl/parity.txt");
@@ -25,7 +25,7 @@ record ParityLine(String text, Map<String, String> variables, List<String> words
     private static final Pattern VARIABLE = Pattern.compile("([A-Z_]+)=(\\S+)");
     private static final String INPUT = "<<";
 
-    /** All of them, those for all formats five times. */
+    /** All lines; those marked for all formats occur five times. */
     static List<ParityLine> all() {
         List<ParityLine> lines = new ArrayList<>();
         for (String line : read()) {
@@ -74,12 +74,12 @@ record ParityLine(String text, Map<String, String> variables, List<String> words
         return new ParityLine(title, variables, words, input);
     }
 
-    /** With one side's own ids and addresses for the names in it. */
+    /** Replaces the placeholders by one side's ids and addresses. */
     ParityLine with(UnaryOperator<String> own) {
         return new ParityLine(text, variables, words.stream().map(own).toList(), own.apply(input));
     }
 
-    /** Such as {@code lease grant}: words before anything that is none of a command's name. */
+    /** Whether the line runs this command, such as {@code lease grant}. */
     boolean isOf(String command) {
         String joined = String.join(
                         " ",

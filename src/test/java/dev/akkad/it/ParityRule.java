@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A difference between akkadctl and a judge that is meant, and how it is taken out of what both have printed. Each is
- * in docs/COMPATIBILITY.md, and each must be met.
+ * An intended difference between akkadctl and etcdctl, and how it is removed from both outputs. Each is listed in
+ * docs/COMPATIBILITY.md, and each must occur.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Functions without state.
 enum ParityRule {
@@ -134,11 +134,11 @@ enum ParityRule {
         this.ours = ours;
     }
 
-    /** What a judge of 3.5 is excused for: akkadctl is as etcdctl 3.7. */
+    /** Differences tolerated with etcdctl 3.5, because akkadctl follows etcdctl 3.7. */
     static final Set<ParityRule> OF_3_5 =
             EnumSet.of(VERSION, STATUS_COLUMNS, HASH_REVISION, DEFRAG_TIME, TXN_JSON, REVISION_0);
 
-    /** Rules that the judge that is there must need. */
+    /** The rules that must apply with the installed judge. */
     static Set<ParityRule> needed() {
         return Judges.isEtcd35() ? OF_3_5 : of37();
     }
@@ -183,7 +183,7 @@ enum ParityRule {
         return run.withStderr(withoutLines(run.stderr(), "(Did you mean .*)?Run '.*"));
     }
 
-    /** Of a table only what is in it. */
+    /** Reduces a table to its cells. */
     static String cells(String table) {
         List<String> rows = Arrays.asList(table.split("\n", -1));
         return rows.stream()
@@ -194,7 +194,7 @@ enum ParityRule {
                 .collect(Collectors.joining());
     }
 
-    /** It is over ids of leases too. */
+    /** The hash covers lease ids too. */
     private static String hash(String text) {
         return text.replaceAll("(ENDPOINT,? )\\d+", "$1HASH");
     }

@@ -3,7 +3,7 @@ package dev.akkad.it;
 /**
  * How a command ended, and what it printed.
  *
- * @param tool which it was, empty if that does not matter
+ * @param tool the tool that ran, empty if that does not matter
  */
 record ParityRun(int exit, String stdout, String stderr, String tool) {
     ParityRun(int exit, String stdout, String stderr) {

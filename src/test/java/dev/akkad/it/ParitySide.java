@@ -30,7 +30,7 @@ final class ParitySide {
     private final long cluster;
     private final long member;
 
-    /** @param tool akkadctl, in this process, if there is none */
+    /** @param tool null = akkadctl, in this process */
     ParitySide(ProcessCluster server, @Nullable Path tool) {
         this.server = server;
         this.tool = tool;
@@ -50,7 +50,7 @@ final class ParitySide {
         boolean namesEndpoint = own.words().stream().anyMatch(word -> word.startsWith("--endpoints"));
         List<String> words = new ArrayList<>(own.words());
         if (!namesEndpoint) {
-            // As a flag, so that a variable for it is in its way.
+            // As a flag, so that it conflicts with the matching environment variable.
             words.add(0, "--endpoints=" + server.endpoints());
         }
         return tool == null ? ours(own, words, variables) : judge(tool, own, words, variables);
@@ -129,7 +129,7 @@ final class ParitySide {
         return text;
     }
 
-    /** Without what is this server's alone, or differs from run to run. */
+    /** Removes what is specific to this server, or differs from run to run. */
     private String neutral(String text) {
         String neutral = text.replace(server.member(0).peerUrl(), "PEERURL").replace(server.endpoints(), "ENDPOINT");
         for (int i = 0; i < leases.size(); i++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What members count of each other, beside the real etcd: under the same labels, for as many peers. */
+/** Peer metrics compared with the real etcd's: the same labels, and the same number of peers. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class PeerMetricsJudgeIT {
@@ -36,7 +36,7 @@ final class PeerMetricsJudgeIT {
 
     @Test
     void everyFamilyByPeerHasTheLabelsAndBucketsOfEtcd() {
-        // Those of etcd first: they time their round trips half a minute after their start.
+        // etcd's first: its members measure round trips half a minute after their start.
         for (Program program : List.of(Program.ETCD, Program.AKKAD)) {
             ProcessCluster cluster = ProcessCluster.of(program, 2, "--metrics=extensive");
             clusters.put(program, cluster);
@@ -55,7 +55,7 @@ final class PeerMetricsJudgeIT {
         clusters.values().forEach(ProcessCluster::passed);
     }
 
-    /** Messages there and back, and then one of the two is missing. */
+    /** Exchanges messages in both directions, then stops one of the two members. */
     private void meetAndPart(Program program, ProcessCluster cluster) {
         int leader = cluster.leader();
         MemberProcess member = cluster.member(leader);
@@ -91,7 +91,7 @@ final class PeerMetricsJudgeIT {
         return values + " " + page.bounds(family);
     }
 
-    /** Without member 0, whom etcd takes for the sender of its keep-alives. */
+    /** Without member 0, to which etcd attributes its keep-alives. */
     private static long count(MetricsPage page, String family, String label) {
         return page.samples().stream()
                 .filter(sample -> sample.name().startsWith(family))

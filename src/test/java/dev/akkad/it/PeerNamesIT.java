@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which members get in among those of the same authority, and members that have none. */
+/** Which certificates of the same authority peers accept, and members that have no certificate. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class PeerNamesIT {
@@ -35,11 +35,11 @@ final class PeerNamesIT {
     }
 
     /**
-     * The first member asks for a common name, the second for a host name, and both know who is revoked. A server's
-     * certificate may not be shown by whoever connects, so without their other one none of them would meet.
+     * The first member requires a common name, the second a host name, and both have the CRL. The server certificates
+     * are not valid for clients, so the members could not connect without their separate client certificates.
      */
     @Test
-    void whoeverHasAnotherNameOrIsRevokedStaysOutside() {
+    void aPeerWithAWrongNameOrARevokedCertificateIsRejected() {
         Pki authority = new Pki(directory, "peers");
         Pki.Pair server = authority.issue("server", "IP:127.0.0.1,DNS:member.example", "serverAuth");
         Pki.Pair client = authority.issue("member", "DNS:member.example", "clientAuth");
@@ -68,7 +68,7 @@ final class PeerNamesIT {
             third.kill();
             authority.revoke(list, lost);
             third.start(urls(members));
-            // It may hear the others, who connect to it with certificates that are good; nobody hears it.
+            // It may receive from the others, which connect with valid certificates; its own connections are rejected.
             awaitRefusal("revoked", first, second);
             PeerTlsIT.put(cluster, 0, "without it");
             cluster.passed();

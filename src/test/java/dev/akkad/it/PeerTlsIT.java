@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that show each other certificates, and whoever has none that is good. */
+/** Mutual TLS between members, and peers without a valid certificate. */
 @Timeout(value = 540, unit = TimeUnit.SECONDS)
 final class PeerTlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -84,7 +84,7 @@ final class PeerTlsIT {
         }
     }
 
-    /** It asks over TLS who the others are, before it has anything of its own, and is sent what there is. */
+    /** It queries the membership over TLS before it has any state, and then receives the existing data. */
     @Test
     void aMemberThatIsAddedJoinsOverTls() throws IOException {
         Pki authority = new Pki(directory, "growing");
@@ -134,7 +134,7 @@ final class PeerTlsIT {
         }
     }
 
-    /** More connections than handshakes are answered, and none of them says anything. */
+    /** Opens more silent connections than the handshake rate allows. */
     private static void silenceKeepsNobodyOut(ProcessCluster cluster) throws IOException {
         MemberProcess restarted = cluster.member(2);
         restarted.kill();
@@ -158,7 +158,7 @@ final class PeerTlsIT {
         }
     }
 
-    /** Asked some forty times a second; waits for nobody who is slow to accept. */
+    /** Called about forty times a second; does not wait for a slow accept. */
     private static void connect(MemberProcess member, Deque<SocketChannel> silent) {
         try {
             for (int i = 0; i < SILENT_AT_ONCE; i++) {
@@ -175,7 +175,7 @@ final class PeerTlsIT {
         }
     }
 
-    /** What it says of those whom it turned away. */
+    /** Its log lines about rejected connections. */
     static String refusals(MemberProcess member) {
         return String.join(
                 "\n",
@@ -185,7 +185,7 @@ final class PeerTlsIT {
                         .toList());
     }
 
-    /** Member by member, without a restart: first everybody trusts both authorities, then the certificates change. */
+    /** Member by member, without a restart: first all trust both authorities, then the certificates change. */
     private void renewal(ProcessCluster cluster, Pki authority) throws IOException {
         Pki next = new Pki(directory, "next");
         Path both = directory.resolve("both.pem");

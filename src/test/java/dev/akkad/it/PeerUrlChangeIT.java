@@ -27,7 +27,7 @@ final class PeerUrlChangeIT {
     private Path directory;
 
     @Test
-    void noWriteIsLostOrDoubled() {
+    void noWriteIsLostOrDuplicated() {
         try (MortalCluster cluster = new MortalCluster(directory, 16 << 20, CLOCK_SLOWDOWN)) {
             int leader = Eventually.find("a leader", MortalCluster.LIMIT, cluster::leader);
             int follower = (leader + 1) % cluster.size();

@@ -51,7 +51,7 @@ final class ProcessCluster implements Members, AutoCloseable {
         }
     }
 
-    /** A cluster that serves, all members ready. */
+    /** A running cluster, all members ready. */
     static ProcessCluster of(int size, String... flags) {
         return of(Program.underTest(), size, flags);
     }
@@ -61,7 +61,7 @@ final class ProcessCluster implements Members, AutoCloseable {
         return create(program, size, flags).startedOrClosed();
     }
 
-    /** This cluster with all members ready; one that does not get there leaves no process behind. */
+    /** Starts all members and waits until they are ready; on failure it leaves no process behind. */
     ProcessCluster startedOrClosed() {
         try {
             startAll();
@@ -72,7 +72,7 @@ final class ProcessCluster implements Members, AutoCloseable {
         }
     }
 
-    /** A cluster of which nothing runs yet. */
+    /** A cluster that is not started yet. */
     static ProcessCluster create(int size, String... flags) {
         return create(Program.underTest(), size, flags);
     }
@@ -102,7 +102,7 @@ final class ProcessCluster implements Members, AutoCloseable {
         member(index).start(initialCluster());
     }
 
-    /** One more member, which nobody knows yet and which does not run; with the flags of one that joins. */
+    /** Defines one more member, not yet added or started, with the flags for joining. */
     MemberProcess enlarge() {
         List<Integer> ports = Ports.free(2);
         MemberProcess member = new MemberProcess(program, "m" + (size() + 1), directory, ports.get(0), ports.get(1));
@@ -174,7 +174,7 @@ final class ProcessCluster implements Members, AutoCloseable {
         return clients.computeIfAbsent(member(index).endpoint(), EtcdClient::new);
     }
 
-    /** Who leads, as the running members say who answer; waits until the leader itself says so. */
+    /** The leader as the responding members report it; waits until the leader confirms it. */
     int leader() {
         return Eventually.find("a leader", ELECTION_LIMIT, () -> {
             OptionalInt leader = leaderAmong(IntStream.range(0, size()).toArray());
@@ -182,7 +182,7 @@ final class ProcessCluster implements Members, AutoCloseable {
         });
     }
 
-    /** The member among these that says it leads, if any. */
+    /** The member among these that reports being the leader, if any. */
     OptionalInt leaderAmong(int... candidates) {
         return IntStream.of(candidates)
                 .filter(index -> member(index).isAlive())
@@ -205,8 +205,8 @@ final class ProcessCluster implements Members, AutoCloseable {
     }
 
     /**
-     * Waits until all members that run have come to the newest revision that one of them shows now, and hold the same
-     * there. While somebody writes, no two members asked one after the other show the same revision.
+     * Waits until all running members have reached the newest revision that any of them shows now, and have the same
+     * hash there. Under writes, members queried one after the other never show the same revision.
      */
     void awaitSameHash(Duration limit) {
         Map<String, String> seen = new TreeMap<>();

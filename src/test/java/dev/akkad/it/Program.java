@@ -15,7 +15,7 @@ enum Program {
 
         @Override
         Map<String, String> environment() {
-            // Most members of tests live for seconds, too short for the optimizing compiler to earn what it costs.
+            // Most members of tests live for seconds, too short for the optimizing compiler to pay off.
             return Map.of("AKKAD_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
         }
 
@@ -58,18 +58,18 @@ enum Program {
     /** Added to the environment of each member. */
     abstract Map<String, String> environment();
 
-    /** The version of etcd that the member says it is. */
+    /** The version of etcd that the member reports. */
     abstract String version();
 
     /** Appears in the log once the member serves. */
     abstract String readyLine();
 
-    /** Whether etcd is under test, and the older one, which has not all that akkad has. */
+    /** Whether the program under test is etcd 3.5, which lacks some of akkad's features. */
     static boolean isEtcd35UnderTest() {
         return underTest() == ETCD && Judges.isEtcd35();
     }
 
-    /** {@code -Dakkad.it.program=etcd} proves the tests themselves. */
+    /** {@code -Dakkad.it.program=etcd} validates the tests themselves. */
     static Program underTest() {
         return valueOf(System.getProperty("akkad.it.program", "akkad").toUpperCase(Locale.ROOT));
     }

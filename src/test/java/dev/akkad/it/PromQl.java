@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads an expression of Prometheus far enough to name its metrics and to find slips of the pen. */
+/** Parses a PromQL expression far enough to list its metrics and to find syntax errors. */
 final class PromQl {
     private static final Set<String> FUNCTIONS = Set.of(
             "rate",
@@ -37,7 +37,7 @@ final class PromQl {
     private final SortedSet<String> metrics = new TreeSet<>();
     private final Deque<String> open = new ArrayDeque<>();
     private final List<Label> labels = new ArrayList<>();
-    /** Those that the metrics within each open parenthesis are grouped by. */
+    /** The grouping labels in effect within each open parenthesis. */
     private final Deque<List<String>> groups = new ArrayDeque<>();
 
     private List<String> group = new ArrayList<>();
@@ -59,7 +59,11 @@ final class PromQl {
         return of(expression).metrics;
     }
 
-    /** What it takes for granted of the labels of its metrics. @throws IllegalArgumentException as above */
+    /**
+     * The labels that the expression relies on.
+     *
+     * @throws IllegalArgumentException as above
+     */
     static List<Label> labels(String expression) {
         return of(expression).labels;
     }

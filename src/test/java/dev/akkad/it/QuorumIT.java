@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** More than half must live: one of one, two of two or three, three of four or five. */
+/** More than half must be up: one of one, two of two or three, three of four or five. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 final class QuorumIT {
     private static final Duration ELECTION = Duration.ofSeconds(30);
@@ -48,9 +48,9 @@ final class QuorumIT {
         }
     }
 
-    /** What clients and probes are told by the last of three, in etcd's words, once it knows that nobody leads. */
+    /** Clients and probes get etcd's error texts from the last of three, once it knows that there is no leader. */
     @Test
-    void theLastOfThreeSaysWhyItRefuses() {
+    void theLastOfThreeReportsThatThereIsNoLeader() {
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
             awaitWrite(cluster, "with all");
             cluster.awaitSameHash(ELECTION);
@@ -61,7 +61,7 @@ final class QuorumIT {
             EtcdClient client = cluster.client(survivor);
             Eventually.holds("nobody leads", ELECTION, () -> client.status().getLeader() == 0);
 
-            // A write waits in vain for somebody to hand it to.
+            // A write times out waiting for a leader.
             String waited = "Status{code=DEADLINE_EXCEEDED, description=context deadline exceeded, cause=null}";
             String timedOut = "Status{code=UNAVAILABLE, description=etcdserver: request timed out, cause=null}";
             together(
@@ -75,7 +75,7 @@ final class QuorumIT {
         }
     }
 
-    /** At the same time: each of them takes the seven seconds of a server's patience. */
+    /** Runs them concurrently, because each takes the server's time-out of seven seconds. */
     private static void together(Runnable... all) {
         CompletableFuture<?>[] running = Stream.of(all)
                 .map(one -> CompletableFuture.runAsync(one, task -> new Thread(task, "caller").start()))
@@ -137,7 +137,7 @@ final class QuorumIT {
         assertThatThrownBy(() -> survivor.execute(write, WITHOUT_QUORUM)).isInstanceOf(CallFailedException.class);
         assertThatThrownBy(() -> survivor.execute(READ, WITHOUT_QUORUM)).isInstanceOf(CallFailedException.class);
 
-        // A write that its client gave up before an election may have come after the one that was acknowledged.
+        // A write that timed out before an election may have been applied after the acknowledged one.
         Result local = survivor.execute(LOCAL_READ);
         assertThat(local.revision()).isGreaterThanOrEqualTo(revision);
         assertThat(((Result.Found) local).versions()).hasSize(1);

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A port on loopback behind which is a socket in the file system: for clients of whoever has no network of theirs. */
+/** Relays a loopback port to a Unix socket, for clients of a member in another network namespace. */
 final class Relay implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 * 1024;
 
@@ -42,7 +42,7 @@ final class Relay implements AutoCloseable {
                 threads.execute(() -> connect(near));
             }
         } catch (IOException e) {
-            // The door is closed.
+            // The listener is closed.
         }
     }
 
@@ -55,7 +55,7 @@ final class Relay implements AutoCloseable {
             carry(near, far);
             ends.remove(far);
         } catch (IOException e) {
-            // Nobody is there: the client sees its connection end.
+            // The member is down: the client sees its connection close.
         } finally {
             ends.remove(near);
         }

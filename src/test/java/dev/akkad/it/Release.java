@@ -20,7 +20,7 @@ final class Release {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** Without the search for defects and the tests, which it has passed. It only has to run. */
+    /** Skips the linters and the tests, which the release has passed. It only has to run. */
     private static final String BUILD = """
             cd "$PART"
             git -C "$CHECKOUT" archive --output="$PART/sources.tar" "$COMMIT" pom.xml mvnw .mvn bin/akkad src/main
@@ -70,7 +70,7 @@ final class Release {
                 .isZero();
     }
 
-    /** In a directory of its own, so that nobody ever sees half of it. */
+    /** Builds in a separate directory, so that a partial build is never visible. */
     private void build(Path home) throws IOException {
         Path part = Files.createTempDirectory(Files.createDirectories(home.getParent()), commit + "-");
         try {

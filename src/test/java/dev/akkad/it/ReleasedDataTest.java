@@ -23,11 +23,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What released versions wrote is opened for ever, and holds what it held.
+ * Data directories written by released versions must always open, with unchanged contents.
  *
- * <p>Each directory under {@code resources/released} stands for one format, named after the commit that wrote it.
- * Its {@code directories.zip} holds data directories of a cluster of one member, {@code a1}, and {@code expected.txt}
- * what is in each of them, as {@link MemberContents} tells it. A new format is a new directory there, nothing else.
+ * <p>Each directory under {@code resources/released} stands for one format, named after the commit that wrote it. Its
+ * {@code directories.zip} holds data directories of a cluster of one member, {@code a1}, and {@code expected.txt} what
+ * is in each of them, as {@link MemberContents} prints it. A new format is a new directory there, nothing else.
  */
 final class ReleasedDataTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
@@ -88,7 +88,7 @@ final class ReleasedDataTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("everyReleasedDirectory")
-    void isOpenedAndHoldsWhatItHeldAfterARestartToo(Released released) throws Exception {
+    void releasedDataOpensUnchangedAndSurvivesARestart(Released released) throws Exception {
         released.unpackTo(root);
         Path dataDirectory = root.resolve(released.name());
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What somebody does who must bring a cluster back. */
+/** Disaster recovery as an operator performs it. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class RestoreIT {
@@ -105,7 +105,7 @@ final class RestoreIT {
     }
 
     @Test
-    void theLastDirectoryIsSavedWithoutItsJournalAndWithoutAChange() throws IOException {
+    void theLastDirectoryIsSavedWithoutItsJournalAndLeftUnchanged() throws IOException {
         Path first = snapshotWith("last");
         Path data = directory.resolve("data");
         Path second = directory.resolve("second.db");
@@ -160,7 +160,7 @@ final class RestoreIT {
     }
 
     @Test
-    void whatAToolWritesBelongsToTheOwnerOfTheDirectory() throws IOException {
+    void filesWrittenByAToolBelongToTheDirectorysOwner() throws IOException {
         Path home = Files.createDirectory(directory.resolve("home"));
         if (Files.getAttribute(home, "unix:uid").equals(0)) {
             Files.setAttribute(home, "unix:uid", 4321);
@@ -174,7 +174,7 @@ final class RestoreIT {
     }
 
     @Test
-    void aSaveThatFailsOrIsEndedLeavesNothing() {
+    void aFailedOrInterruptedSaveLeavesNothing() {
         String file = directory.resolve("never.db").toString();
         Etcdctl nobody = new Etcdctl("127.0.0.1:1").akkadctl();
         assertThat(nobody.run("snapshot", "save", file, "--command-timeout=1s").exit())
@@ -195,7 +195,7 @@ final class RestoreIT {
     }
 
     @Test
-    void anImportLeavesOutKeysOfLeasesAndRefusesAFileThatWasCutOff() throws IOException {
+    void anImportSkipsLeasedKeysAndRefusesATruncatedFile() throws IOException {
         try (Bulk bulk = new Bulk(source.member(0).endpoint())) {
             bulk.put("a/lock", ByteString.EMPTY, bulk.grant(600));
             for (int i = 0; i < 3; i++) {
@@ -244,7 +244,7 @@ final class RestoreIT {
     }
 
     @Test
-    void anImportDoesWithoutItsNote() throws IOException {
+    void anImportWorksWithoutItsProgressFile() throws IOException {
         Files.createDirectory(directory.resolve("keys.done"));
         assertThat(akkadctl.run("import", "--max-txn-ops=1", fileOf("d", 1)).ok())
                 .startsWith("imported 3 keys");

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One watch of a prefix that may be dropped and resumed, and that only counts: each put there must come once, in order.
- * Right as long as all revisions are puts under the prefix, one each.
+ * Correct as long as all revisions are puts under the prefix, one each.
  */
 final class ResumingWatch {
     private final String prefix;
@@ -31,7 +31,7 @@ final class ResumingWatch {
         this.lastRevision = lastRevision;
     }
 
-    /** Watches on, from behind what was seen last. */
+    /** Resumes after the last revision seen. */
     synchronized void resume(Channel channel) {
         var unused = WatchGrpc.newStub(channel).watch(new Stream(++streams));
         if (requests != null) {
@@ -44,7 +44,7 @@ final class ResumingWatch {
         }
     }
 
-    /** Ends the stream with a reset; what comes of it after that does not count. */
+    /** Resets the stream; later responses are ignored. */
     synchronized void drop() {
         streams++;
         if (requests != null) {
@@ -52,7 +52,7 @@ final class ResumingWatch {
         }
     }
 
-    /** Nothing more of the stream counts; its connection is about to be closed. */
+    /** Ignores further responses, because the connection is about to be closed. */
     synchronized void forget() {
         streams++;
     }

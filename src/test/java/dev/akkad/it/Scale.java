@@ -1,6 +1,6 @@
 package dev.akkad.it;
 
-/** How much the tests of streams and long lists take on: a slice, or with {@code -Dakkad.it.streams=full} all. */
+/** The size of the tests of streams and long lists: a fraction, or all with {@code -Dakkad.it.streams=full}. */
 final class Scale {
     private static final boolean FULL = "full".equals(System.getProperty("akkad.it.streams"));
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The labels that the samples of each metric had, and the values of these, all that were ever seen. */
+/** All labels and label values ever seen on the samples of each metric. */
 final class SeenLabels {
     /** What Prometheus adds to every sample, and its operator on Kubernetes. */
     private static final Set<String> ADDED = Set.of("job", "instance", "endpoint");

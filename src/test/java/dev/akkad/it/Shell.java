@@ -47,7 +47,11 @@ final class Shell {
         return raw.ended() ? result : fail("did not end within %s: %s", limit, result);
     }
 
-    /** A program's end and all that it wrote, text or not. @param ended false: not in time, it was destroyed */
+    /**
+     * A program's exit code and raw output.
+     *
+     * @param ended false if it timed out and was destroyed
+     */
     record Raw(boolean ended, int exit, Bytes stdout, Bytes stderr, Duration took) {}
 
     static Raw raw(Duration limit, Map<String, String> environment, List<String> command, String stdin) {
@@ -99,7 +103,7 @@ final class Shell {
         }
     }
 
-    /** Ends a process and its children for good. */
+    /** Kills a process and its children. */
     static void destroy(Process process) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();

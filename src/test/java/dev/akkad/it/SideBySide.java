@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** A cluster of akkad and one of each etcd, for a class of tests that asks the same of all. */
+/** A cluster of akkad and one of each etcd, for a class of tests that sends the same requests to all. */
 final class SideBySide implements AutoCloseable {
     private final Map<Program, ProcessCluster> clusters = new EnumMap<>(Program.class);
 

@@ -18,10 +18,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fresh cluster of one member that serves, of akkad or of etcd itself, gone without a trace when closed.
+ * A fresh, running one-member cluster of akkad or etcd, removed completely when closed.
  *
- * <p>Its data lies in memory where the system has a place for that: nobody pulls the plug here, and many such members
- * come and go. Those for large data use the disk.
+ * <p>Its data is on a memory file system where there is one, because these tests need no durability and start many
+ * members. Members for large data use the disk.
  */
 public final class SingleMember implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -150,7 +150,7 @@ public final class SingleMember implements AutoCloseable {
         return "http://127.0.0.1:" + peerPort;
     }
 
-    /** The value of a metric without labels, as the member tells it. */
+    /** The value of a metric without labels, as the member reports it. */
     public double metric(String name) {
         return HttpPage.get(clientUrl() + "/metrics").lines(name + " ").stream()
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))

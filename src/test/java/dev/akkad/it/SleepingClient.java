@@ -16,7 +16,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A client that asks and does not read: no more than a window of 64 KiB leaves the server for each call. */
+/** A client that sends requests and does not read: no more than a window of 64 KiB leaves the server for each call. */
 final class SleepingClient implements AutoCloseable {
     private static final int WINDOW_BYTES = 65_535;
 
@@ -51,7 +51,7 @@ final class SleepingClient implements AutoCloseable {
                 .build());
     }
 
-    /** How calls ended that the server did not go on with; an end needs no reading. */
+    /** The statuses of calls that the server aborted; a status arrives without reading. */
     Queue<Status> refusals() {
         return refusals;
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients that ask for a lot and take their time, or never read at all: others do not suffer for it. */
+/** Clients that request a lot and read slowly or never do not affect other clients. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class SlowClientsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -35,7 +35,7 @@ final class SlowClientsIT {
     private static final int WATCHED_BYTES = 100_000;
     private static final int SLEEPING_WATCHERS = 100;
 
-    /** Half a second is what a client calls a stall; a collection of garbage takes less. */
+    /** A client regards half a second as a stall; a garbage collection takes less. */
     private static final Duration STALL = Duration.ofMillis(500);
 
     private final Random random = new Random(5);
@@ -72,7 +72,7 @@ final class SlowClientsIT {
         }
     }
 
-    /** One put after the other until the work beside is done. */
+    /** Puts sequentially until the concurrent work is done. */
     private static Duration slowestPut(ProcessCluster cluster, CompletableFuture<Void> work) {
         long slowest = 0;
         for (int i = 0; !work.isDone(); i++) {
@@ -86,7 +86,7 @@ final class SlowClientsIT {
 
     /** Together they ask for ten times the heap; each holds on to what it was given. */
     @Test
-    void manyClientsThatAskForAllAndDoNotReadAreRefusedAndTheMemberLives() {
+    void largeUnreadResponsesAreRefusedAndTheMemberSurvives() {
         List<SleepingClient> sleepers = new ArrayList<>();
         try (ProcessCluster cluster = filled(HEAP);
                 KubeStorage storage = new KubeStorage(cluster.member(0).endpoint())) {
@@ -121,7 +121,7 @@ final class SlowClientsIT {
         }
     }
 
-    /** etcd holds every answer for as long as there is memory, and has no bound on that. */
+    /** etcd buffers responses without a memory limit. */
     private static boolean isEndless() {
         return Program.underTest() == Program.ETCD;
     }
@@ -135,9 +135,9 @@ final class SlowClientsIT {
         }
     }
 
-    /** A hundred that watch the same and sleep: the one that reads is told everything, in the same heap. */
+    /** A hundred watchers of the same keys do not read; the one that reads gets every event, within the same heap. */
     @Test
-    void watchersThatDoNotReadCostLittleAndBlockNobody() {
+    void watchersThatDoNotReadCostLittleAndBlockNoOthers() {
         List<SleepingClient> sleepers = new ArrayList<>();
         try (ProcessCluster cluster = ProcessCluster.create(1)) {
             cluster.member(0).environment("AKKAD_JAVA_OPTS", HEAP);

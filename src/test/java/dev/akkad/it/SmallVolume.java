@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  * A real volume of a few hundred MiB, which a test may fill to the last byte: a tmpfs in a mount namespace of its own,
  * held by a process that ends with the test. Nothing of it is seen outside, so nothing is left behind.
  *
- * <p>As root it needs no more; for others it takes a user namespace, where the machine has them.
+ * <p>Users other than root need a user namespace as well, if the machine supports them.
  */
 final class SmallVolume implements AutoCloseable {
-    /** What begins with a dot does not keep a data directory from being new. */
+    /** A data directory that holds only dot files still counts as new. */
     private static final String FILLER = ".filler";
 
     private static final int CHUNK_BYTES = 1024 * 1024;
@@ -51,7 +51,7 @@ final class SmallVolume implements AutoCloseable {
         command.addAll(List.of(
                 "sh",
                 "-c",
-                // exec: what is ended is what holds the namespace.
+                // exec, so that the process we kill is the one that holds the namespace.
                 "mount -t tmpfs -o size=" + mebibytes + "m akkad-small \"$0\" && echo mounted && exec sleep 3600",
                 directory.toString()));
         Process holder = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -71,7 +71,7 @@ final class SmallVolume implements AutoCloseable {
         if (!isRoot) {
             command.addAll(List.of("--user", "--preserve-credentials"));
         }
-        // nsenter would begin in the root directory of the namespace's own idea.
+        // Otherwise nsenter would start in the namespace's root directory.
         command.addAll(List.of("--wd=" + Path.of("").toAbsolutePath(), "--"));
         return command;
     }
@@ -90,7 +90,7 @@ final class SmallVolume implements AutoCloseable {
         }
     }
 
-    /** Of what lies in its root directory. */
+    /** The names in its root directory. */
     List<String> names() {
         try (Stream<Path> entries = Files.list(inside())) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
@@ -120,7 +120,7 @@ final class SmallVolume implements AutoCloseable {
                 out.write(chunk, 0, (int) Math.min(chunk.length, usable - bytes));
             }
         } catch (IOException e) {
-            // Somebody else took the last of it meanwhile.
+            // Another process took the remaining space meanwhile.
             assertThat(usableBytes()).as("%s", e).isLessThan(CHUNK_BYTES);
         }
     }

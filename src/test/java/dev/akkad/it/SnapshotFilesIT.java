@@ -82,7 +82,9 @@ final class SnapshotFilesIT {
         member.awaitReady();
     }
 
-    /** {@code akkad snapshot …} within this process, which needs no other to start: the operators' page shows those. */
+    /**
+     * Runs {@code akkad snapshot …} in this process, to save starting one; the operators' page tests the real command.
+     */
     private static String akkadSnapshot(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
@@ -91,7 +93,7 @@ final class SnapshotFilesIT {
         return out.toString();
     }
 
-    /** What akkad and etcd's tools are told alike. */
+    /** The restore arguments common to akkad's and etcd's tools. */
     private static String[] restoring(Path file, MemberProcess member, String initialCluster) {
         return new String[] {
             "restore",
@@ -116,7 +118,7 @@ final class SnapshotFilesIT {
         akkadSnapshot(restoring(file, member, initialCluster));
     }
 
-    /** A history with all that a history has. */
+    /** Writes a history with every kind of change. */
     private static void fill(String endpoint) {
         try (Bulk bulk = new Bulk(endpoint)) {
             long lease = bulk.grant(3600);
@@ -166,7 +168,7 @@ final class SnapshotFilesIT {
         assertThat(revision(endpoint)).isEqualTo(revisionBefore + 1);
     }
 
-    /** While somebody else goes on writing. */
+    /** Saves a snapshot while another client keeps writing. */
     private static void save(String endpoint, Path file) throws InterruptedException {
         AtomicBoolean saved = new AtomicBoolean();
         Thread writer = new Thread(() -> {
@@ -247,7 +249,7 @@ final class SnapshotFilesIT {
         }
     }
 
-    /** The file that is left when there was no time, or no member left, for a snapshot: it has no hash behind. */
+    /** The db file is all that is left if no snapshot could be taken; it has no trailing hash. */
     @Test
     void akkadStartsFromTheDatabaseOfAStoppedEtcdIfToldToSkipTheHash() throws IOException {
         Path file = directory.resolve("db");
@@ -280,7 +282,7 @@ final class SnapshotFilesIT {
         }
     }
 
-    /** There and back: who may log in, and what they may do then. */
+    /** In both directions: users can log in, and keep their permissions. */
     @Test
     void usersGoWithTheSnapshotAndLogInWithTheirOldPasswords() {
         try (SingleMember akkad = SingleMember.akkadHere("--bcrypt-cost=4");
@@ -364,7 +366,7 @@ final class SnapshotFilesIT {
         }
     }
 
-    /** Killed at some moment of its work, again and again, until one comes through. */
+    /** Kills the restore at varying moments, until one run completes. */
     @Test
     void aRestoreThatIsKilledLeavesNothingThatStarts() throws IOException {
         Path file = directory.resolve("killed.db");
@@ -418,12 +420,12 @@ final class SnapshotFilesIT {
         return process;
     }
 
-    /** Clients that never read a byte, and clients that hang up, cost nobody else a snapshot. */
+    /** Clients that never read, and clients that disconnect, do not keep others from taking a snapshot. */
     @Test
-    void fewSnapshotsAreTakenAtOnceAndWhoHangsUpMakesRoom() {
+    void concurrentSnapshotsAreLimitedAndADisconnectFreesASlot() {
         try (SingleMember akkad = SingleMember.akkadHere()) {
             fill(akkad.endpoint());
-            // A window that grows by itself may hold a whole snapshot, and who does not read would not hold one up.
+            // An auto-tuned window could hold a whole snapshot, so a client that does not read would not block it.
             ManagedChannel channel = NettyChannelBuilder.forTarget("dns:///" + akkad.endpoint())
                     .usePlaintext()
                     .flowControlWindow(WINDOW_BYTES)
@@ -449,7 +451,7 @@ final class SnapshotFilesIT {
         }
     }
 
-    /** One call of Maintenance.Snapshot that takes so many messages. */
+    /** One call of Maintenance.Snapshot that reads a given number of messages. */
     private static final class Taking extends ClientCall.Listener<SnapshotResponse> {
         private final ClientCall<SnapshotRequest, SnapshotResponse> call;
         private final CompletableFuture<Void> first = new CompletableFuture<>();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A member that was away for so long that the log forgot what it lacks is given a snapshot, whoever dies meanwhile. */
+/** A member that lags behind the compacted log gets a snapshot, whichever member dies meanwhile. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 final class SnapshotIT {
     private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(3);
@@ -96,7 +96,7 @@ final class SnapshotIT {
                     .isEqualTo(history(cluster, cluster.leader(), compacted + 1));
             assertServes(cluster, follower);
 
-            // What it has been given is its own: it comes back from it, and may lead.
+            // The installed snapshot is durable: the member restarts from it, and can lead.
             cluster.member(follower).kill();
             cluster.start(follower);
             awaitSame(cluster);
@@ -108,7 +108,7 @@ final class SnapshotIT {
 
     /** Its store is replaced under its open watches and sessions. */
     @Test
-    void aMemberThatSleptIsGivenASnapshotAndItsWatchersMissNothing() {
+    void aPausedMemberGetsASnapshotAndItsWatchersMissNothing() {
         try (ProcessCluster cluster = cluster()) {
             int follower = cluster.follower();
             int leader = cluster.leader();
@@ -118,7 +118,7 @@ final class SnapshotIT {
                     Bulk bulk = new Bulk(cluster.member(leader).endpoint())) {
                 Eventually.holds("the first event", CATCH_UP_LIMIT, () -> watch.lastRevision() >= 2);
                 sleeper.pause();
-                // More than what waits for it in pipes and queues.
+                // More than socket buffers and queues hold for it.
                 for (int i = 0; i < 3; i++) {
                     write(bulk);
                     Eventually.pass(Duration.ofSeconds(2));
@@ -223,7 +223,7 @@ final class SnapshotIT {
         }
     }
 
-    /** Looks as often as it can; false when the installation was over before. */
+    /** Polls as fast as it can; false if the installation finished first. */
     private static boolean watchFor(Moment moment, MemberProcess follower) {
         long deadline = System.nanoTime() + MOMENT_LIMIT.toNanos();
         while (System.nanoTime() < deadline) {
@@ -283,7 +283,7 @@ final class SnapshotIT {
                 .containsOnly(cluster.etcdctl(0).run("endpoint", "hashkv").ok().split(", ", -1)[1]);
     }
 
-    /** Every event from a revision on, as a watch on this member tells it. */
+    /** Every event from a revision on, as a watch on this member reports it. */
     private static List<WatchRecord.Seen> history(ProcessCluster cluster, int member, long from) {
         long revision = cluster.client(member).status().getHeader().getRevision();
         try (Watching watch = cluster.client(member).watch("history", "a", "~", from)) {

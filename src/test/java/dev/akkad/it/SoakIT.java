@@ -18,16 +18,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * All that can befall a cluster, one after the other and under load, in an order that a seed decides: at the end
- * nothing that was acknowledged is lost, nobody saw time run backwards, and all members hold the same.
+ * Every kind of fault, one after the other under load, in an order chosen by a seed. At the end no acknowledged write
+ * is lost, no read was stale, and all members hold the same data.
  *
- * <p>The suite plays a part of one episode. A soak is {@code -Dit.test=SoakIT -Dakkad.it.soak.episodes=N}, which play
- * all, from {@code -Dakkad.it.soak.seed=S} on; seeds that are odd have five members, the others three.
+ * <p>The suite runs part of one episode. {@code -Dit.test=SoakIT -Dakkad.it.soak.episodes=N} runs N whole episodes,
+ * starting at {@code -Dakkad.it.soak.seed=S}; odd seeds have five members, even seeds three.
  */
 final class SoakIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int SOME_WRITES = 100;
-    /** Whose first five deeds are mostly what no other test does. */
+    /** A seed whose first five faults are mostly ones that no other test covers. */
     private static final long SEED = 40;
 
     private static final List<String> ACTORS =
@@ -47,9 +47,9 @@ final class SoakIT {
     @ParameterizedTest
     @MethodSource("seeds")
     @Timeout(value = 1200, unit = TimeUnit.SECONDS)
-    void nothingIsLostWhateverBefallsTheCluster(long seed) {
+    void nothingIsLostUnderAnyFault(long seed) {
         int size = seed % 2 == 0 ? 3 : 5;
-        // Small logs, so that who was away gets a snapshot.
+        // Small logs, so that a member that was down gets a snapshot.
         try (Labs labs = Labs.create(size, "--snapshot-count=500", "--snapshot-catchup-entries=50");
                 Cables cables = Cables.lay(labs.cluster())) {
             labs.cluster().startAll();
@@ -68,7 +68,7 @@ final class SoakIT {
         }
     }
 
-    /** Each of the deeds once; while it is done, and afterwards, clients make progress. */
+    /** Injects each fault once; clients must make progress during and after it. */
     private record Episode(Labs labs, Cables cables, Load load, Random random) {
         private void play() {
             List<Runnable> deeds = new ArrayList<>(List.of(
@@ -123,7 +123,7 @@ final class SoakIT {
             whileCut(members.subList(0, few), members.subList(few, members.size()));
         }
 
-        /** It hears and is not heard. */
+        /** One member can receive but not send. */
         private void silenceOne() {
             int victim = anyone();
             labs.fault(victim, "link", Map.of("peer", "all", "direction", "out", "lossPercent", 100));
@@ -131,7 +131,7 @@ final class SoakIT {
             labs.heal(victim);
         }
 
-        /** Two sides that meet in one member only. */
+        /** Two partitions that are connected through one member only. */
         private void leaveABridge() {
             List<Integer> members = shuffled();
             int bridge = members.size() / 2;
@@ -155,7 +155,7 @@ final class SoakIT {
             labs.heal(victim);
         }
 
-        /** A few are behind cables that carry nothing; connections that were there stay there. */
+        /** Holds all traffic of a few members; their connections stay open. */
         private void holdTheCables() {
             List<Integer> members = shuffled();
             int few = (members.size() - 1) / 2;
@@ -229,7 +229,7 @@ final class SoakIT {
             }
         }
 
-        /** Its disk is gone; another one comes under its name and addresses. */
+        /** One member loses its disk, and a new one joins under its name and addresses. */
         private void replaceOne() {
             int dead = anyone();
             MemberProcess member = cluster().member(dead);

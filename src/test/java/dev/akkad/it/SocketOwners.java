@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** Which process a TCP socket of this machine belongs to, as the kernel tells under {@code /proc}. */
+/** Which process a TCP socket of this machine belongs to, according to {@code /proc}. */
 final class SocketOwners {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final int LOCAL = 1;

@@ -40,14 +40,16 @@ final class SpaceIT {
         }
     }
 
-    /** The life of a full store, with all that etcdctl says, but for what differs between any two clusters. */
+    /**
+     * Takes a store through exceeding its quota, and returns etcdctl's output without what differs between clusters.
+     */
     private static List<String> run(ProcessCluster cluster, boolean isAkkad) {
         List<String> seen = new ArrayList<>();
         Etcdctl etcdctl = cluster.etcdctl();
         etcdctl.run("lease", "grant", "1000").ok();
         int puts = fill(cluster);
         long size = cluster.client(0).status().getDbSize();
-        if (isAkkad) { // etcd does not count what it has not committed for a tenth of a second
+        if (isAkkad) { // etcd counts only what it has committed, which it does every 100 ms
             assertThat(puts).as("puts of 1 KiB").isBetween(50, 64);
             assertThat(size).isBetween(QUOTA - 2_048L, (long) QUOTA);
         }
@@ -219,7 +221,7 @@ final class SpaceIT {
         }
     }
 
-    /** The last time, by the same clock: the member runs on this machine. */
+    /** The time of the last such log line; comparable with our clock, because the member runs on this machine. */
     private static Instant logged(ProcessCluster cluster, String message) {
         Matcher line = Pattern.compile("\"ts\":\"([^\"]*)\".*\"msg\":\"" + message)
                 .matcher(cluster.member(0).log());

@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** For how long the machine was too busy to run even a thread that only wants to look at the clock. */
+/** Measures how long the machine was too busy to run even a thread that only reads the clock. */
 final class Stalls implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    /** Less than this is how a machine runs that has other things to do. */
+    /** Shorter delays are normal on a busy machine. */
     private static final long TOLERATED_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private final AtomicLong stalledNanos = new AtomicLong();
@@ -40,7 +40,7 @@ final class Stalls implements AutoCloseable {
         }
     }
 
-    /** Does what must not take longer than this, but for the time for which the machine stood still meanwhile. */
+    /** Runs an action that must finish within the limit, not counting the time for which the machine stalled. */
     static <T> T within(Duration limit, Supplier<T> work) {
         try (Stalls stalls = watch()) {
             long begin = System.nanoTime();

@@ -24,10 +24,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How a process begins and ends: quickly, cleanly, or with one line that says why not. */
+/** How a process starts and stops: quickly and cleanly, or with a one-line error. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 final class StartStopIT {
-    /** Two seconds are promised; the rest is for {@code kill} and for noticing. */
+    /** Two seconds are promised; the rest is for {@code kill} and for detecting the exit. */
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
 
     private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(60);
@@ -48,7 +48,7 @@ final class StartStopIT {
         }
     }
 
-    /** Without the hand-over nobody would lead before an election wait had passed, eight seconds at least. */
+    /** Without the hand-over there would be no leader until an election time-out, at least eight seconds. */
     @Test
     void aLeaderThatStopsHandsOver() {
         try (ProcessCluster cluster = ProcessCluster.of(3, "--heartbeat-interval=100", "--election-timeout=8000")) {
@@ -68,9 +68,9 @@ final class StartStopIT {
         }
     }
 
-    /** Whoever is told that nobody listens may ask another member; any other failure leaves a write in doubt. */
+    /** After "connection refused" a client can try another member; any other failure leaves a write in doubt. */
     @Test
-    void whatClientsHadAskedIsAnsweredBeforeAMemberStops() {
+    void requestsInFlightAreAnsweredBeforeAMemberStops() {
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
             int leader = cluster.leader();
             int follower = cluster.others(leader)[0];
@@ -81,7 +81,7 @@ final class StartStopIT {
         }
     }
 
-    /** Of writers that go on until their member is gone, without being told that nobody listens. */
+    /** The failures, other than "connection refused", of clients that write until their member is gone. */
     private static List<String> failuresWhileStopping(ProcessCluster cluster, int index) {
         Queue<String> failures = new ConcurrentLinkedQueue<>();
         CountDownLatch busy = new CountDownLatch(20 * WRITERS);
@@ -124,7 +124,7 @@ final class StartStopIT {
             // A flag given later wins.
             other.member(0).flags("--data-dir=" + owner.dataDirectory());
 
-            // While the owner stands still, whatever changes was written by the other.
+            // While the owner is paused, any change was written by the second process.
             owner.pause();
             SortedMap<Path, String> before = FileTree.hashes(owner.dataDirectory());
             assertRefused(
@@ -175,7 +175,7 @@ final class StartStopIT {
     }
 
     @Test
-    void aDirectoryOfSomebodyElseIsLeftAlone() throws IOException {
+    void aForeignDirectoryIsLeftAlone() throws IOException {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd does not look");
         try (ProcessCluster cluster = ProcessCluster.create(1)) {
             Path directory = cluster.member(0).dataDirectory();
@@ -270,7 +270,7 @@ final class StartStopIT {
         return Program.underTest() == Program.AKKAD ? 0 : 128 + 15;
     }
 
-    /** The only member of this cluster must not start, but say why in one line. */
+    /** The only member of this cluster must refuse to start, with a one-line error. */
     private static void assertRefused(ProcessCluster cluster, int exit, String reason) {
         Program program = Program.underTest();
         Shell.Result result = Shell.run(

@@ -9,7 +9,7 @@ final class StatusColumns {
 
     private StatusColumns() {}
 
-    /** Of 3.7: all columns, and numbers as such. */
+    /** For 3.7: keeps all columns, and masks the numbers. */
     static String withoutIndexes(String text) {
         boolean hasCells =
                 text.startsWith("\u250c") || text.contains(", ") && !text.startsWith("[") && !text.startsWith("\"");
@@ -44,7 +44,7 @@ final class StatusColumns {
         StringBuilder row = new StringBuilder();
         for (int i = first; i < cells.length - first; i++) {
             if (!without.contains(i - first)) {
-                // Term and indexes: what else the server was asked moves them.
+                // Term and indexes depend on the server's other requests.
                 String cell = cells[i].strip();
                 row.append(cell.matches("\\d+") ? "N" : cell).append(';');
             }

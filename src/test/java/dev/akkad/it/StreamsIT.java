@@ -30,9 +30,9 @@ final class StreamsIT {
     private static final int DROPS = Scale.of(10, 50);
     private static final int PUTS_BETWEEN_DROPS = 50;
 
-    /** Each key is watched by one of ten thousand watches: all are told of their own, once, and of nothing else. */
+    /** Each of ten thousand watches has its own key, and gets that key's event once and nothing else. */
     @Test
-    void tenThousandWatchesAreToldOncePerPut() {
+    void tenThousandWatchesGetOneEventPerPut() {
         List<KubeStorage> connections = new ArrayList<>();
         try (ProcessCluster cluster = single("-Xmx512m");
                 Bulk bulk = new Bulk(cluster.member(0).endpoint())) {
@@ -115,7 +115,7 @@ final class StreamsIT {
         }
     }
 
-    /** Some drop their stream, some their connection; all go on where they were, and nothing is left of any. */
+    /** Some drop their stream, some their connection; all resume where they were, and no session leaks. */
     @Test
     void clientsThatDropAndResumeMissNothingAndLeaveNothing() {
         List<Connection> connections = new ArrayList<>();
@@ -139,7 +139,7 @@ final class StreamsIT {
                 for (int i = 0; i < PUTS_BETWEEN_DROPS; i++) {
                     bulk.put("/s/" + i, VALUE);
                 }
-                // Half of the clients go while they are being told.
+                // Half of the clients disconnect while events are being sent.
                 for (int i = 0; i < CLIENTS / 2 && round < DROPS; i++) {
                     drop(i, watches.get(i), connections.get(i), cluster, connections);
                 }

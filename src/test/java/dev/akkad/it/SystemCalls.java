@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a process asked of its kernel, as strace wrote it down: {@code strace -f -y -ttt -T}.
+ * The system calls of a process, as recorded by strace: {@code strace -f -y -ttt -T}.
  *
  * <pre>
  * 812 1795386625.955127 fdatasync(96</data/000005.log>) = 0 &lt;0.000274>

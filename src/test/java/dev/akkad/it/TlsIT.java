@@ -76,7 +76,7 @@ final class TlsIT {
         return Shell.run(LIMIT, Map.of(), command);
     }
 
-    /** Whether somebody is turned away, who tries as long as the real etcdctl does by itself. */
+    /** Whether a client is rejected that retries as long as the real etcdctl does. */
     private static boolean isTurnedAway(String url, String... arguments) {
         List<String> shorter = new ArrayList<>(List.of("--dial-timeout=2s", "--command-timeout=2s"));
         shorter.addAll(Arrays.asList(arguments));
@@ -90,7 +90,7 @@ final class TlsIT {
         return all.toArray(String[]::new);
     }
 
-    /** What openssl sees; it may well be turned away. */
+    /** openssl's output; the connection may be rejected. */
     private static Shell.Result connect(String url, String... arguments) {
         List<String> command = new ArrayList<>(
                 List.of(Judges.openssl().toString(), "s_client", "-connect", url.substring("https://".length())));
@@ -126,7 +126,7 @@ final class TlsIT {
                         .isEqualTo("over unix");
                 assertThat(isTurnedAway(https, "get", "k")).isTrue();
             }
-            // Of a socket it demands a certificate for its name, of etcd as well.
+            // For a Unix socket it requires a certificate for the socket's name, with etcd too.
             String[] put = {"--insecure-skip-tls-verify", "--insecure-transport=false", "put", "k", "over unixs"};
             assertThat(etcdctl(Judges.etcdctl(), unixs, put).ok()).isEqualTo("OK");
             assertThat(etcdctl(Judges.etcdctl(), http, "get", "k", "--print-value-only")
@@ -173,7 +173,7 @@ final class TlsIT {
     }
 
     @Test
-    void onlyClientsOfTheAuthorityGetIn() throws IOException {
+    void onlyClientsCertifiedByTheAuthorityAreAccepted() throws IOException {
         String url = url();
         Path list = authority.revoke(directory.resolve("clients.crl"));
         Pki.Pair shown = replaced(new Pki.Pair(directory.resolve("shown.pem"), directory.resolve("shown.key")), server);
@@ -216,7 +216,7 @@ final class TlsIT {
 
     /** Beside the real etcd: with certificates required, their common names are users, but not on the gateway. */
     @Test
-    void aCertificateSaysWhichUserItsClientIs() {
+    void aCertificateIdentifiesItsUser() {
         String url = url();
         String judgeUrl = url();
         String[] required = {"--client-cert-auth", "--trusted-ca-file=" + authority.certificate(), "--bcrypt-cost=4"};
@@ -256,7 +256,7 @@ final class TlsIT {
         }
     }
 
-    /** Both say the same. */
+    /** Both print the same. */
     private static Shell.Result same(String url, String judgeUrl, Pki.Pair pair, String line) {
         Shell.Result ours = etcdctl(Judges.etcdctl(), url, with(pair, line.split(" ", -1)));
         Shell.Result theirs = etcdctl(Judges.etcdctl(), judgeUrl, with(pair, line.split(" ", -1)));
@@ -284,7 +284,7 @@ final class TlsIT {
     }
 
     @Test
-    void versionsSuitesAndCertificatesMadeHere() {
+    void versionsCipherSuitesAndAutoTls() {
         String modern = url();
         try (SingleMember member = SingleMember.akkadHere(flags(modern, "--tls-min-version=TLS1.3"))) {
             assertThat(member.endpoint()).isNotEmpty();
@@ -313,13 +313,13 @@ final class TlsIT {
     }
 
     /**
-     * A thousand who say nothing, and a thousand who begin a handshake and leave it. Whoever is answered while the last
-     * of them is still there has not waited for them: they are left alone for ten seconds. (What a client does wait for
-     * is that those before it are accepted, a sixth of a millisecond each, and in a member that has just started for
-     * the first handshake of its life, half a second and on a busy machine several: hence the put before.)
+     * A thousand silent connections, and a thousand abandoned handshakes; the member closes them after ten seconds. A
+     * client that is answered while the last is still open has not waited for them. (It does wait until earlier
+     * connections are accepted, a sixth of a millisecond each. A new member's first handshake also takes half a second,
+     * or several on a busy machine: hence the put beforehand.)
      */
     @Test
-    void slowHandshakesHoldNobodyUp() throws IOException {
+    void slowHandshakesBlockNoOtherClient() throws IOException {
         String url = url();
         List<Socket> slow = new ArrayList<>();
         byte[] begin = {22, 3, 1, 2, 0, 1, 0, 1, (byte) 0xfc};
@@ -337,7 +337,7 @@ final class TlsIT {
 
             assertThat(etcdctl(Judges.etcdctl(), url, put).ok()).isEqualTo("OK");
             assertThat(isEnded(slow.get(slow.size() - 1), Duration.ofMillis(1))).isFalse();
-            assertThat(isEnded(slow.get(0))).isTrue(); // sent away, if not at once
+            assertThat(isEnded(slow.get(0))).isTrue(); // rejected, though not at once
         } finally {
             for (Socket socket : slow) {
                 socket.close();
@@ -345,7 +345,7 @@ final class TlsIT {
         }
     }
 
-    /** Waits for the end, which may come as an alert, as a reset, or just so. */
+    /** Waits for the end, which may come as an alert, as a reset, or as a plain close. */
     static boolean isEnded(Socket socket) throws IOException {
         return isEnded(socket, LIMIT);
     }

@@ -25,7 +25,10 @@ final class UpgradeIT {
         assumeTrue(Program.underTest() == Program.AKKAD);
     }
 
-    /** The log is cut so soon that whoever was away needs a snapshot, mostly of a leader of the other release. */
+    /**
+     * The log is compacted so early that a restarted member needs a snapshot, mostly from a leader of the other
+     * release.
+     */
     @Test
     void rollsFromTheFirstReleaseToThisOneAndBack() {
         Path first = Release.FIRST.executable();

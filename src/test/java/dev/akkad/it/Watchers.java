@@ -9,7 +9,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** One watcher per member, of all keys from revision 1; when its stream breaks it goes on after what it saw last. */
+/**
+ * One watcher per member, of all keys from revision 1; when its stream breaks it resumes after the last event it saw.
+ */
 final class Watchers implements AutoCloseable {
     static final String FROM = "\0";
     static final String TO = "\177";
@@ -48,7 +50,7 @@ final class Watchers implements AutoCloseable {
         }
     }
 
-    /** Waits until the watcher of {@code member} has been told of {@code revision}. */
+    /** Waits until the watcher of {@code member} has received {@code revision}. */
     void await(int member, long revision, Duration limit) {
         Eventually.holds(
                 "the watcher of member %d is told of revision %d".formatted(member, revision),
@@ -61,7 +63,7 @@ final class Watchers implements AutoCloseable {
         return ofMember.get(ofMember.size() - 1).lastRevision();
     }
 
-    /** What the watcher of {@code member} was told, stream by stream. */
+    /** What the watcher of {@code member} received, stream by stream. */
     synchronized List<WatchRecord> records(int member) {
         return watches.get(member).stream().map(Watching::record).toList();
     }

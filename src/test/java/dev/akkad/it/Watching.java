@@ -4,7 +4,7 @@ import dev.akkad.check.WatchRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One watch on a stream of its own, writing down every response until it ends. */
+/** One watch on a stream of its own, recording every response until it ends. */
 final class Watching implements AutoCloseable {
     private final String name;
     private final String from;
@@ -40,7 +40,7 @@ final class Watching implements AutoCloseable {
         end = why;
     }
 
-    /** Why nothing more comes, empty while more may come. */
+    /** Why the watch ended; empty while it is open. */
     synchronized String end() {
         return end;
     }

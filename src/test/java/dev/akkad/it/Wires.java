@@ -1,10 +1,10 @@
 package dev.akkad.it;
 
-/** What connects the members of a cluster with each other, and can fail to, one way or both. */
+/** The links between the members of a cluster, which can be cut in one or both directions. */
 interface Wires extends AutoCloseable {
     ProcessCluster cluster();
 
-    /** What {@code from} says does not come to {@code to}, and what was said before may not either. */
+    /** Messages from {@code from} no longer reach {@code to}; those in flight may not either. */
     void cut(int from, int to);
 
     default void cutBoth(int one, int other) {
@@ -12,14 +12,14 @@ interface Wires extends AutoCloseable {
         cut(other, one);
     }
 
-    /** One member hears nobody and is not heard. */
+    /** Cuts one member off in both directions. */
     default void isolate(int member) {
         for (int other : cluster().others(member)) {
             cutBoth(member, other);
         }
     }
 
-    /** Everybody hears everybody. */
+    /** Restores all links. */
     void heal();
 
     @Override

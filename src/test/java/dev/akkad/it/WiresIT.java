@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What networks do to members that run as processes: nothing of it loses or invents anything. Where the machine allows
- * it packets are lost as well; everywhere they are held.
+ * Network faults between member processes neither lose nor invent data. Traffic is held on every machine, and also
+ * dropped where the machine allows it.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SuppressWarnings("ImmutableEnumChecker") // functions without a state
@@ -30,7 +30,7 @@ final class WiresIT {
     private static final int SOME_WRITES = 100;
     private static final int TEARS = 20;
 
-    /** What becomes of what is said where a wire is cut. */
+    /** What happens to traffic on a cut link. */
     enum Kind {
         HELD(Cables::lay),
         LOST(Networks::lay);
@@ -49,7 +49,7 @@ final class WiresIT {
 
     @ParameterizedTest
     @EnumSource
-    void whoIsCutOffIsReplacedAndServesNothingStale(Kind kind) {
+    void anIsolatedLeaderIsReplacedAndServesNoStaleRead(Kind kind) {
         run(kind::lay, (cluster, wires, load) -> {
             int old = cluster.leader();
             wires.isolate(old);
@@ -71,10 +71,10 @@ final class WiresIT {
         });
     }
 
-    /** It hears that there is a leader, and so asks nobody for a vote; nor is its vote needed. */
+    /** It still receives heartbeats, so it does not campaign; nor is its vote needed. */
     @ParameterizedTest
     @EnumSource
-    void whoHearsAndIsNotHeardCostsNobodyTheirLeader(Kind kind) {
+    void aFollowerThatCannotSendCausesNoElection(Kind kind) {
         run(kind::lay, (cluster, wires, load) -> {
             int leader = cluster.leader();
             long term = cluster.client(leader).status().getRaftTerm();
@@ -93,7 +93,7 @@ final class WiresIT {
 
     @ParameterizedTest
     @EnumSource
-    void oneBridgeBetweenTwoSidesIsEnough(Kind kind) {
+    void oneMemberConnectingTwoPartitionsIsEnough(Kind kind) {
         run(kind::lay, (cluster, wires, load) -> {
             int bridge = cluster.follower();
             int[] sides = cluster.others(bridge);
@@ -103,7 +103,7 @@ final class WiresIT {
     }
 
     @Test
-    void cablesThatTearAgainAndAgainAndLongOnesOnlyTakeTime() {
+    void repeatedResetsAndHighLatencyOnlyCauseDelay() {
         Random random = new Random(1);
         run(Cables::lay, (cluster, cables, load) -> {
             for (int i = 0; i < TEARS; i++) {

@@ -104,7 +104,7 @@ final class DisksTest {
     }
 
     @Test
-    void aCrashBeforeTheWriteLeavesNothingAndOneAfterItAll() throws IOException {
+    void aCrashBeforeAWriteLosesItAndACrashAfterKeepsIt() throws IOException {
         List<Long> seen = new ArrayList<>();
         Points watching = new Points(new Random(1), reason -> seen.add(journal.lastSequence()));
         JournalLog watched = new LabJournal(journal, new DiskFault(), watching);

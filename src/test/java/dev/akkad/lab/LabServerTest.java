@@ -70,7 +70,7 @@ final class LabServerTest {
     }
 
     @Test
-    void gofailRefusesInItsWords() throws Exception {
+    void errorsHaveGofailsTexts() throws Exception {
         HttpResponse<String> unknown = ask("PUT", "/walBeforeTea", "panic");
         assertThat(unknown.statusCode()).isEqualTo(400);
         assertThat(unknown.body()).isEqualTo("fail to set failpoint: failpoint: failpoint does not exist\n");
@@ -83,7 +83,7 @@ final class LabServerTest {
     }
 
     @Test
-    void theStateTellsWhatIsWrongUntilAllIsHealed() throws Exception {
+    void theStateListsFaultsUntilTheyAreHealed() throws Exception {
         Clock clock = lab.clock(new SystemClock());
         long monotonic = clock.monotonicMillis();
         ask("POST", "/lab/disk", "{\"file\":\"journal\",\"slowMillis\":5}");
@@ -123,7 +123,7 @@ final class LabServerTest {
                 "clock | [] | not a JSON object",
                 "clock | { | not a JSON object: ",
             })
-    void whatCannotBeDoneIsRefusedInOneLine(String fault, String body, String complaint) throws Exception {
+    void anImpossibleFaultIsRefusedInOneLine(String fault, String body, String complaint) throws Exception {
         HttpResponse<String> response = ask("POST", "/lab/" + fault, body);
 
         assertThat(response.statusCode()).isEqualTo(400);
@@ -131,7 +131,7 @@ final class LabServerTest {
     }
 
     @Test
-    void whatIsNotThereIsNotFound() throws Exception {
+    void anUnknownResourceIsNotFound() throws Exception {
         assertThat(ask("POST", "/lab/earthquake", "").statusCode()).isEqualTo(404);
         assertThat(ask("GET", "/lab/heal", "").statusCode()).isEqualTo(405);
     }
@@ -143,7 +143,7 @@ final class LabServerTest {
 
     /** A web page can reach loopback addresses, but its requests carry an Origin header. */
     @Test
-    void pagesInBrowsersAreTurnedAway() throws Exception {
+    void requestsFromBrowsersAreRejected() throws Exception {
         assertThat(ask("POST", "/lab/heal", "", "Origin", "http://example.com").statusCode())
                 .isEqualTo(403);
     }
@@ -168,7 +168,7 @@ final class LabServerTest {
     }
 
     @Test
-    void aFailpointThatIsNotThereKeepsAMemberFromStarting() {
+    void anUnknownFailpointKeepsAMemberFromStarting() {
         assertThatThrownBy(() -> Lab.open(new Lab.Settings("m1", anyPort(), null, "walBeforeTea=panic")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(Points.UNKNOWN);

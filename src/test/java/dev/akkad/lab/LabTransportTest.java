@@ -86,7 +86,7 @@ final class LabTransportTest {
     }
 
     @Test
-    void withNothingWrongAllGoesThroughAtOnce() {
+    void withoutFaultsEverythingPassesAtOnce() {
         List<String> received = new ArrayList<>();
         transport.receiver((from, payload) -> received.add(from + " " + payload.utf8()));
 
@@ -100,7 +100,7 @@ final class LabTransportTest {
     }
 
     @Test
-    void aLinkCutOneWayLosesBothLanesThereAndNothingElse() {
+    void anOutgoingCutDropsBothLanesToThatPeerOnly() {
         List<String> received = new ArrayList<>();
         transport.receiver((from, payload) -> received.add(from + " " + payload.utf8()));
         cut(Links.Direction.OUT);
@@ -115,7 +115,7 @@ final class LabTransportTest {
     }
 
     @Test
-    void aLinkCutTheOtherWayHearsNothing() {
+    void anIncomingCutReceivesNothing() {
         List<String> received = new ArrayList<>();
         List<Long> turnedAway = new ArrayList<>();
         transport.receiver(new PeerTransport.Receiver() {
@@ -172,7 +172,7 @@ final class LabTransportTest {
     }
 
     @Test
-    void aLateLineHoldsSoMuchAndLosesTheRest() {
+    void aDelayedLinkBuffersUpToALimitAndDropsTheRest() {
         delay(Links.Direction.OUT, 100);
         for (int i = 0; i < Line.LATE_MAX + 5; i++) {
             send(PEER, Lane.RAFT, "x");
@@ -184,7 +184,7 @@ final class LabTransportTest {
     }
 
     @Test
-    void someAreLost() {
+    void aLossyLinkDropsSomeMessages() {
         links.change(Links.Direction.OUT, PEER, fault -> fault.withLoss(30));
         for (int i = 0; i < 1000; i++) {
             send(PEER, Lane.RAFT, "x");
@@ -194,7 +194,7 @@ final class LabTransportTest {
     }
 
     @Test
-    void whoLeadsComesByAnotherPointThanWhoFollows() {
+    void leadersAndFollowersHitDifferentFailpoints() {
         points.enable("raftBeforeLeaderSend", "return");
         send(PEER, Lane.RAFT, "a");
         leads = true;

@@ -67,7 +67,7 @@ final class PauseInterceptorTest {
     }
 
     @Test
-    void whoDiesAmongTheHeldIsStartedAgainAndTakesTheRest() {
+    void anActorThatFailsOnAHeldMessageRestartsAndHandlesTheRest() {
         leftNanos.set(Duration.ofMinutes(10).toNanos());
         actor.tell("a");
         actor.tell("die");
@@ -81,7 +81,7 @@ final class PauseInterceptorTest {
     }
 
     @Test
-    void whoIsHeldLeavesOthersTheirThread() {
+    void aPausedActorDoesNotBlockItsThread() {
         ActorRef<String> other = kit.spawn(PauseInterceptor.around(counting(0), () -> 0));
         leftNanos.set(Duration.ofMinutes(10).toNanos());
         actor.tell("held");

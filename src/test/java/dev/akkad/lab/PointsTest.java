@@ -18,7 +18,7 @@ final class PointsTest {
     private final Points points = new Points(new Random(1), crashes::add);
 
     @Test
-    void nothingHappensAtAPointThatNobodySet() {
+    void anUnsetPointDoesNothing() {
         for (Point point : Point.values()) {
             assertThatCode(() -> points.hit(point)).doesNotThrowAnyException();
         }
@@ -35,7 +35,7 @@ final class PointsTest {
     }
 
     @Test
-    void returnFailsWhatComesNext() {
+    void returnFailsTheFollowingOperation() {
         points.enable("beforeCommit", "1*return(\"no\")");
 
         assertThatThrownBy(() -> points.hit(Point.BEFORE_COMMIT))
@@ -45,14 +45,14 @@ final class PointsTest {
     }
 
     @Test
-    void returnDoesNothingToWhatIsDone() {
+    void returnHasNoEffectAfterAnOperation() {
         points.enable("afterCommit", "return");
 
         assertThatCode(() -> points.hit(Point.AFTER_COMMIT)).doesNotThrowAnyException();
     }
 
     @Test
-    void whoeverSleepsIsWokenWhenThePointIsDisabled() throws Exception {
+    void disablingAPointWakesItsSleepers() throws Exception {
         points.enable("raftAfterSave", "sleep(\"10m\")");
         CompletableFuture<Void> sleeper = CompletableFuture.runAsync(() -> {
             try {
@@ -69,7 +69,7 @@ final class PointsTest {
 
     /** As in gofail, the client that sets a point gets its response before the point crashes the process. */
     @Test
-    void nothingCrashesWhileSomebodyIsAnswered() throws Exception {
+    void aCrashWaitsUntilTheResponseIsSent() throws Exception {
         points.enable("raftBeforeSave", "panic");
         CountDownLatch striking = new CountDownLatch(1);
         CompletableFuture<Void> struck = new CompletableFuture<>();
@@ -103,7 +103,7 @@ final class PointsTest {
     }
 
     @Test
-    void whatIsNotThereCannotBeSet() {
+    void anUnknownPointCannotBeSet() {
         assertThatThrownBy(() -> points.enable("walBeforeTea", "panic")).hasMessage(Points.UNKNOWN);
         assertThatThrownBy(() -> points.disable("beforeCommit")).hasMessage(Points.DISABLED);
         assertThatThrownBy(() -> points.enableAll("beforeCommit")).hasMessage("bad failpoint \"beforeCommit\"");

@@ -48,7 +48,7 @@ final class TermsTest {
     }
 
     @Test
-    void chanceDecidesAboutAPercentage() {
+    void aPercentageTriggersAtRandom() {
         long panics = next("25.0%panic", 1000).stream()
                 .filter(Action.Panic.class::isInstance)
                 .count();
@@ -59,7 +59,7 @@ final class TermsTest {
     }
 
     @Test
-    void whatComesIntoForceIsCounted() {
+    void triggeredTermsAreCounted() {
         Terms terms = parse("2*print");
         for (int i = 0; i < 5; i++) {
             terms.next();
@@ -88,7 +88,7 @@ final class TermsTest {
                 "sleep(\"11m\")",
                 "99999999999*panic"
             })
-    void whatCannotBeReadIsRefused(String text) {
+    void malformedTermsAreRefused(String text) {
         assertThatThrownBy(() -> parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -107,7 +107,7 @@ final class DeterminismTest {
     }
 
     @Test
-    void worldsOnSeveralThreadsDoNotTouchEachOther() throws InterruptedException {
+    void worldsOnSeveralThreadsAreIndependent() throws InterruptedException {
         ConcurrentMap<Long, String> together = new ConcurrentHashMap<>();
         Sweep sweep = new Sweep(
                 3,

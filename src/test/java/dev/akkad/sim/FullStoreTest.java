@@ -68,7 +68,9 @@ final class FullStoreTest {
         });
     }
 
-    /** No entry names the founders, so a snapshot of nothing would leave the new member without them. */
+    /**
+     * No log entry lists the initial members, so a snapshot of an empty store would leave the new member without them.
+     */
     @Test
     void aMemberJoinsOnceTheStoreHoldsSomething() {
         Options options = Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1).with(Setting.STRICT, 0);

@@ -19,11 +19,11 @@ final class LastToKnowTest {
     private static final long LIMIT_NANOS = TimeUnit.MINUTES.toNanos(3);
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** Shorter than an election time-out, so that the other one stands first. */
+    /** Shorter than an election time-out, so that the other one campaigns first. */
     private static final long DOWN_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     @Test
-    void whoFindsItselfRemovedStaysForTheVoteThatTheOthersNeed() {
+    void aRemovedMemberStaysForTheVoteThatTheOthersNeed() {
         try (World world = quiet(2)) {
             List<SimMember> members = world.members();
             SimMember stays = members.get(members.get(0).leads() ? 0 : 1);
@@ -51,7 +51,7 @@ final class LastToKnowTest {
 
     /** One of the remaining members is cut off. */
     @Test
-    void whoIsRemovedStaysUntilTheOthersKnow() {
+    void aRemovedMemberStaysUntilTheOthersKnow() {
         try (World world = quiet(3)) {
             List<SimMember> followers =
                     world.members().stream().filter(member -> !member.leads()).toList();
@@ -76,7 +76,7 @@ final class LastToKnowTest {
         }
     }
 
-    /** A cluster that has nothing left to write; elections take longer than the second after which one may go. */
+    /** An idle cluster, whose elections take longer than the second after which a removed member may stop. */
     private static World quiet(int members) {
         Options options = Scenario.GUARDS
                 .options(1)

@@ -31,7 +31,7 @@ final class SweepTest {
     }
 
     @Test
-    void whatFailsIsMadeSmaller() {
+    void aFailingRunIsShrunk() {
         Report failing = Scenario.STALE_READ.convict(Defect.READ_LOCAL);
 
         Options smallest =

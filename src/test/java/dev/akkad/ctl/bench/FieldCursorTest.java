@@ -38,7 +38,7 @@ class FieldCursorTest {
     }
 
     @Test
-    void whatIsNoMessageIsRefused() {
+    void aMalformedMessageIsRefused() {
         ByteBuf endless = Unpooled.wrappedBuffer(new byte[] {-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1});
         cursor.over(endless, 0, 11);
 

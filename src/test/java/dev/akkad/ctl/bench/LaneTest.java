@@ -9,7 +9,7 @@ class LaneTest {
     private final Lane lane = new Lane(1);
 
     @Test
-    void inAMeasuredTimeCountsWhatEndsInsideOfIt() {
+    void aTimedRunCountsRequestsThatEndWithinIt() {
         lane.begin(1, 100, 200, -1);
 
         lane.succeeded(50, 99);
@@ -27,7 +27,7 @@ class LaneTest {
     }
 
     @Test
-    void ofATotalCountsWhatBeginsAfterTheWarmUp() {
+    void aFixedTotalCountsRequestsThatBeginAfterTheWarmUp() {
         lane.begin(1, 100, 100, 2);
 
         assertThat(lane.mayBegin(99)).as("warm-up").isTrue();
@@ -43,7 +43,7 @@ class LaneTest {
     }
 
     @Test
-    void errorsAreCountedByStatusAndKeepTheFirstWords() {
+    void errorsAreCountedByStatusAndKeepTheFirstMessage() {
         lane.begin(1, 100, 200, -1);
 
         lane.ended(0, 1, GrpcStatus.UNAVAILABLE, "no leader");

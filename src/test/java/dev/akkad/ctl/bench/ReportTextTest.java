@@ -50,7 +50,7 @@ class ReportTextTest {
     }
 
     @Test
-    void percentilesAreTheValuesBelowWhichSoManyLie() {
+    void percentilesAreComputedFromTheHistogram() {
         Histogram nanos = new Histogram(1_000_000_000L, 3);
         for (int i = 1; i <= 1_000; i++) {
             nanos.recordValue(i * 1_000_000L);
@@ -66,7 +66,7 @@ class ReportTextTest {
     }
 
     @Test
-    void nothingCountedIsNothingAndNoDivisionByIt() {
+    void anEmptyReportShowsZerosWithoutDividingByZero() {
         Report nothing =
                 new Report("put", "requests", 1, 1, 0, 0, Report.Latency.of(new Histogram(1_000L, 3)), Map.of(), 0, 0);
 

@@ -24,13 +24,13 @@ final class GoTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "with \"quotes\"", "tab\tline\n", "\u2603", "\u0001\u007f", ""})
-    void whatIsQuotedCanBeReadAgain(String text) {
+    void quotedTextCanBeUnquoted(String text) {
         assertThat(GoUnquote.bytes(GoText.quote(text)).toByteArray()).isEqualTo(text.getBytes(UTF_8));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\"", "\"a", "a", "\"a\"b\"", "\"\\q\"", "\"\\x1\"", ""})
-    void whatIsNoStringIsRefused(String text) {
+    void anInvalidStringIsRefused(String text) {
         assertThatThrownBy(() -> GoUnquote.bytes(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -51,7 +51,7 @@ final class GoTextTest {
 
     @ParameterizedTest
     @CsvSource({"1, missing unit in", "x, invalid", "1y, unknown unit \"y\" in", "1..5s, missing unit in"})
-    void whatIsNoDurationIsRefusedInGosWords(String text, String why) {
+    void anInvalidDurationIsRefusedWithGosMessage(String text, String why) {
         assertThatThrownBy(() -> GoDuration.parse(text)).hasMessage("time: " + why + " duration \"" + text + "\"");
     }
 

@@ -38,7 +38,7 @@ final class ParserTest {
     }
 
     @Test
-    void flagsStandAnywhereInBothForms() throws Failure {
+    void flagsMayAppearAnywhereInBothForms() throws Failure {
         Parsed<Object> line = parse("-w", "json", "get", "a", "--limit=7", "--prefix", "b", "--hex=false");
 
         assertThat(line.title()).isEqualTo("tool get");
@@ -52,7 +52,7 @@ final class ParserTest {
     }
 
     @Test
-    void helpIsAWordBeforeTheCommandWhateverFlagsStandBefore() throws Failure {
+    void helpIsRecognizedBeforeTheCommandAfterAnyFlags() throws Failure {
         Parsed<Object> line = parse("-w", "json", "help", "lease", "grant");
 
         assertThat(line.title()).isEqualTo("tool lease grant");
@@ -64,7 +64,7 @@ final class ParserTest {
     }
 
     @Test
-    void nothingBehindTwoDashesIsAFlag() throws Failure {
+    void nothingAfterTwoDashesIsAFlag() throws Failure {
         Parsed<Object> line = parse("get", "a", "--", "--prefix", "-x");
 
         assertThat(line.words()).containsExactly("a", "--prefix", "-x");
@@ -80,7 +80,7 @@ final class ParserTest {
     }
 
     @Test
-    void complaintsAreThoseOfEtcdsTools() {
+    void errorMessagesAreThoseOfEtcdsTools() {
         assertThat(complaint("gte")).isEqualTo("unknown command \"gte\" for \"tool\"");
         assertThat(complaint("get", "--foo")).isEqualTo("unknown flag: --foo");
         assertThat(complaint("get", "-x")).isEqualTo("unknown shorthand flag: 'x' in -x");
@@ -95,7 +95,7 @@ final class ParserTest {
     }
 
     @Test
-    void whoeverMistypesIsToldWhatMayHaveBeenMeant() {
+    void aTypoGetsSuggestions() {
         Failure command = catchThrowableOfType(Failure.class, () -> parse("gte"));
         Failure flag = catchThrowableOfType(Failure.class, () -> parse("get", "--prefx"));
         Failure neither = catchThrowableOfType(Failure.class, () -> parse("zebra"));

@@ -18,7 +18,7 @@ final class AddressTest {
         "[::1]:2379, IF_CONFIGURED, ::1, 2379",
         ":2379, IF_CONFIGURED, localhost, 2379"
     })
-    void theSchemeSaysWhetherTlsIsSpoken(String text, Address.Security security, String host, int port) {
+    void theSchemeDecidesWhetherTlsIsUsed(String text, Address.Security security, String host, int port) {
         Address address = Address.parse(text);
 
         assertThat(address.security()).isEqualTo(security);
@@ -35,7 +35,7 @@ final class AddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "host:port", "host:70000", "ftp://host:1", "host:0"})
-    void whatIsNoAddressIsRefused(String text) {
+    void anInvalidAddressIsRefused(String text) {
         assertThatThrownBy(() -> Address.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("endpoint: " + text);

@@ -167,7 +167,7 @@ class ConnectionTest {
     }
 
     @Test
-    void theSecondHeaderBlockOnlyNamesPlaces() {
+    void theSecondHeaderBlockUsesOnlyTableIndexes() {
         open(new Call("1", true));
         open(new Call("2", true));
         open(new Call("3", true));
@@ -246,7 +246,7 @@ class ConnectionTest {
     }
 
     @Test
-    void whatDoesNotFitTheWindowWaits() {
+    void dataBeyondTheWindowWaits() {
         String large = "x".repeat(40_000);
         open(new Call(large, true));
         open(new Call(large, true));
@@ -267,7 +267,7 @@ class ConnectionTest {
     }
 
     @Test
-    void whatNoWindowHoldsLeavesInPiecesAsTheServerGrantsThem() {
+    void aMessageLargerThanTheWindowIsSentAsTheWindowOpens() {
         Call call = open(new Call("x".repeat(70_000), true));
 
         assertThat(dataBytes(sent())).isEqualTo(Frame.DEFAULT_WINDOW_BYTES);
@@ -290,7 +290,7 @@ class ConnectionTest {
     }
 
     @Test
-    void aCancelledStreamIsResetAndHearsNoMore() {
+    void aCancelledStreamIsResetAndReceivesNoMore() {
         Call call = open(new Call("?", false));
         sent();
 
@@ -315,7 +315,7 @@ class ConnectionTest {
     }
 
     @Test
-    void pingsAreAnsweredAndResetsHeard() {
+    void pingsAreAnsweredAndResetsReported() {
         Call call = open(new Call("?", true));
         sent();
         receive(
@@ -331,7 +331,7 @@ class ConnectionTest {
     }
 
     @Test
-    void aFarewellEndsAllCallsWithItsWords() {
+    void aGoAwayEndsAllCallsWithItsMessage() {
         Call open = open(new Call("x".repeat(65_000), true));
         Call waiting = open(new Call("x".repeat(1_000), true));
         sent();
@@ -390,7 +390,7 @@ class ConnectionTest {
     }
 
     @Test
-    void headersWithoutAnEndEndTheConnection() {
+    void endlessHeadersCloseTheConnection() {
         Call call = open(new Call("?", true));
         receive(frame(Frame.HEADERS, 0, 1, Unpooled.EMPTY_BUFFER));
         for (int i = 0; i < 100 && connection.isOpen(); i++) {

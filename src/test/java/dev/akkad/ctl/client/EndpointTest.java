@@ -16,7 +16,7 @@ class EndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "a:", "a:x", "https://a:1", "http://a:1/path", "a:1?q", "a b:1", "a:1,"})
-    void whatIsNoAddressIsRefused(String text) {
+    void anInvalidAddressIsRefused(String text) {
         assertThatThrownBy(() -> Endpoint.parseAll(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("endpoint: ");

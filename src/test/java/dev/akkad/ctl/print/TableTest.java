@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class TableTest {
     @Test
-    void namesAreCentredAndValuesStandRight() {
+    void headersAreCentredAndValuesRightAligned() {
         assertThat(Table.text(List.of("id", "is learner"), List.of(List.of("1e538232f1a33ff2", "false"))))
                 .isEqualTo("""
                         ┌──────────────────┬────────────┐

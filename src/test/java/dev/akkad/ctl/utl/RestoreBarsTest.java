@@ -49,7 +49,7 @@ final class RestoreBarsTest {
     }
 
     @Test
-    void aRestoreTellsHowFarItIsUntilAllIsDone() throws IOException {
+    void aRestoreReportsProgressUntilItIsDone() throws IOException {
         List<Heard> heard = new ArrayList<>();
         restore((phase, done, total) -> heard.add(new Heard(phase, done, total)));
 
@@ -65,7 +65,7 @@ final class RestoreBarsTest {
     }
 
     @Test
-    void aPersonSeesABarForEachPassThatGoesAwayInTheEnd() throws IOException {
+    void aTerminalShowsABarForEachPassAndClearsIt() throws IOException {
         String printed = printed(true);
 
         assertThat(printed).contains("\rverifying [####", "100%", "\rrestoring [####");

@@ -35,7 +35,7 @@ class H2loadTest {
     }
 
     @Test
-    void otherWordsAreTheReasonOfAFailure() {
+    void unexpectedOutputBecomesTheErrorMessage() {
         assertThatThrownBy(() -> H2load.report("starting\ncannot connect\n", ROW))
                 .isInstanceOf(BenchException.class)
                 .hasMessage("h2load says: cannot connect");

@@ -37,7 +37,7 @@ class KeptMeasurementsTest {
     }
 
     @Test
-    void whatWasMeasuredIsThereAgainAfterAnEnd() throws Exception {
+    void measurementsSurviveARestart() throws Exception {
         Path file = directory.resolve("table.jsonl");
         KeptMeasurements first = KeptMeasurements.open(file, CONDITIONS);
         first.add("put", "etcd", measured(1));
@@ -76,7 +76,7 @@ class KeptMeasurementsTest {
     }
 
     @Test
-    void aFileOfSomethingElseIsRefused() throws IOException {
+    void anUnrelatedFileIsRefused() throws IOException {
         Path file = Files.writeString(directory.resolve("table.jsonl"), "hello\n");
 
         assertThatThrownBy(() -> KeptMeasurements.open(file, CONDITIONS))

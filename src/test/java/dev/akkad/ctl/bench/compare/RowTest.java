@@ -31,7 +31,7 @@ class RowTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "put", "put0", "100", "PUT1", "put1x", "put99999999", "put1,"})
-    void whatIsNoneIsRefused(String text) {
+    void anInvalidRowIsRefused(String text) {
         assertThatThrownBy(() -> Row.parseAll(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("--rows: ");
