@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients that ask for much and do not read: they get no more than the port may spend on them. */
+/** Clients that request large responses and do not read them stay within the port's memory limit. */
 @Timeout(60)
 final class AnswerLimitTest {
     private static final int MEBIBYTE = 1 << 20;
@@ -75,7 +75,7 @@ final class AnswerLimitTest {
     }
 
     @Test
-    void longAnswersAreRefusedWhileOthersAreNotReadAndShortOnesAreNot() {
+    void onlyLargeResponsesAreRefusedWhileOthersAreUnread() {
         sleep(RANGE, RangeResponse.getDefaultInstance());
         sleep(RANGE, RangeResponse.getDefaultInstance());
         Eventually.holds("the expected memory is held", () -> held() >= 6 * MEBIBYTE);
@@ -103,15 +103,15 @@ final class AnswerLimitTest {
         Eventually.holds("the expected memory is held", () -> held() == 0);
     }
 
-    /** A change is refused before it is made, for its answer cannot be refused afterwards. */
+    /** A write is refused before it is applied, because its response cannot be refused afterwards. */
     @Test
-    void aDeleteThatWouldTellMuchIsRefusedBeforeItIsDone() {
+    void aDeleteWithALargeResponseIsRefusedBeforeItIsApplied() {
         DeleteRangeRequest delete = DeleteRangeRequest.newBuilder()
                 .setKey(ALL.getKey())
                 .setRangeEnd(ALL.getRangeEnd())
                 .setPrevKv(true)
                 .build();
-        // One at a time: while an answer becomes a message it takes so much that the next delete is refused.
+        // One at a time: encoding a response takes so much memory that the next delete would be refused.
         for (int mebibytes : List.of(3, 6, 9)) {
             sleep("etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.getDefaultInstance());
             Eventually.holds("the expected memory is held", () -> held() / MEBIBYTE == mebibytes);
@@ -125,7 +125,7 @@ final class AnswerLimitTest {
     }
 
     @Test
-    void aStreamHoldsOnlyThePartThatItsClientDoesNotTake() {
+    void aStreamHoldsOnlyItsUnreadPart() {
         sleep(STREAM, RangeStreamResponse.getDefaultInstance());
         sleep(STREAM, RangeStreamResponse.getDefaultInstance());
         Eventually.holds("the expected memory is held", () -> held() >= 6 * MEBIBYTE);
@@ -144,7 +144,7 @@ final class AnswerLimitTest {
         sleep(path, ALL, responseType);
     }
 
-    /** Asks on a connection of its own, and never reads. */
+    /** Sends the request on a connection of its own, and never reads. */
     private <Q extends com.google.protobuf.Message, R extends com.google.protobuf.Message> void sleep(
             String path, Q request, R responseType) {
         GrpcClient sleeper = fixture.grpc();

@@ -50,7 +50,7 @@ final class ConnectionCareTest {
     }
 
     @Test
-    void whoBreaksTheProtocolBesideOpenCallsIsToldSo() {
+    void aProtocolViolationWithOpenCallsIsReportedToTheClient() {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             client.call(1, WATCH);
             client.send(RawHttp2.DATA, 0, 0, new byte[] {1}); // data belongs to a stream

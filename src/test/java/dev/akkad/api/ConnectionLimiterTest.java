@@ -29,12 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever is slow is sent away, and keeps nobody else waiting. */
+/** Slow connections are closed and do not delay other clients. */
 @Timeout(60)
 @Slow
 final class ConnectionLimiterTest {
     private static final ConnectionLimiter.Limits SHORT = new ConnectionLimiter.Limits(300, 0, 20, 30);
-    /** For what must come in time, also from a machine that is busy. */
+    /** A timeout that is long enough even on a busy machine. */
     private static final ConnectionLimiter.Limits FAIR = new ConnectionLimiter.Limits(2_000, 0, 20, 30);
 
     private static final ConnectionLimiter.Limits PATIENT = new ConnectionLimiter.Limits(600_000, 0, 20, 30);
@@ -79,7 +79,7 @@ final class ConnectionLimiterTest {
         socket.getOutputStream().write(bytes.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Reads to the end of the connection, which must come. */
+    /** Reads until the server closes the connection. */
     private static String rest(Socket socket) {
         try {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
@@ -114,7 +114,7 @@ final class ConnectionLimiterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "GET /vers", "GET / HTTP/1.1\r\nA: b\r\n", "PRI * HTTP/2.0\r\n"})
-    void whoeverDoesNotFinishAHeadInTimeIsSentAway(String begin) throws IOException {
+    void aSlowRequestHeadIsClosed(String begin) throws IOException {
         listen(SHORT, null);
 
         assertThat(rest(connect(begin))).doesNotContain("200 OK");
@@ -122,7 +122,7 @@ final class ConnectionLimiterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "GET / HTTP/1.1\r\n"})
-    void whoeverDoesNotFinishAHandshakeInTimeIsSentAway(String begin) throws IOException, TlsException {
+    void aSlowHandshakeIsClosed(String begin) throws IOException, TlsException {
         listen(SHORT, tls());
 
         assertThat(rest(connect(begin))).doesNotContain("200 OK");
@@ -139,15 +139,15 @@ final class ConnectionLimiterTest {
         assertThat(rest(socket)).isEmpty();
     }
 
-    /** Three times the patience: a connection may be idle, and a body may take its time. */
+    /** Waits three timeouts: a connection may be idle, and a body may be slow. */
     @Test
-    void whoeverHasAskedOnceMayWait() throws IOException {
+    void aConnectionMayIdleAfterItsFirstRequest() throws IOException {
         listen(FAIR, null);
         Socket idle = connect(REQUEST);
         answer(idle);
         Socket slow = connect("POST /v3/kv/range HTTP/1.1\r\nHost: a\r\nContent-Length: 14\r\n\r\n{\"key\"");
         for (int i = 0; i < 3; i++) {
-            rest(connect("GET")); // ends when the patience does
+            rest(connect("GET")); // returns after the timeout
             assertThat(slow.getInputStream().available()).isZero();
             send(slow, i == 0 ? ":\"" : i == 1 ? "Zm9" : "v\"}");
         }
@@ -159,7 +159,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void theLongestWaitingMakesRoomForTheNext() throws IOException, TlsException {
+    void theOldestPendingConnectionIsEvicted() throws IOException, TlsException {
         for (TlsContext tls : java.util.Arrays.asList(null, tls())) {
             listen(PATIENT, tls);
             Socket first = connect("");

@@ -29,17 +29,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** What holds below the calls: deadlines, pings, resets, limits. A plain HTTP/2 client, so that nothing helps. */
+/** Rules below the calls: deadlines, pings, resets, limits. Uses a plain HTTP/2 client, which hides nothing. */
 final class ConnectionRulesTest {
     private static final long CANCEL = 8;
     private static final long ENHANCE_YOUR_CALM = 11;
-    /** The first is allowed, two are forgiven. */
+    /** The first ping is allowed, and two more are tolerated. */
     private static final int PINGS_TOO_MANY = 4;
 
     private static final String PUT = "/etcdserverpb.KV/Put";
 
     private final PortFixture fixture = new PortFixture();
-    // In a field: Vert.x closes a client that nobody holds.
+    // Kept in a field: Vert.x closes an unreferenced client.
     private final HttpClientAgent client = fixture.vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
 
@@ -69,13 +69,13 @@ final class ConnectionRulesTest {
     }
 
     private static String call(HttpClientRequest request, Buffer body) {
-        // Asked for before the answer comes: an answer of headers alone has ended by the time it can be looked at.
+        // Requested before the response arrives: a headers-only response has ended by the time it can be inspected.
         Future<String> status = request.response().compose(ConnectionRulesTest::status);
         request.send(body);
         return PortFixture.await(status);
     }
 
-    /** The status' number and text, wherever they stand. */
+    /** The status code and message, from the headers or the trailers. */
     private static Future<String> status(HttpClientResponse response) {
         return response.end().map(ended -> {
             String head = response.getHeader("grpc-status");
@@ -94,13 +94,13 @@ final class ConnectionRulesTest {
     }
 
     @Test
-    void aVersionOfTheClientThatIsNoTextIsRefused() {
+    void aClientVersionThatIsNotTextIsRefused() {
         fixture.member.machine = any -> FakeMember.done(new Response.Put(43, null));
         HttpClientConnection connection = connect();
 
         assertThat(call(request(connection, PUT).putHeader("client-api-version", "3.6\u00e9"), put()))
                 .isEqualTo("3 etcdserver: invalid client api version");
-        // The same letter in two bytes, as UTF-8 has it.
+        // The same letter as two bytes of UTF-8.
         assertThat(call(request(connection, PUT).putHeader("client-api-version", "3.6\u00c3\u00a9"), put()))
                 .isEqualTo("0 null");
     }
@@ -158,7 +158,7 @@ final class ConnectionRulesTest {
     }
 
     @Test
-    void thousandsOfCancelledCallsAreNoFlood() {
+    void thousandsOfCancelledCallsDoNotCountAsAFlood() {
         fixture.member.silent = true;
         HttpClientConnection connection = connect();
         for (int i = 0; i < 3_000; i++) {
@@ -221,9 +221,9 @@ final class ConnectionRulesTest {
         }
     }
 
-    /** Pings go on while the farewell is on its way: it must arrive all the same. */
+    /** GOAWAY must arrive even though the client keeps pinging while it is in flight. */
     @RepeatedTest(5)
-    void aClientThatPingsTooOftenIsSentAway() {
+    void aClientThatPingsTooOftenIsDisconnected() {
         HttpClientConnection connection = connect();
         Promise<GoAway> goAway = Promise.promise();
         connection.goAwayHandler(goAway::tryComplete);
@@ -237,9 +237,9 @@ final class ConnectionRulesTest {
         assertThat(told.getDebugData().toString()).isEqualTo("too_many_pings");
     }
 
-    /** Only what the server sends forgives pings: a call that the client gave up was never answered. */
+    /** Only what the server sends resets ping strikes, and a cancelled call was never answered. */
     @Test
-    void cancelledCallsForgiveNoPings() {
+    void cancelledCallsDoNotResetPingStrikes() {
         fixture.member.silent = true;
         HttpClientConnection connection = connect();
         Promise<GoAway> goAway = Promise.promise();
@@ -279,7 +279,7 @@ final class ConnectionRulesTest {
         assertThat(call(request(connection, PUT), put())).isEqualTo("0 null");
     }
 
-    /** The window of the connection shrinks by every answer: kept wrong, the client would end the connection. */
+    /** Every response shrinks the connection's window; if the server miscounted, the client would disconnect. */
     @Test
     void manyAnswersStayWithinTheWindowOfTheConnection() {
         fixture.member.machine = any -> FakeMember.done(new Response.Put(43, null));
@@ -290,7 +290,7 @@ final class ConnectionRulesTest {
     }
 
     @Test
-    void theConnectionTellsItsLimits() {
+    void theConnectionAdvertisesItsLimits() {
         HttpClientConnection connection = connect();
 
         assertThat(connection.remoteSettings().getMaxConcurrentStreams()).isEqualTo(0xFFFF_FFFFL);
@@ -311,7 +311,7 @@ final class ConnectionRulesTest {
     }
 
     @Test
-    void aClientsGarbageIsNoFailureOfTheServerAndNoLabel() {
+    void clientGarbageCausesNoServerErrorAndNoMetricLabel() {
         HttpClientConnection connection = connect();
         call(request(connection, PUT), Buffer.buffer(new byte[] {0, 0, 0, 0, 1, 10}));
         call(request(connection, "/etcdserverpb.Cluster/MemberPromote").putHeader("grpc-timeout", "mine"), put());

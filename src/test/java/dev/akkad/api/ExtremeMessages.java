@@ -10,9 +10,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Messages as no usual client writes them, from a seed: numbers at their ends, odd and long bytes, many and no
- * elements, fields that are missing, doubled, unknown or outside their enum, and messages in each other as deep as can
- * be.
+ * Unusual messages, generated from a seed: extreme numbers, odd and long byte strings, empty and long lists, fields
+ * that are missing, duplicated, unknown or outside their enum, and the deepest possible nesting.
  */
 public final class ExtremeMessages {
     private static final long[] NUMBERS = {0, 1, 2, 3, -1, 9_000_000_000L, Long.MAX_VALUE, Long.MIN_VALUE};

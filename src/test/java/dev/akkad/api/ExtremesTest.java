@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever the port accepts can be read back from the log, and does the same to every member that applies it. */
+/** Every request that the port accepts can be read back from the log, and has the same effect on every member. */
 @Timeout(120)
 final class ExtremesTest {
     private static final int REQUESTS = 400;
-    /** What goes through the log, and needs no password. */
+    /** Requests that go through the log and need no password. */
     private static final List<String> METHODS = List.of(
             "KV.Txn",
             "KV.Txn",
@@ -68,7 +68,7 @@ final class ExtremesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void whatIsAcceptedIsAppliedAlikeByAll(long seed) throws InvalidProtocolBufferException {
+    void acceptedRequestsApplyIdenticallyOnAllMembers(long seed) throws InvalidProtocolBufferException {
         ExtremeMessages messages = new ExtremeMessages(seed);
         int accepted = 0;
         for (int i = 0; i < REQUESTS; i++) {

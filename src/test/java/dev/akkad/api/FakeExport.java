@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A copy whose pieces come from the test. */
+/** A snapshot stream whose pieces the test supplies. */
 public final class FakeExport implements SnapshotStream {
     final SnapshotStreamListener listener;
     public final AtomicInteger asked = new AtomicInteger();
@@ -23,7 +23,7 @@ public final class FakeExport implements SnapshotStream {
         this.thread = thread;
     }
 
-    /** Answers each question for a piece with so many bytes of {@code copy}. */
+    /** Answers each request for a piece with the given number of bytes of {@code copy}. */
     public void serve(Bytes copy, int bytesAtOnce, String version) {
         whole = copy;
         pieceBytes = bytesAtOnce;

@@ -57,14 +57,14 @@ public final class FakeMember implements Member, AutoCloseable {
     public final Queue<MemberChange> memberChanges = new ConcurrentLinkedQueue<>();
     public volatile Function<MemberChange.Kind, Outcome> membership = kind -> refused(EtcdError.UNHEALTHY);
 
-    /** Asked first, on the loop of the call: true = it has taken the request. */
+    /** Called first, on the call's event loop; returns true if it has handled the request. */
     public volatile BiPredicate<Request, Reply<Outcome>> first = (request, reply) -> false;
 
     final AtomicInteger keepAlives = new AtomicInteger();
     public final Queue<Credentials> callers = new ConcurrentLinkedQueue<>();
     public volatile boolean authEnabled;
 
-    /** What callers are given while it is set, instead of this. */
+    /** While set, callers get this member instead. */
     public volatile @Nullable Member forCallers;
 
     /** While set, requests are kept instead of answered. */

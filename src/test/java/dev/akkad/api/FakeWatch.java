@@ -70,7 +70,7 @@ public final class FakeWatch implements WatchStream {
                 watchId, revision, false, false, 0, "", false, List.of(new WatchListener.WatchEvent(event, null))));
     }
 
-    /** As the real session: only as long as there is credit, waiting a moment for more. Returns how many went out. */
+    /** Like the real session, sends only while there is credit and waits briefly for more. Returns the number sent. */
     int putWhileCredit(int most, Bytes value) throws InterruptedException {
         int sent = 0;
         while (sent < most) {

@@ -66,7 +66,7 @@ final class GatewayStreamsTest {
 
         http.endChunks();
         assertThat(http.line()).isEmpty();
-        // The connection is as good as new.
+        // The connection is still usable.
         http.post(KEEP_ALIVE, "{\"ID\":9}").head();
         assertThat(http.line()).contains(alive(9));
     }
@@ -121,7 +121,7 @@ final class GatewayStreamsTest {
     }
 
     @Test
-    void aStreamThatFailsSaysSoInItsLastLine() {
+    void aStreamErrorIsReportedInTheLastLine() {
         http.post(WATCH, CREATE, "Grpc-Metadata-hasleader: true");
         assertThat(http.head().status()).isEqualTo(200);
         assertThat(http.line()).contains(CREATED);
@@ -166,7 +166,7 @@ final class GatewayStreamsTest {
     }
 
     @Test
-    void aClientThatDoesNotReadHoldsTheSession() throws InterruptedException {
+    void aClientThatDoesNotReadBlocksTheSession() throws InterruptedException {
         Bytes value = Bytes.wrap(new byte[200_000]);
         try (RawHttp slow = new RawHttp(fixture.number(), 64 * 1024)) {
             slow.post(WATCH, CREATE).head();

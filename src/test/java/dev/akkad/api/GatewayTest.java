@@ -67,7 +67,7 @@ final class GatewayTest {
     }
 
     @Test
-    void anAnswerIsSpelledAsEtcdSpellsIt() {
+    void responsesAreFormattedAsInEtcd() {
         answerWith(new Response.Range(
                 42, List.of(new KeyValue(Bytes.utf8("foo"), 2, 3, 2, Bytes.of(0xfb, 0xff), 0)), true, 7));
         try (RawHttp http = new RawHttp(fixture.number())) {
@@ -87,7 +87,7 @@ final class GatewayTest {
     }
 
     @Test
-    void whatIsZeroOrEmptyIsLeftOut() {
+    void zeroAndEmptyFieldsAreOmitted() {
         answerWith(new Response.Range(42, List.of(), false, 0));
 
         assertThat(post(RANGE, FOO)).isEqualTo(new Answer(200, "{" + HEADER + "}"));
@@ -116,7 +116,7 @@ final class GatewayTest {
     }
 
     @Test
-    void oneOfSeveralFieldsIsWrittenAsItself() {
+    void aOneofFieldIsWrittenUnderItsOwnName() {
         answerWith(new Response.Txn(42, true, List.of(new Response.Put(42, null))));
         String txn = "{\"compare\":[{\"result\":\"EQUAL\",\"target\":\"CREATE\",\"key\":\"Zm9v\","
                 + "\"create_revision\":\"0\"}],"
@@ -145,7 +145,7 @@ final class GatewayTest {
                 "{'key':'Zm9v'}",
                 "{\"key\":\"%%\"}"
             })
-    void whatIsNoMessageIsRefusedBeforeAnyCall(String body) {
+    void anInvalidMessageIsRefusedBeforeAnyCall(String body) {
         Answer answer = post(PUT, body);
 
         assertThat(answer.status()).isEqualTo(400);
@@ -255,7 +255,7 @@ final class GatewayTest {
     }
 
     @Test
-    void aMessageAboveTheLimitIsRefusedInEtcdsWordsAndTheConnectionGoesOn() {
+    void anOversizedMessageGetsEtcdsErrorAndKeepsTheConnection() {
         answerWith(new Response.Put(42, null));
         int limit = ApiSettings.Limits.DEFAULT.messageBytesMax();
         String value = "QUFB".repeat(limit / 3 + 1);
@@ -274,7 +274,7 @@ final class GatewayTest {
     }
 
     @Test
-    void textWithoutEndIsRefusedWhileItComes() {
+    void anEndlessBodyIsRefusedWhileItArrives() {
         int limit = ApiSettings.Limits.DEFAULT.messageBytesMax();
         try (RawHttp http = new RawHttp(fixture.number())) {
             http.open(PUT).chunk("{\"key\":\"");
@@ -327,7 +327,8 @@ final class GatewayTest {
         MethodTable methods = Services.table(new Metrics(ServerVersion.DEFAULT));
 
         assertThat(paths).allSatisfy(path -> {
-            // Too short a time for what waits, such as a watch: each answers at once, or within it.
+            // Too short a deadline for blocking calls such as a watch, so every call answers at once or at the
+            // deadline.
             Answer answer = post(path, "{}", "Grpc-Timeout: 200m");
             assertThat(answer.body()).as(path).matches("(?s)\\{(\".*)?}\\s*");
             boolean isServed = java.util.Objects.requireNonNull(methods.route(path))
@@ -352,7 +353,7 @@ final class GatewayTest {
             RawHttp.Head head = http.post(RANGE, FOO).head();
             assertThat(head.headers()).containsEntry("Transfer-Encoding", "chunked");
 
-            // Some megabytes are in the kernel's hands; the rest of 400 is not written, however often the loops turn.
+            // The kernel buffers a few megabytes; the rest of the 400 is not written, however long the event loops run.
             for (int turn = 0; turn < 20; turn++) {
                 assertThat(sentBytes()).isLessThan(32e6);
             }

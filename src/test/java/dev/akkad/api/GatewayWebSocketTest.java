@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The JSON gateway over websockets; the JDK's client is the judge of the frames. */
+/** The JSON gateway over websockets; the JDK's client validates the frames. */
 final class GatewayWebSocketTest {
     private static final String CLOSED = "closed";
     private static final String CREATE = "{\"create_request\":{\"key\":\"aw==\"}}";
@@ -33,7 +33,7 @@ final class GatewayWebSocketTest {
         fixture.close();
     }
 
-    /** Puts together what arrives. */
+    /** Reassembles incoming messages. */
     private final class Messages implements WebSocket.Listener {
         private final StringBuilder message = new StringBuilder();
 

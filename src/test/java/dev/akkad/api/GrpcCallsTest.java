@@ -83,7 +83,7 @@ final class GrpcCallsTest {
     }
 
     @Test
-    void aMessageAtTheLimitPassesAndOneAboveIsRefusedInEtcdsWords() {
+    void aMessageAtTheLimitPassesAndALargerOneGetsEtcdsError() {
         fixture.member.machine = request -> FakeMember.done(new Response.Put(43, null));
         int limit = ApiSettings.Limits.DEFAULT.messageBytesMax();
         int overhead = PUT_REQUEST.toBuilder()
@@ -171,7 +171,7 @@ final class GrpcCallsTest {
     }
 
     @Test
-    void statusTellsWhatTheMemberKnowsOfItself() {
+    void statusReportsTheMembersState() {
         fixture.member.status = FakeMember.with(
                 0, false, List.of(new Response.AlarmMember(FakeMember.MEMBER_ID, Request.AlarmType.NOSPACE)));
 
@@ -232,7 +232,7 @@ final class GrpcCallsTest {
                 .containsExactly(0L, 42L);
     }
 
-    /** Keys a00, a01, …: those from the asked one on, at most as many as asked. */
+    /** Keys a00, a01, …, from the requested key on, up to the requested limit. */
     private static Response.Range tenOf(Request.Range range, int total) {
         List<KeyValue> kvs = new ArrayList<>();
         for (int i = 0; i < total; i++) {

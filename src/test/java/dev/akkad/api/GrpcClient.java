@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** grpc-java against our own messages: the judge of what really arrives at a client. */
+/** grpc-java with our own messages: shows what really arrives at a client. */
 public final class GrpcClient implements AutoCloseable {
     private static final int INBOUND_BYTES_MAX = 256 * 1024 * 1024;
     private static final long PATIENCE_SECONDS = 20;
@@ -72,7 +72,7 @@ public final class GrpcClient implements AutoCloseable {
         return stream;
     }
 
-    /** Sends a request and never takes a message of the answer, so that the server keeps what is more than a window. */
+    /** Sends a request and never reads the response, so the server holds everything beyond one window. */
     public <Q extends Message, R extends Message> void askAndSleep(String path, Q request, R responseType) {
         ClientCall<Q, R> call = channel.newCall(
                 method(path, MethodDescriptor.MethodType.SERVER_STREAMING, request, responseType), CallOptions.DEFAULT);

@@ -32,16 +32,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** A client that is gone is nothing to the others of its event loop. */
+/** A disconnected client does not affect the others on its event loop. */
 @Timeout(60)
 final class HangUpTest {
     private static final long CANCEL = 8;
     private static final String RANGE = "/etcdserverpb.KV/Range";
-    /** One message without bytes. */
+    /** One empty message. */
     private static final Buffer EMPTY = Buffer.buffer(new byte[Frames.PREFIX_BYTES]);
 
     private final PortFixture fixture = new PortFixture(settings -> settings.withEventLoops(1));
-    // The server's loop will be held; that of the clients must not be.
+    // The server's event loop will be blocked; the clients' must not be.
     private final Vertx vertx = ClientPort.vertx(1);
     private final HttpClientAgent client = vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
@@ -64,11 +64,11 @@ final class HangUpTest {
     }
 
     /**
-     * In one turn of the loop comes the request of one client, upon which another's answer is there, and then the news
-     * that this other one has closed its connection: its answer meets a closed socket whose streams are still open.
+     * In one turn of the event loop, one client's request completes another client's response, and then that other
+     * client's disconnect is seen. Its response meets a closed socket whose streams are still open.
      */
     @Test
-    void anAnswerForOneThatJustHungUpIsThrownAwayAndTheNextIsSent() {
+    void aResponseToADisconnectedClientIsDroppedAndTheNextIsSent() {
         CompletableFuture<Reply<Outcome>> quitter = new CompletableFuture<>();
         CountDownLatch held = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
@@ -102,13 +102,13 @@ final class HangUpTest {
                 .isEmpty();
     }
 
-    /** The answer waits for the client's window when the client takes its call back. */
+    /** The client cancels its call while the response waits for flow control. */
     @Test
     void aCallThatIsCancelledHalfwayLeavesTheOthersOfItsConnectionAlone() {
         fixture.member.machine = request -> FakeMember.done(range(3_000_000));
         HttpClientConnection connection = connect();
         HttpClientRequest cancelled = request(connection);
-        // Paused, it leaves the server with all that is more than a window.
+        // While it is paused, the server holds everything beyond one window.
         Future<HttpClientResponse> head = cancelled.response().map(HttpClientResponse::pause);
         PortFixture.await(cancelled.end(EMPTY));
         PortFixture.await(head);
@@ -129,7 +129,7 @@ final class HangUpTest {
                 client.connect(new HttpConnectOptions().setHost("127.0.0.1").setPort(fixture.number())));
     }
 
-    /** Returns when the request is on its way; the body is asked for before the answer can be there to miss. */
+    /** Returns once the request is sent. The body is requested before the response can arrive, so none is missed. */
     private static Future<Buffer> send(HttpClientConnection connection) {
         HttpClientRequest request = request(connection);
         Future<Buffer> body = request.response().compose(HttpClientResponse::body);

@@ -12,19 +12,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Of the head of a request 256 KiB are taken. Whoever sends more is refused, and nobody else notices. */
+/** A request head may have 256 KiB. A larger one is refused without affecting other clients. */
 @Timeout(60)
 final class HeaderLimitsTest {
     private static final int BYTES_MAX = 256 * 1024;
     private static final String NOT_THERE = "/no.Such/Method";
-    /** Says nothing before its message has come. */
+    /** Does not respond until its message has arrived. */
     private static final String WAITS = "/etcdserverpb.KV/Put";
 
     private static final String HEADER = "x-pad " + "a".repeat(100);
     /** As HTTP/2 counts it: name, value, and 32 bytes for the table. */
     private static final int HEADER_BYTES = 5 + 100 + 32;
 
-    /** As the client sends it: each text after its length, and a byte that says so. */
+    /** As the client encodes it: each string after its length, plus one prefix byte. */
     private static final int SENT_BYTES = 1 + 1 + 5 + 1 + 100;
 
     private final PortFixture fixture = new PortFixture();
@@ -38,7 +38,7 @@ final class HeaderLimitsTest {
         assertThat(fixture.get("/version").status()).isEqualTo(200);
     }
 
-    /** Longer than this by not a byte, so that the answer is not lost to a reset. */
+    /** Exactly this long, so that the response is not lost to a reset. */
     private static String head(int bytes) {
         String begin = "GET /version HTTP/1.1\r\nHost: x\r\nX: ";
         return begin + "a".repeat(bytes - begin.length());
@@ -49,7 +49,7 @@ final class HeaderLimitsTest {
     }
 
     @Test
-    void aLongHeadIsTaken() {
+    void aLongHeadIsAccepted() {
         try (RawHttp client = new RawHttp(fixture.number())) {
             client.send(head(BYTES_MAX * 9 / 10) + "\r\n\r\n");
 
@@ -69,7 +69,7 @@ final class HeaderLimitsTest {
     }
 
     @Test
-    void manyHeadersAreTakenOverHttp2() {
+    void manyHeadersAreAcceptedOverHttp2() {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             client.call(1, NOT_THERE, headers(BYTES_MAX * 9 / 10));
 
@@ -78,7 +78,7 @@ final class HeaderLimitsTest {
     }
 
     @Test
-    void moreOfThemEndTheStreamAlone() {
+    void tooManyHeadersEndOnlyTheStream() {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             client.call(1, WAITS, headers(BYTES_MAX * 11 / 10));
             assertThat(Objects.requireNonNull(client.next(RawHttp2.RESET)).stream())
@@ -89,9 +89,9 @@ final class HeaderLimitsTest {
         }
     }
 
-    /** A quarter more, as it is sent, is not even read to its end: it ends in the frame that is one too many. */
+    /** A head that is a quarter larger on the wire is not read to its end: the first excess frame ends it. */
     @Test
-    void manyMoreEndTheConnection() {
+    void farTooManyHeadersEndTheConnection() {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             client.call(1, WAITS, Collections.nCopies(BYTES_MAX * 5 / 4 / SENT_BYTES + 10, HEADER));
 

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An unmodified client of somebody else's. */
+/** An unmodified third-party client. */
 final class JetcdTest {
     private static final ByteSequence KEY = ByteSequence.from("k", StandardCharsets.UTF_8);
     private static final ByteSequence VALUE = ByteSequence.from("v", StandardCharsets.UTF_8);

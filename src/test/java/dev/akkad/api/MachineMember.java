@@ -47,10 +47,10 @@ public final class MachineMember implements Member, AutoCloseable {
     public final BlockingQueue<Request> submitted = new LinkedBlockingQueue<>();
     public volatile MemberStatus status = FakeMember.LEADING;
 
-    /** Refuses what it gives an error for, before the machine sees it. */
+    /** Requests for which this returns an error are refused before the machine sees them. */
     public volatile Function<Request, @Nullable EtcdError> obstacle = request -> null;
 
-    /** The most responses that a watch was ever allowed at once. */
+    /** The highest credit that any watch ever had. */
     public volatile int creditMax;
 
     public final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
@@ -86,7 +86,7 @@ public final class MachineMember implements Member, AutoCloseable {
         return applied.outcome();
     }
 
-    /** Another member that is given the same log, and for whose answers nobody waits. */
+    /** A second member that applies the same log, with no caller waiting for its responses. */
     Machine replica() {
         Machine replica = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         for (Bytes payload : log) {
@@ -97,7 +97,7 @@ public final class MachineMember implements Member, AutoCloseable {
         return replica;
     }
 
-    /** As a client of the member would, waiting for the answer. */
+    /** Submits like a client of the member, and waits for the response. */
     public Response done(Request request) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         submit(request, outcome::complete);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Transactions in transactions, over gRPC and over JSON: as many levels as etcd takes, and its refusal of more. */
+/** Nested transactions, over gRPC and JSON: as many levels as etcd accepts, and its error for more. */
 @Timeout(60)
 final class NestedTxnTest {
     private static final int LEVELS_MAX = 128;
@@ -40,7 +40,7 @@ final class NestedTxnTest {
         member.close();
     }
 
-    /** One put in so many transactions, as bytes: the generated code could not write as many levels. */
+    /** One put nested in the given number of transactions, as bytes: the generated code cannot write that deep. */
     private static Empty nested(int levels) throws IOException {
         ByteString message = RequestOp.newBuilder()
                 .setRequestPut(PutRequest.newBuilder()
@@ -78,7 +78,7 @@ final class NestedTxnTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 49, 50, LEVELS_MAX})
-    void whatIsAcceptedCanBeReadBackFromTheLog(int levels) throws IOException {
+    void acceptedRequestsCanBeReadBackFromTheLog(int levels) throws IOException {
         client.unary(TXN, nested(levels), Empty.getDefaultInstance());
 
         Request accepted = member.submitted.element();
@@ -88,7 +88,7 @@ final class NestedTxnTest {
 
     @ParameterizedTest
     @ValueSource(ints = {LEVELS_MAX + 1, 1_000, 5_000})
-    void oneLevelMoreIsRefusedInEtcdsWords(int levels) throws IOException {
+    void oneLevelMoreGetsEtcdsError(int levels) throws IOException {
         Status refusal = client.refusal(TXN, nested(levels), Empty.getDefaultInstance());
 
         assertThat(refusal.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);

@@ -33,7 +33,7 @@ public final class PortFixture implements AutoCloseable {
         this(null, change);
     }
 
-    /** Over another member than the fake one. */
+    /** Over the given member instead of the fake one. */
     public PortFixture(@Nullable Member other, UnaryOperator<ApiSettings> change) {
         ApiSettings settings = change.apply(ApiSettings.on(new ListenAddress("127.0.0.1", 0)));
         metrics = new Metrics(settings.version());
@@ -67,7 +67,7 @@ public final class PortFixture implements AutoCloseable {
     }
 
     private static Page page(HttpMethod method, int onPort, String uri, HttpClient client) {
-        // The body is asked for on the loop on which the response comes: asked for later, it may be gone already.
+        // Request the body on the event loop that delivers the response; later it may already be gone.
         return await(client.request(method, onPort, "127.0.0.1", uri)
                 .compose(request ->
                         request.send().compose(response -> response.body().map(body -> page(response, body)))));

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client of HTTP/2 that obeys no rule by itself: it answers nothing and sends what it is told to. */
+/** An HTTP/2 client that follows no rule by itself: it answers nothing and sends only what the test gives it. */
 public final class RawHttp2 implements AutoCloseable {
     public static final int DATA = 0;
     public static final int HEADERS = 1;
@@ -89,7 +89,7 @@ public final class RawHttp2 implements AutoCloseable {
                 ":method POST", ":scheme http", ":path " + path, ":authority x", "content-type " + contentType));
         headers.addAll(more);
         for (String header : headers) {
-            block.write(0); // a literal that no table keeps
+            block.write(0); // a literal without indexing
             for (String part : header.split(" ", 2)) {
                 byte[] text = part.getBytes(StandardCharsets.US_ASCII);
                 assertThat(text.length).isLessThan(127);
@@ -105,7 +105,7 @@ public final class RawHttp2 implements AutoCloseable {
         }
     }
 
-    /** The next frame of this type, others left out; null: the connection ended before. */
+    /** The next frame of this type, skipping others; null if the connection ends first. */
     public @Nullable Frame next(int type) {
         try {
             while (true) {

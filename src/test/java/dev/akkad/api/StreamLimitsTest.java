@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A stream that goes too far is held or refused, and its connection stays. */
+/** A stream that exceeds a limit is paused or refused, and its connection stays open. */
 final class StreamLimitsTest {
     private static final String KEEP_ALIVE = "/etcdserverpb.Lease/LeaseKeepAlive";
     private static final byte[] LEASE_ONE = {0, 0, 0, 0, 2, 8, 1};
@@ -35,7 +35,7 @@ final class StreamLimitsTest {
     }
 
     @Test
-    void keepAlivesBeyondTheUnansweredWait() {
+    void keepAlivesBeyondTheInFlightLimitWait() {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         fixture.member.lessor = id -> answer.join();
         for (int i = 0; i < 1000; i++) {
@@ -54,7 +54,7 @@ final class StreamLimitsTest {
     }
 
     @Test
-    void aStreamTooManyIsRefusedAlone() {
+    void onlyTheExcessStreamIsRefused() {
         client.call(3, KEEP_ALIVE);
         client.send(RawHttp2.DATA, 0, 3, LEASE_ONE);
         assertThat(client.next(RawHttp2.RESET).number(0)).isEqualTo(7);
@@ -65,7 +65,7 @@ final class StreamLimitsTest {
     }
 
     @Test
-    void emptyFramesAreNoOffence() {
+    void emptyFramesAreTolerated() {
         for (int i = 0; i < 20; i++) {
             client.send(RawHttp2.DATA, 0, 1, new byte[0]);
         }
@@ -75,7 +75,7 @@ final class StreamLimitsTest {
     }
 
     @Test
-    void dataThatCrossesTheResetOfItsStreamIsNoOffence() {
+    void dataThatCrossesTheResetOfItsStreamIsTolerated() {
         client.send(RawHttp2.DATA, 1, 1, new byte[0]);
         client.next(RawHttp2.HEADERS);
         for (int stream = 3; stream < 400; stream += 2) {

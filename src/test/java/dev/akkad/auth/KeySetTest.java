@@ -49,7 +49,7 @@ final class KeySetTest {
     }
 
     @Test
-    void whatTouchesOrOverlapsCoversTogether() {
+    void adjacentAndOverlappingIntervalsAreMerged() {
         KeySet set = set(on("a", "c"), on("c", "e"), on("d", "f"), on("f", ""), on("x", "z"));
 
         assertThat(covers(set, "b", "d")).isTrue();
@@ -70,7 +70,7 @@ final class KeySetTest {
     }
 
     @Test
-    void anIntervalThatHasNoKeysNeedsARightAllTheSame() {
+    void anEmptyIntervalStillNeedsAPermission() {
         assertThat(covers(set(on("x", "z")), "b", "a")).isFalse();
         assertThat(covers(set(on("a", "z")), "c", "b")).isTrue();
         assertThat(covers(set(), "c", "b")).isFalse();
@@ -78,7 +78,7 @@ final class KeySetTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void coversWhatEachOfItsKeysIsIn(long seed) {
+    void anIntervalIsCoveredIfEachOfItsKeysIs(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 400; round++) {
             List<Permission> permissions = new ArrayList<>();

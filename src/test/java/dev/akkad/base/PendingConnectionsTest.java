@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who has to go when too many say nothing. */
+/** Which connection is closed when too many are unidentified. */
 final class PendingConnectionsTest {
     private static final long GRACE = 100;
 
@@ -14,7 +14,7 @@ final class PendingConnectionsTest {
     private long now = -5;
 
     @Test
-    void whoeverHadItsTimeMakesRoomForTheNext() {
+    void aConnectionPastItsGracePeriodIsEvicted() {
         assertThat(crowd.add("a", now)).isEmpty();
         assertThat(crowd.add("b", now)).isEmpty();
         now += GRACE - 1;
@@ -28,7 +28,7 @@ final class PendingConnectionsTest {
     }
 
     @Test
-    void beyondTheMaximumTheLongestWaitingGoesAtOnce() {
+    void aboveTheMaximumTheOldestIsEvictedAtOnce() {
         List.of("a", "b", "c", "d")
                 .forEach(name -> assertThat(crowd.add(name, now)).isEmpty());
 
@@ -36,7 +36,7 @@ final class PendingConnectionsTest {
     }
 
     @Test
-    void whoeverIsKnownByThenStays() {
+    void anIdentifiedConnectionIsNotEvicted() {
         crowd.add("a", now);
         crowd.add("b", now);
         crowd.add("c", now);
@@ -46,7 +46,7 @@ final class PendingConnectionsTest {
     }
 
     @Test
-    void whoeverIsLateGoesAndNobodyElse() {
+    void onlyOverdueConnectionsAreClosed() {
         crowd.add("a", now);
         crowd.add("b", now + 1);
 

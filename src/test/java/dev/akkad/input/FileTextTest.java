@@ -17,7 +17,7 @@ final class FileTextTest {
     Path root;
 
     @Test
-    void aFileThatIsNotThereIsNamedWithTheReason() {
+    void aMissingFileIsNamedWithTheReason() {
         Path missing = root.resolve("x");
 
         Throwable failure = catchThrowable(() -> Files.readString(missing));
@@ -28,7 +28,7 @@ final class FileTextTest {
     }
 
     @Test
-    void whatHasNoWordsAtLeastHasAName() {
+    void anExceptionWithoutAMessageIsShownByName() {
         assertThat(FileText.of(new DirectoryNotEmptyException("x"))).isEqualTo("x: DirectoryNotEmptyException");
         assertThat(FileText.of(new IOException("no"))).isEqualTo("no");
         assertThat(FileText.of(new IllegalStateException())).isEqualTo("java.lang.IllegalStateException");

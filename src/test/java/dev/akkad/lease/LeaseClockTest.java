@@ -20,7 +20,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void nothingRunsOutOnAFollower() {
+    void nothingExpiresOnAFollower() {
         clock.granted(lease(1, 2), 0);
         assertThat(expired(1_000_000, 10)).isEmpty();
         assertThat(clock.remainingSeconds(1, 1_000_000)).isEqualTo(2);
@@ -35,9 +35,9 @@ class LeaseClockTest {
         assertThat(expired(13_000, 10)).containsExactly(1L);
     }
 
-    /** A clock that begins anew is told what the one before had named already. */
+    /** A new clock is given the leases that the previous one had already reported as expired. */
     @Test
-    void whatHadRunOutBeforeIsNamedNextAndNotRenewed() {
+    void previouslyExpiredLeasesAreReportedNextAndNotRenewed() {
         clock.granted(lease(1, 10), 0);
         clock.granted(lease(2, 10), 0);
         clock.promote(0, EXTENSION_MILLIS);
@@ -49,7 +49,7 @@ class LeaseClockTest {
         assertThat(expired(5, 10)).containsExactly(1L);
     }
 
-    /** It came with a snapshot of etcd's, and no renewal takes it away. */
+    /** It came from an etcd snapshot, and no renewal clears it. */
     @Test
     void aCheckpointDoesNotShortenWhatIsLeft() {
         clock.granted(new Lease(1, 100, 5), 0);
@@ -58,7 +58,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void aRenewedLeaseStartsAnew() {
+    void aRenewalRestartsTheTtl() {
         clock.promote(0, EXTENSION_MILLIS);
         clock.granted(lease(1, 10), 0);
         assertThat(clock.renew(1, 9_999)).isEqualTo(10);
@@ -67,7 +67,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void aRenewalMayBringTheEndNearer() {
+    void aRenewalMayMoveTheExpiryEarlier() {
         clock.granted(lease(1, 10), 0);
         clock.promote(0, 60_000);
         assertThat(clock.renew(1, 0)).isEqualTo(10);
@@ -76,7 +76,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void aLeaseThatRanOutCannotBeRenewedAndAnUnknownOneNeither() {
+    void expiredAndUnknownLeasesCannotBeRenewed() {
         clock.promote(0, EXTENSION_MILLIS);
         clock.granted(lease(1, 2), 0);
         assertThat(clock.renew(1, 2_000)).isEqualTo(LeaseClock.RAN_OUT);
@@ -87,7 +87,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void anExpiredLeaseIsNamedAgainUntilItIsRevoked() {
+    void anExpiredLeaseIsReportedAgainUntilItIsRevoked() {
         clock.promote(0, EXTENSION_MILLIS);
         clock.granted(lease(1, 2), 0);
         assertThat(expired(2_000, 10)).containsExactly(1L);
@@ -99,7 +99,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void atMostSoManyAreNamedAtATime() {
+    void expiredLeasesAreReportedInBoundedBatches() {
         clock.promote(0, EXTENSION_MILLIS);
         for (long id = 1; id <= 5; id++) {
             clock.granted(lease(id, 10 - id), 0);
@@ -137,7 +137,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void leasesAreListedByWhatIsLeft() {
+    void leasesAreListedByRemainingTime() {
         clock.promote(0, EXTENSION_MILLIS);
         clock.granted(lease(1, 30), 0);
         clock.granted(lease(2, 10), 0);
@@ -149,7 +149,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void aCrowdIsSpreadOut() {
+    void manySimultaneousExpiriesAreSpreadOut() {
         int count = 5_000;
         for (long id = 1; id <= count; id++) {
             clock.granted(lease(id, 60), 0);
@@ -168,7 +168,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void aThousandTogetherAreNoCrowd() {
+    void aThousandSimultaneousExpiriesAreNotSpreadOut() {
         for (long id = 1; id <= LeaseClock.BURST; id++) {
             clock.granted(lease(id, 60), 0);
         }

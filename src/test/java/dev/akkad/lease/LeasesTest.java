@@ -18,7 +18,7 @@ class LeasesTest {
     }
 
     @Test
-    void aKeyHangsOnTheLeaseOfItsLastPut() {
+    void aKeyIsAttachedToTheLeaseOfItsLastPut() {
         leases.attach(B, 1);
         leases.attach(A, 1);
         assertThat(leases.keys(1)).containsExactly(A, B);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who waits for an answer, and how much memory there is for it, changes the answer and nothing else. */
+/** Whether a caller waits, and how much memory is available, affects only the response. */
 final class AnswerRoomTest {
     private static final int STEPS = 300;
 
@@ -57,7 +57,7 @@ final class AnswerRoomTest {
     }
 
     @Test
-    void nothingIsReadForNobodyAndNoMoreThanThereIsRoomFor() {
+    void readsNeedAWaitingCallerAndStayWithinTheMemoryLimit() {
         MachineKit kit = new MachineKit();
         for (int i = 0; i < 10; i++) {
             kit.done(new Request.Put(Bytes.utf8("big" + i), Bytes.wrap(new byte[1_000]), 0, false, false, false));

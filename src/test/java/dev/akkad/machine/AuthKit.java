@@ -6,7 +6,7 @@ import dev.akkad.lease.Leases;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with users and roles, asked by name. */
+/** A machine with users and roles; requests name their user. */
 final class AuthKit {
     static final Bytes HASH = Bytes.utf8("$2a$04$" + ".".repeat(53));
 
@@ -33,7 +33,7 @@ final class AuthKit {
         return new AuthKit(store.reopened(), AuthRules::new);
     }
 
-    /** Root, and alice with the role r that permits to read and write keys from a to before c; enabled. */
+    /** Enables auth with root, and alice, whose role r may read and write the keys in [a, c). */
     AuthKit enabled() {
         root(new AuthRequest.UserAdd("root", HASH, false));
         root(new AuthRequest.UserGrantRole("root", "root"));
@@ -67,7 +67,7 @@ final class AuthKit {
         return applied;
     }
 
-    /** As root while authentication is on, as anybody before; fails when it is refused. */
+    /** Applies as root while authentication is on, anonymously before; fails if the request is refused. */
     Response root(Request request) {
         Principal principal = machine.accounts().isEnabled() ? user("root") : Principal.NOBODY;
         if (apply(principal, request).outcome() instanceof Outcome.Done done) {
@@ -76,7 +76,7 @@ final class AuthKit {
         throw new AssertionError(request + " was refused");
     }
 
-    /** Why a request is refused; null = it is carried out. */
+    /** Why a request is refused; null if it is applied. */
     @Nullable
     EtcdError refusal(Principal principal, Request request) {
         Outcome outcome = Machine.isReadOnly(request)

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Who may do what: alice may read and write keys from a to before c. */
+/** Authorization rules; alice may read and write the keys in [a, c). */
 final class AuthRulesTest {
     private static final EtcdError DENIED = EtcdError.PERMISSION_DENIED;
 
@@ -37,7 +37,7 @@ final class AuthRulesTest {
     }
 
     @Test
-    void keysNeedTheRightOnEachOfThem() {
+    void everyKeyNeedsThePermission() {
         assertThat(alice(put("a", "1"))).isNull();
         assertThat(alice(put("c", "1"))).isEqualTo(DENIED);
         assertThat(alice(MachineKit.get(keys("a", "c")))).isNull();
@@ -61,7 +61,7 @@ final class AuthRulesTest {
     }
 
     @Test
-    void theFormerValueIsARead() {
+    void thePreviousValueNeedsReadPermission() {
         kit.user("writer", "w");
         kit.grant("w", Permission.Type.WRITE, "a", "c");
 
@@ -86,7 +86,7 @@ final class AuthRulesTest {
     }
 
     @Test
-    void aLeaseIsForWhoMayWriteAllItsKeys() {
+    void aLeaseNeedsWritePermissionOnAllItsKeys() {
         kit.root(new Request.LeaseGrant(7, 60));
         kit.root(put("a", "1", 7));
         assertThat(alice(put("b", "1", 7))).isNull();
@@ -127,7 +127,7 @@ final class AuthRulesTest {
     }
 
     @Test
-    void everybodyMaySeeThemselvesAndTheirRoles() {
+    void usersMayReadThemselvesAndTheirRoles() {
         kit.user("bob", "other");
 
         assertThat(alice(new AuthRequest.UserGet("alice"))).isNull();
@@ -138,7 +138,7 @@ final class AuthRulesTest {
     }
 
     @Test
-    void nobodyMayDoNothing() {
+    void anAnonymousCallerIsRefusedEverything() {
         Request.Alarm list = new Request.Alarm(Request.Alarm.Action.GET, 0, Request.AlarmType.NONE);
 
         for (Request request : List.of(
@@ -163,7 +163,7 @@ final class AuthRulesTest {
     }
 
     @Test
-    void whoIsNoUserHasNoRights() {
+    void anUnknownUserHasNoPermissions() {
         Principal stranger = kit.user("stranger");
 
         assertThat(kit.refusal(stranger, put("a", "1"))).isEqualTo(DENIED);
@@ -172,7 +172,7 @@ final class AuthRulesTest {
     }
 
     @Test
-    void whoWasLetInBeforeAChangeMustAskAgain() {
+    void aCallerWithAnOldAuthRevisionMustAuthenticateAgain() {
         Principal before = kit.user("alice");
         kit.root(new AuthRequest.UserAdd("bob", AuthKit.HASH, false));
 

@@ -54,7 +54,7 @@ final class AuthTest {
     }
 
     @Test
-    void everyChangeIsOneRevisionAndNoChangeIsNone() {
+    void onlyARealChangeTakesARevision() {
         assertThat(revision()).isEqualTo(1);
         kit.user("alice", "r");
         assertThat(revision()).isEqualTo(4);
@@ -124,7 +124,7 @@ final class AuthTest {
     }
 
     @Test
-    void listsAreInOrderAndARoleThatIsDeletedIsTakenFromItsUsers() {
+    void listsAreSortedAndADeletedRoleIsRevokedFromItsUsers() {
         kit.user("carol", "z");
         kit.user("alice", "b");
         kit.root(new AuthRequest.UserGrantRole("carol", "b"));
@@ -155,7 +155,7 @@ final class AuthTest {
     }
 
     @Test
-    void noTokenIsForWhoIsGoneOrHasNoPassword() {
+    void missingAndPasswordlessUsersGetNoToken() {
         assertThat(refusal(new AuthRequest.Authenticate("alice", "abc"))).isEqualTo(EtcdError.AUTH_NOT_ENABLED);
         kit.enabled();
         kit.root(new AuthRequest.UserAdd("machine", Bytes.EMPTY, true));
@@ -165,7 +165,7 @@ final class AuthTest {
     }
 
     @Test
-    void whatEndsTokensSaysSo() {
+    void changesThatRevokeTokensReportIt() {
         kit.enabled();
         Principal root = kit.user("root");
 
@@ -214,7 +214,7 @@ final class AuthTest {
     }
 
     @Test
-    void noHashAndNoTokenStandsInATextOfARequest() {
+    void theTextOfARequestContainsNoHashOrToken() {
         assertThat(List.of(
                         new AuthRequest.UserAdd("alice", HASH, false),
                         new AuthRequest.UserChangePassword("alice", HASH),

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class HashKvTest {
     private final MachineKit kit = new MachineKit();
 
-    /** CRC-32C bit by bit, to judge by something else than what is judged. */
+    /** CRC-32C bit by bit, as a reference independent of the code under test. */
     private static int crc(byte[] bytes) {
         int crc = -1;
         for (byte b : bytes) {
@@ -55,7 +55,7 @@ class HashKvTest {
     }
 
     @Test
-    void theJudgeKnowsTheCheckValue() {
+    void theReferenceCrcMatchesTheCheckValue() {
         assertThat(crc("123456789".getBytes(StandardCharsets.US_ASCII))).isEqualTo(0xE3069283);
     }
 
@@ -106,7 +106,7 @@ class HashKvTest {
     }
 
     @Test
-    void whereNothingIsVisibleAllThatCompactionLeftCounts() {
+    void withNoVisibleKeyEverythingLeftByCompactionCounts() {
         fill();
         kit.done(delete(key("a")));
         kit.done(new Request.Compact(5, false));
@@ -138,12 +138,12 @@ class HashKvTest {
         int later = kit.hashKv(7).hash();
         compactAndHash(7);
         assertThat(kit.hashKv(7)).isEqualTo(new Response.HashKv(7, later, 5, 7));
-        // It is told as long as it is remembered, though the revision is compacted by now.
+        // The hash is returned as long as it is remembered, although the revision is compacted by now.
         assertThat(kit.hashKv(5)).isEqualTo(new Response.HashKv(7, found, -1, 5));
     }
 
     @Test
-    void theHashOfACompactionDoesNotDependOnWhatTheOneBeforeHasLeftToRemove() {
+    void theHashOfACompactionDoesNotDependOnAnUnfinishedEarlierOne() {
         fill();
         kit.done(new Request.Compact(3, false));
         kit.done(new Request.Compact(6, false));
@@ -158,7 +158,7 @@ class HashKvTest {
         assertThat(unremoved).isEqualTo(expected);
     }
 
-    /** The delete at the compacted revision is kept: so it is not as if nothing were. */
+    /** The delete at the compacted revision is kept, so this is not the case in which nothing is kept. */
     @Test
     void aDeleteAtTheRevisionItselfCountsAsKept() {
         fill();
@@ -169,7 +169,7 @@ class HashKvTest {
         assertThat(kit.hashKv(7)).isEqualTo(new Response.HashKv(7, expected, 5, 7));
     }
 
-    /** There the hash of a compaction is another than that of a member that has not come to it. */
+    /** Without keys, the hash after a compaction differs from that of a member that has not compacted yet. */
     @Test
     void membersAreNotComparedWhereThereIsNoKey() {
         fill();
@@ -185,7 +185,7 @@ class HashKvTest {
     }
 
     @Test
-    void ofTheTwoHashesAtACompactedRevisionTheOneThatFitsIsCompared() {
+    void theMatchingOfTwoHashesAtACompactedRevisionIsCompared() {
         fill();
         int found = kit.hashKv(5).hash();
         compactAndHash(5);

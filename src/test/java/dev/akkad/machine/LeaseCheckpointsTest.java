@@ -64,7 +64,7 @@ final class LeaseCheckpointsTest {
     }
 
     @Test
-    void aCheckpointThatItsClearingOvertookIsIgnored() {
+    void aCheckpointOvertakenByItsClearingIsIgnored() {
         Request late = checkpoint(20);
         kit.done(checkpoint(0));
         kit.done(late);

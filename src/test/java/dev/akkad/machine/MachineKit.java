@@ -10,7 +10,7 @@ import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import java.util.List;
 
-/** A machine over a store in memory, and short words for requests. */
+/** A machine over an in-memory store, and shorthands for requests. */
 final class MachineKit {
     static final KeyRange ALL = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
 

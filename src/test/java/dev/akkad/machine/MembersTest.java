@@ -92,9 +92,9 @@ class MembersTest {
         assertThat(kit.machine.validate(sixth)).contains(EtcdError.TOO_MANY_LEARNERS);
     }
 
-    /** Members may differ in how many learners they allow: that is for the leader to say, before the entry is there. */
+    /** Members may differ in their learner limit: the leader enforces it before it appends the entry. */
     @Test
-    void whatIsInTheLogIsAppliedWhateverAMembersOwnSettingsSay() {
+    void loggedChangesApplyRegardlessOfLocalSettings() {
         change(Kind.ADD_LEARNER, 5, "http://h:5");
 
         assertThat(change(Kind.ADD_LEARNER, 6, "http://h:6")).isInstanceOf(Outcome.Done.class);
@@ -108,7 +108,7 @@ class MembersTest {
     }
 
     @Test
-    void whoWasRemovedIsRemembered() {
+    void removedMembersAreRemembered() {
         change(Kind.REMOVE, HIGH_ID);
         kit.machine.applied();
         kit.restart();
@@ -119,7 +119,7 @@ class MembersTest {
     }
 
     @Test
-    void aStrangersAnnouncementIsIgnored() {
+    void anUnknownMembersAnnouncementIsIgnored() {
         kit.done(new Request.PublishMember(99, "stranger", List.of("http://c:9")));
         assertThat(kit.machine.members()).containsExactly(ONE, TWO);
     }
@@ -134,7 +134,7 @@ class MembersTest {
     }
 
     @Test
-    void aChangeOfANewerReleaseIsNotPassedOver() {
+    void aChangeOfANewerReleaseIsNotSkipped() {
         Bytes context =
                 new ProtoWriter(8).stringElement(1, "http://h:3").varint(9, 1).toBytes();
 
@@ -153,7 +153,7 @@ class MembersTest {
     }
 
     @Test
-    void theProtocolOfAllIsKeptAndNeverGoesBack() {
+    void theClusterProtocolIsStoredAndNeverDecreases() {
         assertThat(kit.machine.protocol()).isEqualTo(Protocol.FIRST);
         kit.done(new Request.SetClusterVersion("3.7.0", Protocol.SECOND));
         kit.done(new Request.SetClusterVersion("3.7.0", Protocol.FIRST));

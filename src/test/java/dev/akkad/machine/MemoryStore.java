@@ -66,7 +66,7 @@ public final class MemoryStore implements MachineStore {
         return staged.revisions.size();
     }
 
-    /** Takes a revision away behind everybody's back. */
+    /** Removes a revision without the machine's knowledge. */
     public void lose(Revision revision) {
         staged.revisions.remove(revision);
         sealed.revisions.remove(revision);

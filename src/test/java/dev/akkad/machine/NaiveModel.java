@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The machine told in the plainest words: a whole copy of the map per revision, no index, no store, no slices. */
+/** The simplest model of the machine: a whole copy of the map per revision, no index, no store, no slices. */
 final class NaiveModel {
     private final List<SortedMap<Bytes, KeyValue>> states = new ArrayList<>();
     private final SortedMap<Long, Long> leases = new TreeMap<>();

@@ -20,11 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The holes that etcd's rules had and that were published: none of them is here, and each test would notice if it were,
- * for it also runs with rules that are broken in just this way.
+ * etcd's published authorization bugs. Each test shows that the bug is absent, and also runs against rules broken in
+ * just that way, to show that it would notice the bug.
  */
 final class PublishedAuthBugsTest {
-    /** @param exploit whether a user of few rights gets what it must not, @param broken the rules with the hole */
+    /**
+     * @param exploit whether an unprivileged user gets what it must not
+     * @param broken the rules with the bug
+     */
     private record Bug(String name, Predicate<AuthKit> exploit, Function<Leases, AuthRules> broken) {
         @Override
         public String toString() {
@@ -104,7 +107,7 @@ final class PublishedAuthBugsTest {
         return kit.refusal("alice", request) == null;
     }
 
-    /** Alice may also write w and read the key {@code only}; lease 7 holds a key of others. */
+    /** Alice may also write w and read the key {@code only}; lease 7 holds a key that is not hers. */
     private static AuthKit scene(Function<Leases, AuthRules> rules) {
         AuthKit kit = new AuthKit(rules).enabled();
         kit.grant("r", Permission.Type.WRITE, "w", "");

@@ -38,7 +38,7 @@ class PutTest {
     }
 
     @Test
-    void theOneBeforeIsToldWhenAskedFor() {
+    void thePreviousValueIsReturnedOnRequest() {
         kit.done(put("a", "1"));
         assertThat(kit.done(keeping("a", "2", 0, false, false)))
                 .isEqualTo(new Response.Put(3, kv("a", 2, 2, 1, "1", 0)));
@@ -57,7 +57,7 @@ class PutTest {
     }
 
     @Test
-    void whatIsNotThereCannotBeKept() {
+    void aMissingKeyHasNoValueOrLeaseToKeep() {
         assertThat(kit.refused(keeping("a", "", 0, true, false))).isEqualTo(EtcdError.KEY_NOT_FOUND);
         assertThat(kit.refused(keeping("a", "1", 0, false, true))).isEqualTo(EtcdError.KEY_NOT_FOUND);
         assertThat(kit.refused(put("a", "1", 9))).isEqualTo(EtcdError.LEASE_NOT_FOUND);

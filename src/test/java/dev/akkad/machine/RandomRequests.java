@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Requests over few keys and few leases, so that they meet; all of them pass the static checks. */
+/** Requests over few keys and few leases, so that they collide; all of them pass the static checks. */
 final class RandomRequests {
     private static final int KEYS = 8;
     private static final int LEASES = 4;

@@ -30,7 +30,7 @@ class RangeTest {
 
     /** Each key-value takes its bytes and a little more: room for two of them, of twelve bytes in the store. */
     @Test
-    void aReadThatFindsNoRoomIsRefused() {
+    void aReadThatExceedsAvailableMemoryIsRefused() {
         long two = 2 * (StoredKeyValues.ENTRY_BYTES + 12);
 
         assertThat(kit.machine.read(new Request.Range(ALL, 0, false, RangeOptions.DEFAULT), roomOf(4 * two)))
@@ -126,7 +126,7 @@ class RangeTest {
     }
 
     @Test
-    void countOnlySaysNothingElse() {
+    void countOnlyReturnsNothingElse() {
         RangeOptions options =
                 new RangeOptions(2, SortOrder.NONE, SortTarget.KEY, true, true, new RevisionFilter(7, 0, 0, 0));
         assertThat(kit.range(ALL, options)).isEqualTo(new Response.Range(8, List.of(), false, 4));
@@ -204,7 +204,7 @@ class RangeTest {
     }
 
     @Test
-    void deletesTellWhatTheyTook() {
+    void deletesReturnWhatTheyRemoved() {
         Response.DeleteRange deleted = (Response.DeleteRange) kit.done(new Request.DeleteRange(keys("a", "c"), true));
         assertThat(deleted.revision()).isEqualTo(9);
         assertThat(deleted.deleted()).isEqualTo(2);

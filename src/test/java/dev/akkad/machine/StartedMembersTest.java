@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who must have started before a change, by the rules of etcd's strict check. */
+/** Which members must have started before a change, by the rules of etcd's strict check. */
 class StartedMembersTest {
     /** Members from 1 on: those that have started, those that have not, and learners at the end. */
     private static List<MemberRecord> members(int started, int silent, int learners) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What members are compared by beside their keys: alike for all at one index, whatever happened to them. */
+/** The hash of the state other than keys: equal on all members at one index, whatever their history. */
 final class StateHashTest {
     private static final int STEPS = 1_000;
 

@@ -178,7 +178,7 @@ class TxnTest {
     }
 
     @Test
-    void ofAPutThatLacksBothItsLeaseIsMissed() {
+    void aMissingLeaseIsReportedBeforeAMissingKey() {
         Request.Put put = new Request.Put(b("x"), b(""), 99, false, true, false);
         assertThat(kit.refused(then(put))).isEqualTo(EtcdError.LEASE_NOT_FOUND);
         assertThat(kit.refused(put)).isEqualTo(EtcdError.LEASE_NOT_FOUND);

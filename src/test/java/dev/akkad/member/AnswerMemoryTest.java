@@ -24,7 +24,7 @@ final class AnswerMemoryTest {
     }
 
     @Test
-    void whatIsThereAlreadyCountsThoughItExceedsTheLimit() {
+    void existingMemoryCountsEvenAboveTheLimit() {
         memory.bytesMax(10);
         memory.takeAnyway(25);
 

@@ -26,7 +26,7 @@ final class ClusterVersionTest {
     }
 
     @Test
-    void waitsUntilEveryMemberHasTold() {
+    void waitsUntilEveryMemberHasReportedItsVersion() {
         assertThat(next("", FIRST, UNKNOWN)).isEmpty();
         assertThat(next("3.7.0", FIRST, UNKNOWN)).isEmpty();
     }
@@ -39,13 +39,13 @@ final class ClusterVersionTest {
     }
 
     @Test
-    void nothingGoesBackBecauseAnOlderMemberCame() {
+    void anOlderMemberDoesNotLowerTheVersion() {
         assertThat(next("3.10.0", SECOND, Optional.of(FIRST))).isEmpty();
         assertThat(next("3.7.0", SECOND, Optional.of(SECOND))).isEmpty();
     }
 
     @Test
-    void aDowngradeLowersTheVersionAndKeepsNewThingsOut() {
+    void aDowngradeLowersTheVersionAndDisablesNewFeatures() {
         Downgrade downgrade = Downgrade.to("3.6");
 
         assertThat(ClusterVersion.next("3.7.0", FIRST, downgrade, Optional.of(SECOND), true))

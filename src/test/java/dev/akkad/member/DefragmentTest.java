@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store that takes its time. */
+/** A store that is slow to defragment. */
 @ExtendWith(Quiet.class)
 final class DefragmentTest {
     private static final long CLUSTER = 7;
@@ -33,7 +33,7 @@ final class DefragmentTest {
     @TempDir
     private Path directory;
 
-    /** The rewriting of the store begins, and ends when it is let. */
+    /** Starts rewriting the store, and finishes when the test allows it. */
     private static final class Slow implements PortDecorator, MemberPorts.Reclaim {
         private final CountDownLatch begun = new CountDownLatch(1);
         private final CountDownLatch allowed = new CountDownLatch(1);
@@ -86,7 +86,7 @@ final class DefragmentTest {
     }
 
     @Test
-    void whoAsksForOneThatTakesLongIsAnsweredWhileItGoesOn() throws Exception {
+    void aLongDefragmentationReturnsWhileStillRunning() throws Exception {
         Slow slow = new Slow();
         MemberSystem system = start(slow);
         try {

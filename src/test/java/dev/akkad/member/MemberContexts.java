@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the actors of a member share, for tests of one of them: time stands still, and what is sent is kept. */
+/** The context that a member's actors share, for testing one of them: time is frozen and sent messages are kept. */
 public final class MemberContexts {
     public static final Clock STANDING = new Clock() {
         @Override
@@ -47,7 +47,7 @@ public final class MemberContexts {
 
     private MemberContexts() {}
 
-    /** Of a member that joins nobody and holds nothing back. */
+    /** Settings of a member that joins no cluster and holds nothing back. */
     public static MemberSettings settings(long memberId, AutoCompaction autoCompaction) {
         return settings(memberId, autoCompaction, MemberSettings.Reconfiguration.DEFAULT);
     }
@@ -103,7 +103,7 @@ public final class MemberContexts {
                 clock);
     }
 
-    /** Of a member that founds a cluster with {@code founders}, itself among them. */
+    /** For a member that founds a cluster with {@code founders}, which include it. */
     public static MemberContext founding(long memberId, List<MemberInfo> founders, List<PeerMessage> sent) {
         MemberSettings settings = settings(
                 memberId,
@@ -114,7 +114,7 @@ public final class MemberContexts {
         return of(settings, sent, STANDING);
     }
 
-    /** Of a member that is to go on alone with what it has. */
+    /** For a member that forces a new cluster from its own data. */
     public static MemberContext forcedAlone(long memberId) {
         return of(
                 settings(memberId, AutoCompaction.OFF, new MemberSettings.Reconfiguration(true, 1, true)),

@@ -79,7 +79,7 @@ class CompactionTest {
     }
 
     @Test
-    void itShowsAtOnceAndIsRemovedInSlices() {
+    void aCompactionIsVisibleAtOnceAndRemovesInSlices() {
         someHistory();
         keyspace.compact(8);
         assertThat(keyspace.compactRevision()).isEqualTo(8);

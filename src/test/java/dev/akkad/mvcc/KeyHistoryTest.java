@@ -104,7 +104,7 @@ class KeyHistoryTest {
         assertThat(history.versionAt(5)).isNull();
     }
 
-    /** Random puts, deletes and compactions against a list that keeps everything spelled out. */
+    /** Random puts, deletes and compactions against a list that keeps every version. */
     @Test
     void randomHistoriesAgreeWithASpelledOutList() {
         for (long seed = 0; seed < 200; seed++) {

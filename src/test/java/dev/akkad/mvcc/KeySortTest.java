@@ -33,7 +33,7 @@ class KeySortTest {
         return Bytes.wrap(key);
     }
 
-    /** From keys that end in each other's middle to random ones. */
+    /** From keys that are prefixes of each other to random ones. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 256})
     void keysComeInTheOrderOfTheirUnsignedBytes(int letters) {
@@ -58,7 +58,7 @@ class KeySortTest {
     }
 
     @Test
-    void keysThatAreAllBeginningsOfEachOtherAreSorted() {
+    void keysThatArePrefixesOfEachOtherAreSorted() {
         TreeSet<Bytes> keys = new TreeSet<>();
         for (int length = 0; length < 2_000; length++) {
             keys.add(Bytes.wrap(new byte[length]));
@@ -68,7 +68,7 @@ class KeySortTest {
     }
 
     @Test
-    void nothingAndOneAreSorted() {
+    void emptyAndSingletonInputsAreSorted() {
         assertThat(sorted(List.of(), new Random(1))).isEmpty();
         assertThat(sorted(List.of(Bytes.EMPTY), new Random(1))).containsExactly(Bytes.EMPTY);
     }

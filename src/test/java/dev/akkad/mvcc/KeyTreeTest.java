@@ -73,7 +73,7 @@ class KeyTreeTest {
     /** Nothing, one leaf, a leaf too many, one inner node, one too many, and three levels. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 56, 57, 56 * 56, 56 * 56 + 1, 9_000})
-    void aTreeMadeAtOnceIsAsGoodAsOneThatGrew(int size) {
+    void aBulkLoadedTreeBehavesLikeAnIncrementalOne(int size) {
         Random random = new Random(size);
         NavigableSet<Bytes> model = new TreeSet<>();
         while (model.size() < size) {

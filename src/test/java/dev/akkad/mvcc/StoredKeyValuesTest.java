@@ -19,7 +19,7 @@ class StoredKeyValuesTest {
         StoredKeyValues.Builder builder = new StoredKeyValues.Builder();
         long bytes = 0;
         for (int i = 0; i < 2_000; i++) {
-            // Some are longer than any piece of memory that several share.
+            // Some are longer than any shared chunk of memory.
             int length = i % 100 == 0 ? 40_000 : random.nextInt(600);
             KeyValue kv = new KeyValue(Bytes.utf8("k" + i), 2, 3 + i, 1, Bytes.wrap(new byte[length]), i % 3);
             expected.add(kv);

@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Pure cores on a network and disks that do only what the test says. Every step of every core is checked against all
+ * Pure cores on a network and disks that the test controls. Every step of every core is checked against all
  * {@link Invariants}.
  *
- * <p>Without further word a write is durable at once, and messages wait in flight until delivered: {@link #settle} runs
- * the cluster until it is quiet, {@link #run} lets time pass.
+ * <p>By default a write is durable at once, and messages wait in flight until delivered: {@link #settle} runs the
+ * cluster until it is quiet, {@link #run} lets time pass.
  */
 final class Cluster {
     /** The settings of every member. */
@@ -97,7 +97,7 @@ final class Cluster {
         return new Membership(voting, listening);
     }
 
-    // ---- looking
+    // ---- queries
 
     TestMember member(long id) {
         TestMember member = members.get(id);
@@ -121,12 +121,12 @@ final class Cluster {
         return invariants;
     }
 
-    /** Reads asked for and neither answered nor dropped, by context; value: the member that asked. */
+    /** Reads that are neither answered nor dropped, by context; the value is the requesting member. */
     Map<Long, Long> openReads() {
         return openReads;
     }
 
-    /** The member that leads the highest term, 0 = nobody. */
+    /** The leader of the highest term, 0 = none. */
     long leader() {
         long leader = 0;
         long term = 0;
@@ -151,7 +151,7 @@ final class Cluster {
         return members.containsKey(id);
     }
 
-    // ---- doing
+    // ---- actions
 
     Cluster tracedTo(Consumer<String> sink) {
         trace = sink;
@@ -185,7 +185,7 @@ final class Cluster {
         return this;
     }
 
-    /** A member with an empty disk, which knows nobody. */
+    /** A member with an empty disk and no configuration. */
     void join(long id) {
         TestMember member = new TestMember(id);
         members.put(id, member);
@@ -206,7 +206,7 @@ final class Cluster {
         return this;
     }
 
-    /** Lets time pass for everybody who is up, with everything in flight delivered after each tick. */
+    /** Ticks every running member, and delivers everything in flight after each tick. */
     Cluster run(int ticks) {
         for (int i = 0; i < ticks; i++) {
             for (TestMember member : List.copyOf(members.values())) {
@@ -219,7 +219,7 @@ final class Cluster {
         return this;
     }
 
-    /** Delivers and writes until nothing is left to do, but what is held or cut off. */
+    /** Delivers and writes until only held writes and cut-off messages are left. */
     Cluster settle() {
         for (int budget = 200_000; budget > 0; budget--) {
             if (!inFlight.isEmpty()) {
@@ -231,7 +231,7 @@ final class Cluster {
         throw new AssertionError("the cluster does not come to rest");
     }
 
-    /** Delivers what is in flight now, but not what that leads to. */
+    /** Delivers the messages in flight now, but not those that they cause. */
     Cluster deliverOnce() {
         for (int count = inFlight.size(); count > 0; count--) {
             deliver(0);

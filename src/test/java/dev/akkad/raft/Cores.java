@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Single cores, for tests that speak to one member with hand-made messages. */
+/** Single cores, for tests that send hand-made messages to one member. */
 final class Cores {
     static final int ELECTION_TICKS = 10;
     static final int HEARTBEAT_TICKS = 1;

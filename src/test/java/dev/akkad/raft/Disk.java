@@ -42,7 +42,7 @@ final class Disk {
         return records.size();
     }
 
-    /** What a restart makes of it. */
+    /** The log as a restart recovers it. */
     RaftLog replay() {
         RaftLog replayed = new RaftLog();
         records.forEach(written -> written.events().forEach(replayed::apply));

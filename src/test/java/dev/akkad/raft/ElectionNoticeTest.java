@@ -32,7 +32,7 @@ final class ElectionNoticeTest {
         return raft;
     }
 
-    /** Of member 1 of three, which has only its own vote for term 2. */
+    /** For member 1 of three, which has only its own vote for term 2. */
     private static ElectionLost lostUnanswered(boolean preVote, ElectionLoss reason) {
         return new ElectionLost(preVote, 2, reason, 2, List.of(1L), List.of(), List.of(2L, 3L));
     }

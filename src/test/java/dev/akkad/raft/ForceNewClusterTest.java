@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** One member goes on alone with what it has. */
+/** One member continues alone with its own log. */
 final class ForceNewClusterTest {
     private static RaftLog log(int voters, int learners, long... entryTerms) {
         RaftLog log = new RaftLog();
@@ -23,7 +23,7 @@ final class ForceNewClusterTest {
     }
 
     @Test
-    void everythingInTheLogStaysAndNobodyElseCounts() {
+    void theWholeLogIsKeptAndOtherMembersAreRemoved() {
         Raft raft = alone(log(3, 1, 1, 1, 2), 2);
 
         assertThat(raft.role()).isEqualTo(RoleName.LEADER);
@@ -38,7 +38,7 @@ final class ForceNewClusterTest {
     }
 
     @Test
-    void whoIsAloneStaysAsItIs() {
+    void aLoneMemberIsUnchanged() {
         RaftLog log = log(3, 0, 1);
         ForceNewCluster.events(log, 1).forEach(log::apply);
 

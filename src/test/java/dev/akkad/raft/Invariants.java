@@ -23,7 +23,7 @@ final class Invariants {
     private final Map<Long, Long> committedInTerm = new HashMap<>();
     private final Map<Long, Long> readFloors = new HashMap<>();
     private final Map<Long, Long> commitBefore = new HashMap<>();
-    // Who counted for each member at the end of its last step.
+    // Each member's configuration at the end of its last step.
     private final Map<Long, Membership> inForceBefore = new HashMap<>();
     private long leaderChangeCount;
     private long readCount;
@@ -47,7 +47,7 @@ final class Invariants {
                 .count();
     }
 
-    /** What is said must be durable first (R2): votes, requests for votes, acknowledgements. */
+    /** State must be durable before it is sent (R2): votes, vote requests, acknowledgements. */
     void onSend(Cluster cluster, Message message) {
         if (!cluster.has(message.from())) {
             return;
@@ -58,7 +58,7 @@ final class Invariants {
         } else if (message instanceof Message.VoteRequest request) {
             requireVote(disk, request.term(), request.from());
         } else if (message instanceof Message.AppendResponse response && response.success()) {
-            // In a later term what was acknowledged may be replaced again: then no vote can have missed it.
+            // Acknowledged entries may be replaced in a later term; then no vote can have missed them.
             boolean durable =
                     disk.lastIndex() >= response.index() || disk.hardState().term() > response.term();
             require(durable, "%s has only %s on disk", response, disk.lastIndex());
@@ -72,7 +72,7 @@ final class Invariants {
     }
 
     void onStart(TestMember member) {
-        // A commit may be noted on disk, and not yet told to anybody, when the member crashes.
+        // A member may crash with a commit recorded on disk but not yet announced.
         Raft raft = member.raft();
         for (long i = raft.firstIndex(); i <= raft.committed(); i++) {
             Entry entry = raft.slice(i, i, Long.MAX_VALUE).get(0);
@@ -120,8 +120,8 @@ final class Invariants {
     }
 
     /**
-     * Two logs with the same index and term hold the same entry, and the same before it. By induction it is enough that
-     * whoever appends (index, term) appends the same data after the same term.
+     * Two logs with the same index and term hold the same entry, and the same entries before it. By induction it is
+     * enough that every append of (index, term) has the same data and the same preceding term.
      */
     private static final class LogMatching implements Invariant {
         private record Link(long previousTerm, Entry entry) {}
@@ -178,7 +178,7 @@ final class Invariants {
             }
         }
 
-        /** An entry is committed with one of the leader's own term that stands there or after it. */
+        /** An entry is committed only with an entry of the leader's own term at or after its index. */
         private void requireQuorum(Cluster cluster, Raft raft, long index, Membership membership) {
             boolean found = false;
             for (long i = index; i <= raft.lastIndex() && !found; i++) {
@@ -236,7 +236,7 @@ final class Invariants {
 
         private void checkComplete(Raft raft) {
             for (Entry entry : committed.tailMap(raft.firstIndex(), true).values()) {
-                // One that learns late of its election is a leader of the past.
+                // A member that learns late of its election is a stale leader.
                 if (committedInTerm.getOrDefault(entry.index(), 0L) > raft.term()) {
                     continue;
                 }
@@ -246,7 +246,7 @@ final class Invariants {
         }
     }
 
-    /** Each member applies each index once, in order, and the same entry as everybody, only when durable there. */
+    /** Each member applies each index once, in order, only when durable locally, and the same entry as all others. */
     private final class StateMachineSafety implements Invariant {
         @Override
         public void check(Cluster cluster, TestMember member, Step step) {
@@ -262,7 +262,7 @@ final class Invariants {
         }
     }
 
-    /** A read sees everything that anybody knew to be committed before it was asked for. */
+    /** A read sees everything that any member knew to be committed before the read was requested. */
     private final class ReadsAreLinearizable implements Invariant {
         @Override
         public void check(Cluster cluster, TestMember member, Step step) {

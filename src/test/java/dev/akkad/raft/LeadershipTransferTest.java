@@ -64,7 +64,7 @@ final class LeadershipTransferTest {
         assertThat(cluster.applied(1)).containsExactly("a");
     }
 
-    /** The leader asked for it, so that it is alive is no reason to refuse. */
+    /** The leader requested the transfer, so its being alive is no reason to refuse. */
     @Test
     void votersGrantTheTransfersVoteAlthoughTheirLeaderLives() {
         Raft voter = Cores.follower(3, 3);
@@ -79,7 +79,7 @@ final class LeadershipTransferTest {
     }
 
     @Test
-    void learnersAndStrangersAreNoTargets() {
+    void learnersAndNonMembersAreNoTargets() {
         Cluster cluster =
                 Cluster.of(Cluster.membership(2, 1), Cluster.Options.DEFAULT, 1).elect(1);
 
@@ -105,7 +105,7 @@ final class LeadershipTransferTest {
     }
 
     @Test
-    void nonLeaderIgnoresTheWish() {
+    void nonLeaderIgnoresTheRequest() {
         Raft follower = Cores.follower(1, 3);
 
         Step step = follower.step(new Input.TransferLeadership(2));
@@ -114,9 +114,9 @@ final class LeadershipTransferTest {
         assertThat(step.signals()).isEmpty();
     }
 
-    /** Who handed it on cannot know that it was not taken, for no later term tells. */
+    /** The forwarding member cannot know that the proposal was dropped, because no new term begins. */
     @Test
-    void whatOthersProposeMeanwhileIsTakenWhenTheTransferFails() {
+    void forwardedProposalsAreAcceptedWhenTheTransferFails() {
         Cluster cluster = Cluster.of(3).elect(1).isolate(3);
         cluster.step(1, new Input.TransferLeadership(3));
         cluster.propose(2, "a").settle();
@@ -128,9 +128,9 @@ final class LeadershipTransferTest {
         assertThat(cluster.applied(1)).containsExactly("a");
     }
 
-    /** Its log is as long as anybody's, but nobody would lead for an election time-out. */
+    /** Its log is as long as any, but the cluster would have no leader for an election timeout. */
     @Test
-    void whoDiedAMomentAgoIsNoHeir() {
+    void aJustCrashedMemberIsNotChosenAsSuccessor() {
         Cluster cluster = Cluster.of(5).elect(1).run(1);
         cluster.crash(2).run(4);
 

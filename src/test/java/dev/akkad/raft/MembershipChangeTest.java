@@ -8,7 +8,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.raft.Step.ChangeDropped;
 import org.junit.jupiter.api.Test;
 
-/** Thesis chapter 4: one server at a time; but in force once it is committed, as in etcd. */
+/** Thesis chapter 4: one server at a time, but a change takes effect once it is committed, as in etcd. */
 final class MembershipChangeTest {
     @Test
     void addedVoterCatchesUpFromASnapshotAndCounts() {
@@ -23,9 +23,9 @@ final class MembershipChangeTest {
         assertThat(cluster.raft(1).committed()).isEqualTo(cluster.raft(1).lastIndex());
     }
 
-    /** Whoever adds a second member gets an answer before that member runs: it is told then how to start. */
+    /** Adding a second member returns before that member runs: the response tells the caller how to start it. */
     @Test
-    void changeIsCommittedByThoseWhoCountedBefore() {
+    void changeIsCommittedByThePreviousVoters() {
         Cluster cluster = Cluster.of(1).elect(1).propose(1, "a");
         cluster.change(1, ConfigChange.Type.ADD_VOTER, 2).isolate(2).settle();
         assertThat(cluster.raft(1).membership()).isEqualTo(Cluster.membership(2, 0));
@@ -48,9 +48,9 @@ final class MembershipChangeTest {
         assertThat(leader.progress()).containsOnlyKeys(2L, 3L);
     }
 
-    /** Who is removed goes away: those who stay must be able to do without that vote, whatever happens next. */
+    /** A removed member goes away, so the remaining ones must manage without its vote, whatever happens next. */
     @Test
-    void leaderTellsOfACommittedChangeOnceThatIsOnItsDisk() {
+    void leaderAnnouncesACommittedChangeOnceTheCommitIsDurable() {
         Raft leader = Cores.leader(1, 2);
         leader.step(receive(matches(1, 2, 1, 1)));
         Cores.persist(leader, leader.step(change(ConfigChange.Type.REMOVE, 2)));
@@ -67,7 +67,7 @@ final class MembershipChangeTest {
     }
 
     @Test
-    void restartedMemberNeedsNoVoteOfWhoWasRemoved() {
+    void restartedMemberNeedsNoVoteOfARemovedMember() {
         Cluster cluster = Cluster.of(2).elect(1);
         cluster.change(1, ConfigChange.Type.REMOVE, 2).settle();
 
@@ -130,7 +130,7 @@ final class MembershipChangeTest {
     }
 
     @Test
-    void removedMemberLearnsThatItIs() {
+    void removedMemberLearnsOfItsRemoval() {
         Cluster cluster = Cluster.of(3).elect(1);
 
         cluster.change(1, ConfigChange.Type.REMOVE, 3).settle().run(2);
@@ -199,7 +199,7 @@ final class MembershipChangeTest {
         assertThat(cluster.raft(4).committed()).isEqualTo(2);
     }
 
-    /** Thesis 4.2.2: it leads until the removal is committed, and known to those who will count without it. */
+    /** Thesis 4.2.2: it leads until the removal is committed and known to the remaining voters. */
     @Test
     void leaderThatRemovesItselfLeavesOnceThatIsKnown() {
         Raft leader = Cores.leader(1, 3);
@@ -217,7 +217,9 @@ final class MembershipChangeTest {
         assertThat(last.messages()).contains(new Message.TimeoutNow(1, 1, 2));
     }
 
-    /** Random seed 1172: who stays waits for a vote of who was removed, which alone knows that it is not needed. */
+    /**
+     * Random seed 1172: the remaining member waits for the removed one's vote; only that one knows it is not needed.
+     */
     @Test
     void memberThatRemovedItselfAndWasNotHeardLeadsAgainUntilItIs() {
         Cluster cluster = Cluster.of(2).elect(1);
@@ -274,7 +276,7 @@ final class MembershipChangeTest {
     }
 
     @Test
-    void memberThatKnowsNobodyNeverCampaigns() {
+    void memberWithoutAConfigurationNeverCampaigns() {
         Cluster cluster = Cluster.of(1);
         cluster.join(2);
 
@@ -285,9 +287,9 @@ final class MembershipChangeTest {
         assertThat(cluster.raft(2).term()).isZero();
     }
 
-    /** Entries alone do not name the founders: a member built from them would think that it is alone. */
+    /** Entries alone do not name the founders: a member built from them would believe that it is alone. */
     @Test
-    void memberThatKnowsNobodyTakesASnapshotBeforeEntries() {
+    void memberWithoutAConfigurationTakesASnapshotBeforeEntries() {
         Cluster cluster = Cluster.of(3).elect(1);
 
         cluster.change(1, ConfigChange.Type.ADD_VOTER, 4).settle();
@@ -332,9 +334,9 @@ final class MembershipChangeTest {
         return new ConfigChange(type, memberId, Bytes.EMPTY);
     }
 
-    /** Until then they may need its vote: who is removed must not go away before. */
+    /** Until then they may need its vote, so the removed member must not stop earlier. */
     @Test
-    void removedMemberHearsWhenThoseWhoStayKnow() {
+    void removalIsConfirmedOnceTheRemainingMembersKnowIt() {
         Cluster cluster = Cluster.of(4).elect(1).dropAll(message -> message.to() != 4 && confirms(message));
         cluster.change(1, ConfigChange.Type.REMOVE, 4).settle().run(3 * Cores.ELECTION_TICKS);
         assertThat(cluster.raft(4).membership().isVoter(4)).isFalse();
@@ -367,7 +369,7 @@ final class MembershipChangeTest {
                                 && ConfigChange.decode(entry.data()).type() == ConfigChange.Type.CONFIRM);
     }
 
-    /** It noted the commit when it led before, and need not write that again. */
+    /** It recorded the commit when it led before, and need not write it again. */
     @Test
     void leaderThatComesBackCommitsAChangeThatItHadNoted() {
         Cluster cluster = Cluster.of(3).elect(1).holdWrites(1);

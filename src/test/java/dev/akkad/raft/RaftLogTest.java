@@ -19,7 +19,7 @@ final class RaftLogTest {
     private static final Membership FOUR = Cluster.membership(4, 0);
 
     @Test
-    void emptyJournalIsAMemberThatKnowsNobody() {
+    void emptyJournalHasNoConfiguration() {
         RaftLog log = fold();
 
         assertThat(log.hardState()).isEqualTo(HardState.INITIAL);
@@ -110,9 +110,9 @@ final class RaftLogTest {
         assertThat(log.bytes()).isZero();
     }
 
-    /** A leader appends a change once the one before is committed, so that one is, whether it was heard or not. */
+    /** A leader appends a change only after the previous one is committed, so a later change implies that commit. */
     @Test
-    void inForceIsTheLastChangeThatIsCommittedOrFollowedByAnother() {
+    void theEffectiveChangeIsTheLastThatIsCommittedOrFollowedByAnother() {
         RaftLog log = fold(
                 new Bootstrapped(THREE),
                 new EntriesAppended(entries(1, 1)),

@@ -113,7 +113,7 @@ final class RaftPaperTest {
         assertThat(candidate.role()).isEqualTo(RoleName.LEADER);
     }
 
-    /** A majority that refuses has decided: waiting for the rest is idle. */
+    /** Once a majority has refused, waiting for the rest is pointless. */
     @Test
     void majorityOfRefusalsEndsTheAttempt() {
         Raft candidate = Cores.candidate(1, 3);
@@ -228,7 +228,7 @@ final class RaftPaperTest {
         assertThat(grants(9, 1, 2, 2)).isFalse();
     }
 
-    /** Thesis 4.2.3: a vote request within the minimum election time-out of hearing from a leader is ignored. */
+    /** Thesis 4.2.3: a vote request within the minimum election timeout of hearing from a leader is ignored. */
     @Test
     void voterThatHearsFromALeaderIgnoresVoteRequests() {
         Raft voter = Cores.follower(1, 3, 1);
@@ -247,7 +247,7 @@ final class RaftPaperTest {
         assertThat(voter.step(receive(request)).messagesAfterWrite()).containsExactly(new VoteResponse(7, 1, 3, true));
     }
 
-    /** Thesis 9.6: the pre-vote phase asks without a new term, and changes nothing at who is asked. */
+    /** Thesis 9.6: the pre-vote phase starts no new term, and changes nothing at the voters. */
     @Test
     void preVoteChangesNothing() {
         Raft voter = Cores.follower(1, 3, 1);
@@ -261,7 +261,7 @@ final class RaftPaperTest {
         assertThat(voter.hardState()).isEqualTo(new HardState(1, 0));
     }
 
-    /** Thesis 9.6: a member that was cut off comes back without deposing anybody. */
+    /** Thesis 9.6: a partitioned member returns without deposing the leader. */
     @Test
     void returningMemberDoesNotDisturb() {
         Cluster cluster = Cluster.of(3).elect(1).isolate(3).run(10 * ELECTION_TICKS);
@@ -289,7 +289,7 @@ final class RaftPaperTest {
 
     /** A member stuck in a higher term than its leader gets it to step down, or it could never be served again. */
     @Test
-    void leaderHearsOfAHigherTermFromWhomItServes() {
+    void leaderLearnsOfAHigherTermFromAFollower() {
         Cluster cluster = Cluster.of(3, Cluster.Options.DEFAULT.withPreVote(false))
                 .elect(1)
                 .isolate(3);

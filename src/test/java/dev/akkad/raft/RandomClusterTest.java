@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Slow;
 import org.junit.jupiter.api.Test;
 
-/** Many random lives; a failure names its seed. The properties are those of {@link Invariants}. */
+/** Many random runs; a failure names its seed. The properties are those of {@link Invariants}. */
 @Slow
 final class RandomClusterTest {
     private static final int SEEDS = Integer.getInteger("raft.seeds", 200);
@@ -35,7 +35,7 @@ final class RandomClusterTest {
     }
 
     @Test
-    void equalSeedsLeadEqualLives() {
+    void equalSeedsGiveEqualRuns() {
         for (long seed = 1; seed <= 5; seed++) {
             long first = new RandomRun(seed).trouble(STEPS).digest();
 

@@ -9,10 +9,10 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * One random life of a cluster, from a seed: time passes unevenly, messages are lost, doubled and overtaken, disks are
- * slow, members crash, links break, members come and go. Then everything heals, and there must be progress.
+ * One random run of a cluster, from a seed: time passes unevenly, messages are lost, duplicated and reordered, disks
+ * are slow, members crash, links break, members come and go. Then everything heals, and there must be progress.
  *
- * <p>Each run draws how likely each trouble is, so that rare combinations get whole runs of their own.
+ * <p>Each run draws the probability of each fault, so that rare combinations get whole runs of their own.
  */
 final class RandomRun {
     private static final int MEMBERS_MAX = 7;
@@ -29,7 +29,7 @@ final class RandomRun {
     private final int pausePerMille;
     private final int changePerMille;
     private final int compactPerMille;
-    // Members that stand still, as after SIGSTOP: they wake up with what they believed before.
+    // Paused members, as after SIGSTOP: they resume with stale state.
     private final SortedSet<Long> paused = new TreeSet<>();
     private long nextContext = 1;
     private long nextCommand = 1;
@@ -84,7 +84,7 @@ final class RandomRun {
         return this;
     }
 
-    /** Nothing breaks any more: there must be a leader, and everybody must get what it accepts. */
+    /** Faults stop: a leader must emerge, and every member must get the entries that it accepts. */
     RandomRun heal() {
         try {
             cluster.heal();
@@ -95,7 +95,7 @@ final class RandomRun {
                 cluster.releaseWrites(member.id);
             }
             cluster.settle();
-            // Elections, snapshots that were lost, and reads that are given up: all within a few election time-outs.
+            // Elections, lost snapshots and abandoned reads all resolve within a few election timeouts.
             runUntilLeader();
             cluster.run(60);
             String last = "last of seed " + seed;
@@ -225,7 +225,7 @@ final class RandomRun {
         }
     }
 
-    /** What it does first, before it hears of anything, is what a stale member could do wrong. */
+    /** A stale member can do harm in its first steps, before it receives any message. */
     private void wakeSometimes(TestMember member) {
         if (random.nextInt(20) == 0) {
             paused.remove(member.id);

@@ -109,7 +109,7 @@ final class ReplicationPaperTest {
                 .containsExactly(2L, 2L);
     }
 
-    /** The answer to a mere notice of a commit would say nothing new. */
+    /** A response to a mere commit notice would carry no new information. */
     @Test
     void noticeOfACommitIsNotAnswered() {
         Raft follower = Cores.follower(2, 3);
@@ -253,7 +253,7 @@ final class ReplicationPaperTest {
 
     /** Paper 5.3: "it retries AppendEntries … until all followers eventually store all log entries". */
     @Test
-    void lostAppendIsSentAgainOnceTheFollowerShowsLife() {
+    void lostAppendIsSentAgainOnceTheFollowerResponds() {
         Cluster cluster = Cluster.of(3).elect(1).cut(1, 3).propose(1, "a").settle();
 
         cluster.heal().run(2);
@@ -261,7 +261,7 @@ final class ReplicationPaperTest {
         assertThat(cluster.applied(3)).containsExactly("a");
     }
 
-    /** A lost answer is asked for, even though there is nothing to send. */
+    /** The leader asks again after a lost response, even though there is nothing to send. */
     @Test
     void lostAcknowledgementIsAskedFor() {
         Cluster cluster = Cluster.of(3).elect(1).dropAll(m -> m.from() == 3 && m instanceof AppendResponse);
@@ -289,7 +289,7 @@ final class ReplicationPaperTest {
         assertThat(cluster.applied(2)).hasSize(8);
     }
 
-    /** All of them may wait in the memory of a follower that slept. */
+    /** All of them may be queued in the memory of a paused follower. */
     @Test
     void appendsOnTheirWayAreBoundedInBytes() {
         int one = Cores.entry(1, 1).sizeBytes();
@@ -327,7 +327,7 @@ final class ReplicationPaperTest {
         assertThat(leader.step(propose("b")).messages()).extracting(Message::to).doesNotContain(3L);
     }
 
-    /** The leader tells a follower no commit index beyond what it knows to match there. */
+    /** The commit index sent to a follower never exceeds its match index. */
     @Test
     void heartbeatCarriesNoMoreThanWhatMatches() {
         Raft leader = readyLeader();
@@ -384,7 +384,7 @@ final class ReplicationPaperTest {
                 .containsExactly(3L);
     }
 
-    /** Members that are equally far are sent the very same list: it need be encoded only once. */
+    /** Members at the same position are sent the same list instance, so it is encoded only once. */
     @Test
     void equalAppendsShareTheirEntries() {
         Raft leader = readyLeader();
@@ -406,10 +406,10 @@ final class ReplicationPaperTest {
         return leader;
     }
 
-    /** Lets the two talk until nothing is left to say; how many appends the leader sent for that. */
+    /** Exchanges messages between the two until they are quiet; returns how many appends the leader sent. */
     private static int exchange(Raft leader, Raft follower) {
         int appends = 0;
-        // The answer that any heartbeat gets makes the leader look at who has not acknowledged.
+        // Any heartbeat response makes the leader check for unacknowledged entries.
         tick(leader, 1);
         List<Message> toFollower = leader.step(
                         receive(new HeartbeatResponse(leader.term(), follower.id(), leader.id(), 0)))

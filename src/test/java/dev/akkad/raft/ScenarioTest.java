@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Stories in {@code src/test/resources/raft/*.txt}: commands, and the trace that each must print.
  *
- * <p>With {@code -Draft.rewrite=true} the traces are written anew; read the difference before believing it.
+ * <p>With {@code -Draft.rewrite=true} the traces are regenerated; review the diff before accepting it.
  */
 final class ScenarioTest {
     private static final Path STORIES = Path.of("src/test/resources/raft");

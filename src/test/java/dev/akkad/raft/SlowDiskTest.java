@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who leads while disks hang or are slow. */
+/** Leadership while disks hang or are slow. */
 final class SlowDiskTest {
     private static final int ELECTION_TICKS = Cores.ELECTION_TICKS;
 
@@ -33,7 +33,7 @@ final class SlowDiskTest {
     }
 
     @Test
-    void leaderWhoseHeirDoesNotAnswerStepsDown() {
+    void leaderWhoseSuccessorDoesNotAnswerStepsDown() {
         Cluster cluster = Cluster.of(3).elect(1).holdWrites(1);
         cluster.propose(1, "a").settle();
         cluster.dropAll(message -> message instanceof Message.TimeoutNow);
@@ -44,7 +44,7 @@ final class SlowDiskTest {
         assertThat(cluster.leader()).isNotZero().isNotEqualTo(1);
     }
 
-    /** What it writes would have to wait for all that hangs, and its new terms would depose whoever leads. */
+    /** Its writes would queue behind those that hang, and its new terms would depose the leader. */
     @Test
     void memberWhoseDiskHangsDoesNotCampaign() {
         Cluster cluster = Cluster.of(3).elect(1).holdWrites(3);
@@ -71,7 +71,7 @@ final class SlowDiskTest {
         assertThat(asked.messagesAfterWrite()).containsExactly(new Message.PreVoteResponse(2, 2, 3, true));
     }
 
-    /** How long the others were away says nothing about disks. */
+    /** How long the others were away is no evidence about disks. */
     @Test
     void leaderWhoseDiskHangsHandsOverSoonAfterAnOutageOfTheOthers() {
         Cluster cluster = Cluster.of(3).elect(1).crash(3).holdWrites(1);
@@ -83,7 +83,7 @@ final class SlowDiskTest {
         assertThat(cluster.leader()).isNotZero().isNotEqualTo(1);
     }
 
-    /** Whoever it asked may not have heard it. */
+    /** The voters may not have received its request. */
     @Test
     void candidateWhoseDiskHungAsksAgainSoon() {
         Raft candidate = Cores.follower(1, 3, 1);
@@ -97,7 +97,7 @@ final class SlowDiskTest {
         assertThat(candidate.term()).isGreaterThan(2);
     }
 
-    /** Nobody can commit without it, so nobody would do better. */
+    /** No quorum can commit without it, so no other leader would do better. */
     @Test
     void leaderThatIsNeededStays() {
         Cluster pair = Cluster.of(2).elect(1).holdWrites(1);
@@ -113,7 +113,7 @@ final class SlowDiskTest {
         assertThat(outvoted.leader()).isEqualTo(1);
     }
 
-    /** Each write takes so many ticks; what comes meanwhile is written together. */
+    /** Each write takes the given number of ticks; what arrives meanwhile is batched. */
     @ParameterizedTest
     @ValueSource(ints = {3, 8, 15, 25})
     void clusterWhoseDisksAreAllSlowHasOneLeader(int writeTicks) {
@@ -129,7 +129,7 @@ final class SlowDiskTest {
         assertThat(cluster.applied(cluster.leader())).hasSizeGreaterThan(before);
     }
 
-    /** It goes once, and whoever is quicker stays. */
+    /** Leadership moves once, and stays with the faster member. */
     @Test
     void slowLeaderMakesRoomForAQuickOne() {
         Cluster cluster = Cluster.of(3).elect(1);

@@ -69,7 +69,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void snapshotThatCouldNotBeSentIsAskedForAgainOnceTheFollowerLives() {
+    void snapshotThatCouldNotBeSentIsRetriedOnceTheFollowerResponds() {
         Raft leader = compactedLeader();
 
         assertThat(leader.step(new Input.SnapshotSent(3, false)).signals()).isEmpty();
@@ -146,7 +146,7 @@ final class SnapshotTest {
 
     /** Paper 7: entries that the follower has already are kept, and so is what follows them. */
     @Test
-    void snapshotOfWhatTheLogHoldsOnlyCommits() {
+    void snapshotAlreadyCoveredByTheLogOnlyAdvancesTheCommitIndex() {
         Raft follower = Cores.follower(3, 3, 1, 1, 1);
 
         Step step = follower.step(receive(new InstallSnapshot(1, 1, 3, 2, 1, THREE)));

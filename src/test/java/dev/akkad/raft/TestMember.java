@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a test cluster: the core, its disk, the writes on their way there, and a machine that only counts. */
+/** A member of a test cluster: the core, its disk, its pending writes, and a machine that only counts. */
 final class TestMember {
-    /** What a step wants durable, and what may leave then. */
+    /** What a step must persist, and the messages that may be sent afterwards. */
     record Write(long sequence, List<RaftEvent> events, List<Message> messagesAfterWrite) {}
 
     final long id;
@@ -18,7 +18,7 @@ final class TestMember {
     final Deque<Write> writes = new ArrayDeque<>();
     final List<Step.Signal> signals = new ArrayList<>();
     final List<Step.ReadReady> reads = new ArrayList<>();
-    /** Whether writes wait until they are asked for. */
+    /** Whether writes are held until the test releases them. */
     boolean holdsWrites;
     /** The entries that the last step released to be applied. */
     List<Entry> released = List.of();

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What happened, for people: one line per fact. Entries and log ends are written {@code term/index}. */
+/** A readable trace: one line per fact. Entries and log ends are written {@code term/index}. */
 final class TraceText {
     private static final Dispatch<String, Message, String> MESSAGE = Dispatch.<String, Message, String>over(
                     Message.class)

@@ -11,7 +11,7 @@ import dev.akkad.store.Identity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who a member may be that joins: what the flags say against what the members say, refused in etcd's words. */
+/** Checks a joining member's flags against the running cluster; mismatches get etcd's errors. */
 class JoiningTest {
     private static final MemberRecord ONE =
             new MemberRecord(0xa1, "m1", List.of("http://h:1"), List.of("http://c:1"), false);
@@ -27,7 +27,7 @@ class JoiningTest {
     }
 
     @Test
-    void whoWasNotAddedIsRefused() {
+    void aMemberThatWasNotAddedIsRefused() {
         assertThatThrownBy(() -> join("m1=http://h:1,m2=http://h:2", ONE))
                 .isInstanceOf(StartupException.class)
                 .hasMessage(
@@ -46,7 +46,7 @@ class JoiningTest {
     }
 
     @Test
-    void whoHasStartedBeforeHasLostWhatItPromised() {
+    void anAlreadyBootstrappedMemberIsRefused() {
         MemberRecord started = new MemberRecord(0xb2, "m2", List.of("http://h:2"), List.of("http://c:2"), false);
 
         assertThatThrownBy(() -> join("m1=http://h:1,m2=http://h:2", ONE, started))

@@ -43,7 +43,7 @@ final class LabFlagsTest {
     }
 
     @Test
-    void gofailsVariablesCountThen() {
+    void gofailVariablesApplyWithTheFlag() {
         LabFlags lab = of(Map.of("GOFAIL_HTTP", ":22381", "GOFAIL_FAILPOINTS", "beforeCommit=panic"), "--lab")
                 .lab();
 
@@ -53,7 +53,7 @@ final class LabFlagsTest {
     }
 
     @Test
-    void anAddressThatOthersReachIsTakenWithAWarning() {
+    void aNonLoopbackAddressIsAcceptedWithAWarning() {
         assertThat(of(Map.of(), "--lab", "--listen-lab-url=http://0.0.0.0:7").warnings())
                 .anyMatch(warning -> warning.startsWith("--listen-lab-url: anyone who can reach 0.0.0.0"));
         assertThat(of(Map.of("GOFAIL_HTTP", "0.0.0.0:7"), "--lab").warnings())
@@ -78,13 +78,13 @@ final class LabFlagsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"https://127.0.0.1:7", "unix://x", "http://example.com:7", "http://127.0.0.1:7,http://[::1]:7"})
-    void anAddressThatCannotBeIsRefused(String url) {
+    void anInvalidAddressIsRefused(String url) {
         assertThatThrownBy(() -> of(Map.of(), "--lab", "--listen-lab-url=" + url))
                 .hasMessageEndingWith("(expected: http://IP:PORT)");
     }
 
     @Test
-    void aFailpointThatIsNotThereIsRefusedAtTheStart() {
+    void anUnknownFailpointIsRefusedAtTheStart() {
         ServerSettings settings = of(Map.of("GOFAIL_FAILPOINTS", "walBeforeTea=panic"), "--lab");
 
         assertThatThrownBy(() -> LabHook.of(settings))

@@ -68,7 +68,7 @@ class LauncherScriptTest {
     }
 
     @Test
-    void aCheckoutThatCannotBeBuiltSaysSoInOneLine() throws Exception {
+    void aCheckoutThatCannotBeBuiltIsReportedInOneLine() throws Exception {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/false"));
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");

@@ -35,7 +35,7 @@ final class ReplacementTest {
     }
 
     @Test
-    void whoeverIsNoMemberIsToldNothing() {
+    void aNonMemberGetsNoCommands() {
         assertThat(Replacement.lines(new ClusterInfo.Answer(1, List.of(member(1, "m1", false))), 2, "m2"))
                 .isEmpty();
     }

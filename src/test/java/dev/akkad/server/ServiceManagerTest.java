@@ -63,7 +63,7 @@ class ServiceManagerTest {
         return ServiceManager.of(Map.of("NOTIFY_SOCKET", name));
     }
 
-    /** The datagram that has come, empty if none has: they are there when the sender returns. */
+    /** The received datagram, empty if there is none: datagrams have arrived by the time the sender returns. */
     private String received() throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(1000);
         var sender = receiver.recvFromDomainSocket(buffer, 0, buffer.capacity());
@@ -76,7 +76,7 @@ class ServiceManagerTest {
     }
 
     @Test
-    void readinessIsToldOnceEveryMemberIsReady() throws IOException {
+    void readinessIsReportedOnceEveryMemberIsReady() throws IOException {
         String path = directory.resolve("notify").toString();
         Member first = new Member(new CompletableFuture<>());
         Member second = new Member(new CompletableFuture<>());
@@ -113,7 +113,7 @@ class ServiceManagerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/nonexistent/notify", "vsock:2:1234", "@akkad-nobody-listens-here"})
-    void whatCannotBeToldStopsNobody(String name) throws IOException {
+    void aFailedNotificationStopsNoMember(String name) throws IOException {
         ServiceManager manager = ServiceManager.of(Map.of("NOTIFY_SOCKET", name));
 
         assertThatCode(() -> {

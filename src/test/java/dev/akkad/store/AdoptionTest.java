@@ -37,7 +37,7 @@ final class AdoptionTest {
         return DataDir.open(root, Fixtures.settings(driver));
     }
 
-    /** A member that stands at 3, and the snapshot of another that stands at 50. */
+    /** A member at index 3, and another member's snapshot at index 50. */
     private List<Bytes> behind(LevelDriver driver) throws IOException {
         try (DataDir dir = open(root, driver)) {
             dir.found(ME);
@@ -95,7 +95,7 @@ final class AdoptionTest {
         assertStandsAt(root, driver, 3);
     }
 
-    /** The former store is rewritten to its end behind the new one, which takes all that is written. */
+    /** The former store's rewrite finishes in the background, while the new store takes all writes. */
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     void aStoreThatIsBeingRewrittenGivesWayToASnapshot(LevelDriver driver) throws Exception {

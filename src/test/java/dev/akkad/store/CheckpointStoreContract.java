@@ -144,7 +144,7 @@ public abstract class CheckpointStoreContract {
     }
 
     @Test
-    void sealedBatchSaysWhatItHolds() throws IOException {
+    void sealedBatchReportsItsContents() throws IOException {
         try (CheckpointStore store = open()) {
             putRange(store, 2, 3);
             CheckpointStore.@Nullable Sealed batch = store.seal();

@@ -83,7 +83,7 @@ final class DataDirTest {
     }
 
     @Test
-    void foundingAgainIsNothingAndAnotherIdentityIsRefused() throws IOException {
+    void foundingAgainIsANoOpAndAnotherIdentityIsRefused() throws IOException {
         try (DataDir dir = open(founded(temp.resolve("data")))) {
             dir.found(ME);
             assertThatThrownBy(() -> dir.found(new Identity(0xabcdL, 3, "m1")))
@@ -328,7 +328,7 @@ final class DataDirTest {
         assertThat(empty).isEmptyDirectory();
     }
 
-    /** A new database writes when it is opened, and a full disk ends the native driver and the process with it. */
+    /** A new database writes when it is opened, and on a full disk the native driver kills the process. */
     @Test
     void noSnapshotIsBegunOnAFullDisk() throws IOException {
         long[] usable = {Long.MAX_VALUE / 2};
@@ -360,7 +360,7 @@ final class DataDirTest {
     }
 
     @Test
-    void whoeverNeverUsedItGivesWayToAnother() throws IOException {
+    void anUnusedDirectoryCanTakeAnotherIdentity() throws IOException {
         Identity other = new Identity(ME.clusterId(), 7, "m1");
         try (DataDir dir = open(founded(temp))) {
             assertThat(dir.isUnused()).isTrue();
@@ -377,7 +377,7 @@ final class DataDirTest {
     }
 
     @Test
-    void whoeverHasWrittenALogKeepsIt() throws IOException {
+    void aDirectoryWithALogKeepsItsIdentity() throws IOException {
         try (DataDir dir = open(used(temp))) {
             assertThat(dir.isUnused()).isFalse();
             assertThatThrownBy(dir::forget).isInstanceOf(IllegalArgumentException.class);

@@ -212,7 +212,7 @@ final class DriverFaultsTest {
                 try {
                     held.add(Files.readSymbolicLink(descriptor).toString());
                 } catch (NoSuchFileException e) {
-                    // The listing's own.
+                    // The descriptor of the listing itself.
                 }
             }
             assertThat(held.stream().filter(file -> file.contains(root.toString())))
@@ -221,7 +221,7 @@ final class DriverFaultsTest {
         }
     }
 
-    /** Months of tables that came and went: more than the heap of the process that opens it. */
+    /** Months of created and deleted tables: larger than the heap of the process that opens it. */
     @BothDrivers
     void aLongManifestNeedsNoMemory(LevelDriver driver) throws Exception {
         fill(driver);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The checkpoint as a database file of etcd's. */
+/** The checkpoint as an etcd database file. */
 final class EtcdFileTest {
     private static final int REVISIONS = 3000;
 
@@ -81,7 +81,7 @@ final class EtcdFileTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void itIsTheStateWhenItWasTakenWhateverIsWrittenMeanwhile(LevelDriver driver) throws IOException {
+    void theFileIsUnaffectedByLaterWrites(LevelDriver driver) throws IOException {
         try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
                 LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
             fill(store);
@@ -112,7 +112,7 @@ final class EtcdFileTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void itSaysOfRaftWhatEtcdWantsToKnow(LevelDriver driver) throws IOException {
+    void theFileHoldsTheRaftMetadataThatEtcdNeeds(LevelDriver driver) throws IOException {
         try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
                 LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
             fill(store);

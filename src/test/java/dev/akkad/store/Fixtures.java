@@ -47,7 +47,7 @@ public final class Fixtures {
         }
     }
 
-    /** The command line of another virtual machine with the classes of this one. */
+    /** The command line for another JVM with this one's class path. */
     static List<String> java(String... arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return Stream.concat(

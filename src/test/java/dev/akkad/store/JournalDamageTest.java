@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever happens to the files, a journal is whole or it does not open. */
+/** Whatever happens to the files, a journal is complete or it does not open. */
 @Slow
 final class JournalDamageTest {
     private static final int RECORDS = 4;
@@ -69,7 +69,7 @@ final class JournalDamageTest {
         assertThat(flipEveryByte(journal("journal", driver, true), driver)).isGreaterThan(200);
     }
 
-    /** Gives the number of flips that were noticed; the others did no harm. */
+    /** Returns the number of flips that were detected; the others did no harm. */
     private int flipEveryByte(Path root, LevelDriver driver) throws IOException {
         int noticed = 0;
         List<Path> files = new ArrayList<>(Directories.list(root.resolve("journal")));
@@ -135,7 +135,7 @@ final class JournalDamageTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void tornWriteThatNobodyWasToldOfIsNoDamage(LevelDriver driver) throws IOException {
+    void unacknowledgedTornWriteIsNoDamage(LevelDriver driver) throws IOException {
         Path root = journal("journal", driver, false);
         byte[] mark = Files.readAllBytes(root.resolve("journal.mark"));
         try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
@@ -210,7 +210,7 @@ final class JournalDamageTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void journalOfAnotherPastIsNoticed(LevelDriver driver) throws IOException {
+    void journalOfAnotherHistoryIsNoticed(LevelDriver driver) throws IOException {
         Path root = journal("journal", driver, false);
         Path other = Files.createDirectory(temp.resolve("other"));
         try (JournalUnderTest open = JournalUnderTest.open(other, Fixtures.small(driver))) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A killed process loses nothing of what it was told is durable, whatever LevelDB was doing. */
+/** A killed process loses no write that was acknowledged as durable, whatever LevelDB was doing. */
 @Slow
 final class KillTest {
     private static final int ROUNDS = 3;
@@ -65,7 +65,7 @@ final class KillTest {
             // Not Process.destroyForcibly, which closes the stream that may still hold acknowledgements.
             assertThat(process.toHandle().destroyForcibly()).isTrue();
             for (String line = output.readLine(); line != null; line = output.readLine()) {
-                // The last line may be cut; one that is whole was acknowledged.
+                // The last line may be truncated; a complete one was acknowledged.
                 last = line.matches("\\d+ \\d+") && line.length() >= last.length() ? line : last;
             }
         } finally {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 
-/** A process of its own that writes journal and store until it is killed, and tells what it was told is durable. */
+/** A separate process that writes journal and store until it is killed, and prints what was acknowledged. */
 final class KilledWriter {
     private static final Identity ME = new Identity(1, 2, "killed");
 

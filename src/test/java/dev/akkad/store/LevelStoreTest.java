@@ -108,7 +108,7 @@ final class LevelStoreTest {
             long one = 2L + random.nextInt((int) last - 1);
             assertThat(store.revision(new Revision(one, 0))).isEqualTo(value(one));
             assertThat(store.revision(new Revision(one, 1))).isNull();
-            // Half of the windows end where writing goes on.
+            // Half of the windows end where the writer is working.
             long to = random.nextBoolean() ? last : one;
             checkWindow(store, Math.max(2, to - 300), to);
         }
@@ -148,9 +148,9 @@ final class LevelStoreTest {
         }
     }
 
-    /** Who still reads the former one must not take it for a hole, nor for all there was. */
+    /** A reader of the former store must not mistake the removal for a hole, or for the end of the data. */
     @Test
-    void formerStoreTellsThatItsSuccessorHasRemovedSomething() throws IOException {
+    void formerStoreReportsThatItsSuccessorHasRemovedSomething() throws IOException {
         try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(LevelDriver.JAVA));
                 LevelStore former = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
             CheckpointStoreContract.putRange(former, 2, 5);
@@ -201,7 +201,7 @@ final class LevelStoreTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void sizeIsWhatIsInUseAndWhatWasRemovedUntilItIsGivenBack(LevelDriver driver) throws IOException {
+    void sizeIncludesRemovedBytesUntilTheyAreReclaimed(LevelDriver driver) throws IOException {
         try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
                 LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
             assertThat(store.sizeBytes()).as("an empty store").isLessThan(100);
@@ -231,7 +231,7 @@ final class LevelStoreTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void whatCannotBeGivenBackOnAFullDiskStillCounts(LevelDriver driver) throws IOException {
+    void bytesThatCannotBeReclaimedOnAFullDiskStillCount(LevelDriver driver) throws IOException {
         long[] usable = {Long.MAX_VALUE / 2};
         SpaceGuard space =
                 new SpaceGuard(() -> usable[0], new SpaceGuard.Marks(64L * MIB, 32L * MIB, 0), root.resolve("reserve"));
@@ -252,7 +252,7 @@ final class LevelStoreTest {
         }
     }
 
-    /** Whoever asks for the size while something is removed finds it in use or to be given back, not nowhere. */
+    /** During a removal the size counts the bytes as in use or as reclaimable, never as neither. */
     @Test
     void removedBytesCountAtEveryMoment() throws Exception {
         try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(LevelDriver.AUTO));

@@ -49,7 +49,7 @@ final class OverflowFileTest {
     }
 
     @Test
-    void whateverFollowsAnIndexIsReadWithTheTermBeforeIt() throws IOException {
+    void entriesAfterAnIndexAreReadWithThePrecedingTerm() throws IOException {
         try (OverflowFile file = open(1L << 40)) {
             fill(file);
             for (int held = 0; held < log.size(); held++) {
@@ -65,7 +65,7 @@ final class OverflowFileTest {
     }
 
     @Test
-    void anotherOneAtThatTimeIsAnotherFileAndNoNameIsLeft() throws IOException {
+    void concurrentFilesAreIndependentAndLeaveNoName() throws IOException {
         try (OverflowFile one = open(1L << 40);
                 OverflowFile two = open(1L << 40)) {
             fill(one);
@@ -81,13 +81,13 @@ final class OverflowFileTest {
     }
 
     @Test
-    void aDiskThatIsNearItsEndRefuses() throws IOException {
+    void aNearlyFullDiskRefuses() throws IOException {
         try (OverflowFile file = open(0)) {
             assertThatThrownBy(() -> fill(file)).isInstanceOf(NoSpaceException.class);
         }
     }
 
-    /** Else the writes of all clients would stop because of one follower that is slow. */
+    /** Otherwise one slow follower would stop the writes of all clients. */
     @Test
     void itNeverMakesSpaceLow() throws IOException {
         AtomicLong usableBytes = new AtomicLong(100_000);

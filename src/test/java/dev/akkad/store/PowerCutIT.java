@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The power fails at every sync of a process that founds a directory, writes several MiB, compacts, and opens it again.
- * What the disk has then opens, holds all that was acknowledged, and takes more.
+ * The power fails at every sync of a process that founds a directory, writes several MiB, compacts, and reopens it.
+ * What is on disk must then open, hold everything acknowledged, and accept more writes.
  */
 @SharesTheMachine
 final class PowerCutIT {

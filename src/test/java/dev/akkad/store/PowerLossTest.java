@@ -140,7 +140,7 @@ final class PowerLossTest {
         return copy;
     }
 
-    /** Of each file's blocks that the write changed, about half. The mark is written after the sync: it is too late. */
+    /** Keeps about half of the blocks that the write changed. The mark is written after the sync, so it is lost. */
     private Path survivor(Path before, Path after) throws IOException {
         Path survivor = temp.resolve("survivor");
         Fixtures.copy(before, survivor);

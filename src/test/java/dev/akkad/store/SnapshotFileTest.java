@@ -24,7 +24,7 @@ final class SnapshotFileTest {
 
     @ParameterizedTest
     @EnumSource
-    void statusIsWhatEtcdsToolSays(RealFiles real) throws IOException {
+    void statusMatchesEtcdsTool(RealFiles real) throws IOException {
         try (SnapshotFile file = SnapshotFile.openVerified(real.copyTo(root), ReadProgress.NONE)) {
             SnapshotFile.Status status = file.status();
 
@@ -38,7 +38,7 @@ final class SnapshotFileTest {
     }
 
     @Test
-    void aFileWithoutAHashIsReadWhenNobodyWantsTheHash() throws IOException {
+    void aFileWithoutAHashIsReadWhenTheHashIsNotRequired() throws IOException {
         byte[] whole = RealFiles.ETCD_3_5_30.bytes();
         Path bare = Files.write(root.resolve("db"), Arrays.copyOf(whole, whole.length - HASH_BYTES));
 
@@ -84,7 +84,7 @@ final class SnapshotFileTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsSaidSo() {
+    void aMissingFileIsReported() {
         Path missing = root.resolve("none");
 
         assertThatThrownBy(() -> SnapshotFile.open(missing))

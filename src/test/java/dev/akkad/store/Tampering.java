@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes what a stopped member holds behind its back: every checksum fits, and only the others know better. */
+/** Alters a stopped member's data: every checksum still matches, so only comparison with peers reveals it. */
 public final class Tampering {
     private Tampering() {}
 

@@ -37,7 +37,7 @@ final class TracedDisk {
         private byte[] written = new byte[0];
         private byte[] synced = new byte[0];
         private int length;
-        /** Where its writes end, for a file that is written through memory, where the tracer sees nothing. */
+        /** Where the writes end in a memory-mapped file, whose writes the tracer cannot see. */
         private final Deque<Integer> ends = new ArrayDeque<>();
 
         private boolean isMapped;
@@ -55,7 +55,7 @@ final class TracedDisk {
         return call.name().endsWith("sync");
     }
 
-    /** All that a call does, but for what it makes durable. */
+    /** Every effect of a call except durability. */
     void begin(SystemCalls.Call call) throws IOException {
         Content file = names.get(call.file());
         if (file == null) {

@@ -77,7 +77,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void whoeverHasNoCertificateOfTheAuthorityIsRefused() throws Exception {
+    void aClientWithoutACertificateFromTheCaIsRefused() throws Exception {
         TlsContext server = TlsContext.open(settings(authority.issue("server")));
         Pki.Pair foreign = new Pki(directory, "other").issue("stranger");
         Pki.Pair serverOnly = authority.issue("wrong-use", "IP:127.0.0.1", "serverAuth");
@@ -185,10 +185,10 @@ final class TlsContextTest {
         Files.copy(source.key(), target.key(), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Between the writing of the one file and of the other, or when one of them is bad. */
+    /** Between the writes of the two files, or when one of them is bad. */
     @ParameterizedTest
     @ValueSource(strings = {"half", "rubbish", "gone"})
-    void whatCannotBeUsedLeavesWhatWasThere(String change) throws Exception {
+    void anUnusableFileKeepsThePreviousCertificates(String change) throws Exception {
         Pki.Pair own = authority.issue("server");
         TlsContext server = TlsContext.open(settings(own));
         TlsContext client = TlsContext.open(settings(authority.issue("client")));
@@ -296,7 +296,7 @@ final class TlsContextTest {
                 "/CN=a|extendedKeyUsage=critical,anyExtendedKeyUsage",
                 "/|basicConstraints=CA:FALSE"
             })
-    void whatGoTakesIsTakenOnBothSides(String subject, String extension) throws Exception {
+    void certificatesThatGoAcceptsAreAcceptedOnBothSides(String subject, String extension) throws Exception {
         TlsContext both = TlsContext.open(
                 settings(authority.issueAs("odd", subject, "sha256", "subjectAltName=DNS:etcd_1", extension)));
         Handshake.between(both.clientEngine("etcd_1", 1), both.serverEngine());
@@ -317,7 +317,7 @@ final class TlsContextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/CN=a"})
-    void anAuthorityOfTheSameNameIsAnother(String subject) throws Exception {
+    void anotherCaWithTheSameNameIsNotTrusted(String subject) throws Exception {
         Pki twin = new Pki(Files.createDirectory(directory.resolve("twin")), "authority");
         TlsContext forged = TlsContext.open(settings(twin.issueAs(
                 "forged", subject, "sha256", "subjectAltName=IP:127.0.0.1", "authorityKeyIdentifier=none")));
@@ -347,7 +347,8 @@ final class TlsContextTest {
         "sha1, subjectAltName=DNS:host, insecure algorithm",
         "sha256, basicConstraints=CA:FALSE, legacy Common Name"
     })
-    void whatGoRefusesPassesBetweenMembersOnly(String digest, String extension, String refusal) throws Exception {
+    void certificatesThatGoRefusesPassOnlyBetweenMembers(String digest, String extension, String refusal)
+            throws Exception {
         TlsSettings legacy = settings(authority.issueAs("legacy", "/CN=host", digest, extension));
         TlsContext strict = TlsContext.open(legacy);
         assertThatThrownBy(() -> Handshake.between(strict.clientEngine("host", 1), strict.serverEngine()))
@@ -357,7 +358,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void allowedNamesHoldForWhomAMemberDials() throws Exception {
+    void allowedNamesApplyToOutgoingConnectionsToo() throws Exception {
         TlsContext member = TlsContext.open(
                 settings(authority.issue("member"), new TlsSettings.Allowed(List.of("member"), List.of()), null));
         shake(member, member);
@@ -366,7 +367,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void aCertificateAndItsKeySwappedAreToldSo() {
+    void aSwappedCertificateAndKeyAreReported() {
         Pki.Pair pair = authority.issue("a");
         assertThatThrownBy(() -> TlsContext.open(settings(new Pki.Pair(pair.key(), pair.certificate()))))
                 .hasMessageContaining("may have been switched");
@@ -402,7 +403,7 @@ final class TlsContextTest {
                 "nameConstraints=permitted;DNS:other.test|not authorized to sign for this name",
                 "nameConstraints=permitted;DNS:own.test|"
             })
-    void whoIsTrustedIssuesOnlyWhatItsOwnCertificateAllows(String extension, String refusal) throws Exception {
+    void aTrustedCaIssuesOnlyWhatItsOwnCertificateAllows(String extension, String refusal) throws Exception {
         Pki.Pair trusted = authority.issueAs("trusted", "/CN=trusted", "sha256", "basicConstraints=CA:TRUE", extension);
         Files.write(authority.certificate(), Files.readAllBytes(trusted.certificate()));
         Files.write(directory.resolve("authority.key"), Files.readAllBytes(trusted.key()));

@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the schemas against {@code wire/api.txt}, the contract's tables: every name, number, type and path. */
+/** Checks the schemas against {@code wire/api.txt}, the contract's tables: every name, number, type and path. */
 final class ApiDescriptorTest {
     private static final List<FileDescriptor> FILES = List.of(
             KvProto.getDescriptor(),

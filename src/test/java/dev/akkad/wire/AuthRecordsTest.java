@@ -11,7 +11,7 @@ import dev.akkad.wire.pb.authpb.UserAddOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Users and roles stand in the store byte for byte as etcd stores them: a snapshot takes them along as they are. */
+/** Users and roles are stored byte for byte as etcd stores them, so a snapshot carries them unchanged. */
 final class AuthRecordsTest {
     private static final Bytes HASH = Bytes.utf8("$2a$10$hash");
 

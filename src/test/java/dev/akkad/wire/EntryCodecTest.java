@@ -132,7 +132,7 @@ final class EntryCodecTest {
     }
 
     @Test
-    void whoAsksComesBack() {
+    void thePrincipalSurvivesARoundTrip() {
         for (Principal principal : List.of(Principal.SELF, Principal.NOBODY, new Principal("alice", 7))) {
             Bytes payload = EntryCodec.encode(REQUEST_ID, principal, PUT);
 
@@ -250,7 +250,7 @@ final class EntryCodecTest {
 
     @ParameterizedTest
     @MethodSource("entriesOfANewerRelease")
-    void whatOnlyANewerReleaseKnowsIsNeverPassedOver(String part, InternalRaftRequest.Builder entry) {
+    void whatOnlyANewerReleaseKnowsIsNeverSkipped(String part, InternalRaftRequest.Builder entry) {
         assertThatThrownBy(() -> EntryCodec.decode(Bytes.wrap(entry.build().toByteArray())))
                 .isInstanceOf(NewerProtocolException.class)
                 .hasMessageContaining(part)

@@ -18,7 +18,7 @@ final class GrpcErrorsTest {
         assertThat(rendered.code().name()).isEqualTo(error.code().name());
     }
 
-    /** etcd's own words, so that a change of the table is seen. */
+    /** etcd's own texts, so that a change to the table is noticed. */
     @ParameterizedTest
     @CsvSource({
         "EMPTY_KEY, 3, etcdserver: key is not provided",

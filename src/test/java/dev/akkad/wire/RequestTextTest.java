@@ -45,7 +45,7 @@ class RequestTextTest {
     }
 
     @Test
-    void whatIsLongIsCut() {
+    void longTextIsTruncated() {
         Request.Txn txn = new Request.Txn(List.of(), Collections.nCopies(10_000, PUT), List.of());
 
         assertThat(RequestText.of(1, txn)).hasSizeLessThan(2_100).endsWith("…");

@@ -28,7 +28,7 @@ final class ResponsesTest {
     private static final KeyValue KV = new KeyValue(Bytes.utf8("k"), 2, 3, 4, Bytes.utf8("v"), 5);
 
     @Test
-    void onlyTheTopLevelSaysWhoAnswered() {
+    void onlyTheTopLevelHeaderNamesTheMember() {
         Response.Txn inner = new Response.Txn(8, false, List.of(new Response.DeleteRange(8, 1, List.of(KV))));
         Response.Txn outer = new Response.Txn(
                 8, true, List.of(new Response.Range(7, List.of(KV), true, 9), new Response.Put(8, KV), inner));

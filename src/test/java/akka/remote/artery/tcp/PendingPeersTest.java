@@ -22,7 +22,7 @@ final class PendingPeersTest {
     }
 
     @Test
-    void aCrowdIsLeftAloneForAsLongAsAMemberNeeds() {
+    void noConnectionIsClosedWithinTheGracePeriod() {
         add(PendingPeers.HARD_LIMIT);
         assertThat(gone).isEmpty();
 
@@ -32,7 +32,7 @@ final class PendingPeersTest {
     }
 
     @Test
-    void whoeverHadItsTimeMakesRoomForTheNext() {
+    void aConnectionPastItsGracePeriodIsEvicted() {
         add(PendingPeers.SOFT_LIMIT);
         now += PendingPeers.GRACE.toNanos() - 1;
         add(1);
@@ -45,7 +45,7 @@ final class PendingPeersTest {
     }
 
     @Test
-    void whoeverIsKnownByThenStays() {
+    void anIdentifiedConnectionIsNotEvicted() {
         add(PendingPeers.SOFT_LIMIT);
         strangers.remove(added.get(0));
         now += PendingPeers.GRACE.toNanos();

@@ -36,7 +36,7 @@ final class DeframerTest {
         return found;
     }
 
-    /** One message: so many gzip members of so many zeros each. */
+    /** One message of several gzip members, each holding the given number of zeros. */
     private static byte[] compressed(int members, int zeros) throws IOException {
         ByteArrayOutputStream member = new ByteArrayOutputStream();
         try (GZIPOutputStream gzip = new GZIPOutputStream(member)) {
@@ -51,7 +51,7 @@ final class DeframerTest {
     }
 
     @Test
-    void theLimitHoldsForWhatIsDecompressed() throws IOException {
+    void theLimitAppliesToTheDecompressedSize() throws IOException {
         String tooLarge = GrpcErrors.decompressedTooLarge(BYTES_MAX).text();
         assertThat(read(compressed(1, BYTES_MAX))).containsExactly("" + BYTES_MAX);
         assertThat(read(compressed(1, BYTES_MAX + 1))).containsExactly(tooLarge);

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients of a port that closes: what they asked is answered, and what is disowned is not carried out. */
+/** While the port closes, accepted calls are answered and calls rejected by GOAWAY are not executed. */
 final class GracefulCloseTest {
     private static final String PUT = "/etcdserverpb.KV/Put";
     private static final String WATCH = "/etcdserverpb.Watch/Watch";
@@ -70,14 +70,14 @@ final class GracefulCloseTest {
     }
 
     @Test
-    void whatIsUnderWayIsAnsweredBeforeTheConnectionCloses() throws InterruptedException {
+    void callsInFlightAreAnsweredBeforeTheConnectionCloses() throws InterruptedException {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             put(client, 1);
             Reply<Outcome> first = asked();
 
             Future<Void> drained = fixture.port.drain(ENOUGH_MILLIS);
 
-            // The first notice names no call; what crosses it on the way is still served.
+            // The first GOAWAY names no call; calls that cross it are still served.
             assertThat(next(client, RawHttp2.GO_AWAY).number(0)).isEqualTo(Integer.MAX_VALUE);
             RawHttp2.Frame ping = next(client, RawHttp2.PING);
             put(client, 3);
@@ -96,7 +96,7 @@ final class GracefulCloseTest {
     }
 
     @Test
-    void nobodyNewIsServed() {
+    void newClientsAreNotServed() {
         int number = fixture.number();
 
         PortFixture.await(fixture.port.drain(ENOUGH_MILLIS));
@@ -114,9 +114,9 @@ final class GracefulCloseTest {
         }
     }
 
-    /** Watches have no end of their own: they are cut when the member stops, and clients open them elsewhere. */
+    /** Watches never end by themselves: they are cut when the member stops, and clients reopen them elsewhere. */
     @Test
-    void openWatchesHoldNothingUp() throws InterruptedException {
+    void openWatchesDoNotDelayTheClose() throws InterruptedException {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             client.call(1, WATCH);
             assertThat(fixture.member.watches.poll(20, TimeUnit.SECONDS)).isNotNull();
@@ -130,7 +130,7 @@ final class GracefulCloseTest {
     }
 
     @Test
-    void whoeverIsNotAnsweredInTimeHoldsUpNothingMore() throws InterruptedException {
+    void anUnansweredCallDelaysTheCloseOnlyUntilTheTimeout() throws InterruptedException {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             put(client, 1);
             asked();
@@ -139,9 +139,9 @@ final class GracefulCloseTest {
         }
     }
 
-    /** Whoever reads that a call was not begun repeats it elsewhere: begun all the same, it would happen twice. */
+    /** A client retries a call that was reported as not started, so starting it anyway would execute it twice. */
     @Test
-    void aCallAfterAFarewellIsNotCarriedOut() throws InterruptedException {
+    void aCallAfterGoAwayIsNotExecuted() throws InterruptedException {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             put(client, 1);
             Reply<Outcome> first = asked();
@@ -163,7 +163,7 @@ final class GracefulCloseTest {
 
     /** HTTP clients repeat such a request too. */
     @Test
-    void aGatewayRequestAfterAFarewellIsNotCarriedOut() throws InterruptedException {
+    void aGatewayRequestAfterGoAwayIsNotExecuted() throws InterruptedException {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             put(client, 1);
             Reply<Outcome> first = asked();

@@ -38,9 +38,9 @@ final class InboxTest {
         assertThat(ran.await(20, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** As when a jar is replaced under a program that runs. */
+    /** As when the jar of a running program is replaced. */
     @Test
-    void codeThatCannotBeLoadedIsReportedAndHoldsUpNobody() throws Exception {
+    void codeThatCannotBeLoadedIsReportedAndBlocksNoOtherTask() throws Exception {
         CompletableFuture<Throwable> reported = new CompletableFuture<>();
         inbox.execute(() -> {
             Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> reported.complete(failure));

@@ -53,7 +53,7 @@ final class HttpPagesTest {
     }
 
     @Test
-    void aHealthyMemberSaysSo() {
+    void aHealthyMemberReportsHealthy() {
         PortFixture.Page page = fixture.get("/health");
 
         assertThat(page.status()).isEqualTo(200);
@@ -124,7 +124,7 @@ final class HttpPagesTest {
     }
 
     @Test
-    void whatIsNotThereIsNotFound() {
+    void anUnknownPathIsNotFound() {
         PortFixture.Page page = fixture.get("/v2/keys");
 
         assertThat(page.status()).isEqualTo(404);
@@ -132,7 +132,7 @@ final class HttpPagesTest {
     }
 
     @Test
-    void theReasonOfABadHealthIsJson() {
+    void theReasonForBeingUnhealthyIsJson() {
         fixture.member.status = FakeMember.withoutLeader();
         PortFixture.Page page = fixture.get("/health");
 
@@ -254,7 +254,7 @@ final class HttpPagesTest {
     }
 
     @Test
-    void aSnapshotThatDoesNotGetThroughIsShownByThePeer() {
+    void aFailedSnapshotTransferIsShownPerPeer() {
         PeerMeters peers = fixture.member.meters().peers();
         peers.sentSnapshots.failures.of("a1").increment();
         peers.receivedSnapshots.failures.of("b2").increment();

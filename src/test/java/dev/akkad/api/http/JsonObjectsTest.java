@@ -53,7 +53,7 @@ final class JsonObjectsTest implements JsonObjects.Sink {
     }
 
     @Test
-    void theWayItIsCutDoesNotMatter() {
+    void chunkBoundariesDoNotMatter() {
         String text = "{\"ключ\":\"\\\"\\u00e9\"} {\"b\":-1.5e3}\n{\"c\":[true,null]}";
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         for (int cut = 1; cut < bytes.length; cut++) {
@@ -88,7 +88,7 @@ final class JsonObjectsTest implements JsonObjects.Sink {
                 "{]",
                 "}"
             })
-    void whatIsNotAnObjectOfStrictJsonIsMalformed(String text) {
+    void anythingButAStrictJsonObjectIsMalformed(String text) {
         feed(text);
         objects.end();
 
@@ -105,7 +105,7 @@ final class JsonObjectsTest implements JsonObjects.Sink {
     }
 
     @Test
-    void whatFollowsAnErrorIsIgnored() {
+    void inputAfterAnErrorIsIgnored() {
         feed("{}]");
         feed("{}");
         objects.end();

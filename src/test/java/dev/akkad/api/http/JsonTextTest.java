@@ -56,7 +56,7 @@ final class JsonTextTest {
     }
 
     @Test
-    void textIsEscapedAsJsonAsksAndNoFurther() {
+    void textIsEscapedOnlyAsJsonRequires() {
         assertThat(print(WatchResponse.newBuilder()
                         .setCancelReason("code = \"<>&'\" \\u003d \\\\u003d é \n")
                         .build()))
@@ -64,7 +64,7 @@ final class JsonTextTest {
     }
 
     @Test
-    void ofSeveralFieldsTheOneThatIsSetIsWrittenEvenIfEmpty() {
+    void aSetOneofFieldIsWrittenEvenIfEmpty() {
         assertThat(print(Compare.newBuilder().setModRevision(0).build())).isEqualTo("{\"mod_revision\":\"0\"}");
     }
 
@@ -91,13 +91,13 @@ final class JsonTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"TTL\":1.5}", "{\"TTL\":\"x\"}", "{\"TTL\":\"9223372036854775808\"}", "{\"TTL\":{}}"})
-    void whatIsNoWholeNumberIsRefused(String json) {
+    void nonIntegersAreRefused(String json) {
         assertThatThrownBy(() -> JsonText.parse(LeaseGrantRequest.getDescriptor(), json))
                 .isInstanceOf(InvalidProtocolBufferException.class);
     }
 
     @Test
-    void whatIsNestedTooDeepIsRefused() {
+    void tooDeepNestingIsRefused() {
         StringBuilder json = new StringBuilder();
         for (int i = 0; i < 400; i++) {
             json.append("{\"success\":[{\"request_txn\":");
@@ -109,7 +109,7 @@ final class JsonTextTest {
     }
 
     @Test
-    void twoOfSeveralFieldsAreRefused() {
+    void twoFieldsOfAOneofAreRefused() {
         assertThatThrownBy(() -> JsonText.parse(
                         RequestOp.getDescriptor(), "{\"request_put\":{},\"request_range\":{\"key\":\"aw==\"}}"))
                 .isInstanceOf(InvalidProtocolBufferException.class);

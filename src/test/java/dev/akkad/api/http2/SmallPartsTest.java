@@ -23,7 +23,7 @@ final class SmallPartsTest {
 
     @ParameterizedTest
     @CsvSource({"S", "5", "''", "123456789S", "-1S", "5x", "5 S"})
-    void aMalformedDeadlineIsToldApart(String text) {
+    void aMalformedDeadlineIsDetected(String text) {
         assertThat(Deadline.millis(text)).isEqualTo(Deadline.MALFORMED);
     }
 
@@ -44,7 +44,7 @@ final class SmallPartsTest {
     }
 
     @Test
-    void pingsWhileAnswersFlowOrAtTheirPaceAreWelcome() {
+    void pingsDuringResponsesOrAtTheAllowedRateAreAccepted() {
         PingGuard guard = new PingGuard(5 * SECOND);
         guard.onStreamOpened();
 

@@ -56,7 +56,7 @@ class MetricsTest {
     }
 
     @Test
-    void clientsCannotCreateSeriesWithoutEnd() {
+    void clientsCannotCreateUnboundedSeries() {
         for (int i = 0; i < 100; i++) {
             metrics.onClientRequest("unary", "3 " + i);
         }

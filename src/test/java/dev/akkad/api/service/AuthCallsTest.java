@@ -85,7 +85,7 @@ final class AuthCallsTest {
     }
 
     @Test
-    void aCallIsMadeForWhoeverItsTokenNames() {
+    void aCallRunsAsTheUserOfItsToken() {
         client.withHeader("token", "abc.1").withHeader("authorization", "Bearer def.2");
 
         assertThat(caller().token()).isEqualTo("abc.1");
@@ -125,14 +125,14 @@ final class AuthCallsTest {
     }
 
     @Test
-    void authorizationIsATokenTooWithoutItsFirstWord() {
+    void theAuthorizationHeaderCarriesATokenAfterItsScheme() {
         client.withHeader("authorization", "Bearer def.2");
 
         assertThat(caller().token()).isEqualTo("def.2");
     }
 
     @Test
-    void theGatewayTakesItFromTheHeaderOfHttp() {
+    void theGatewayTakesTheTokenFromTheHttpHeader() {
         fixture.member.authEnabled = true;
         fixture.member.machine = request -> FakeMember.done(new Response.Put(3, null));
         try (RawHttp http = new RawHttp(fixture.number())) {
@@ -144,12 +144,12 @@ final class AuthCallsTest {
     }
 
     @Test
-    void withoutATokenNobodyCalls() {
+    void aCallWithoutATokenIsAnonymous() {
         assertThat(caller()).isSameAs(Credentials.NOBODY);
     }
 
     @Test
-    void whileAuthenticationIsOffNobodyLooksWhoCalls() {
+    void credentialsAreIgnoredWhileAuthenticationIsOff() {
         fixture.member.machine = request -> FakeMember.done(new Response.Put(3, null));
         client.withHeader("token", "abc.1").unary("etcdserverpb.KV/Put", PUT, PutResponse.getDefaultInstance());
 
@@ -164,12 +164,12 @@ final class AuthCallsTest {
     }
 
     /**
-     * A member that refuses every caller: no call may be answered all the same, for then it would have asked the member
-     * for itself (CVE-2026-33413).
+     * The member refuses every caller, so no call may succeed. One that did would have run with the member's own
+     * privileges (CVE-2026-33413).
      */
     @ParameterizedTest
     @MethodSource("methods")
-    void noCallIsAnsweredBehindTheBackOfTheRules(MethodDescriptor method) throws InterruptedException {
+    void noCallBypassesAuthorization(MethodDescriptor method) throws InterruptedException {
         fixture.member.authEnabled = true;
         fixture.member.machine = request -> FakeMember.done(new Response.Done(1));
         fixture.member.forCallers = refusing(fixture.member);
@@ -185,7 +185,7 @@ final class AuthCallsTest {
         assertThat(stream.responses).isEmpty();
     }
 
-    /** What would be refused for having no key at all would show nothing. */
+    /** A request refused for lacking a key would prove nothing. */
     private static DynamicMessage withAKey(DynamicMessage empty) {
         var key = empty.getDescriptorForType().findFieldByName("key");
         return key == null
@@ -212,7 +212,7 @@ final class AuthCallsTest {
     }
 
     @Test
-    void answersAreTheServicesOwn() {
+    void responsesUseTheAuthServicesMessages() {
         fixture.member.machine = request -> {
             if (request instanceof AuthRequest.UserGet) {
                 return FakeMember.done(new Response.Names(5, List.of("a", "b")));
@@ -253,7 +253,7 @@ final class AuthCallsTest {
     }
 
     @Test
-    void whatIsWrongByItselfIsRefusedAtOnce() {
+    void anInvalidRequestIsRefusedAtOnce() {
         assertThat(client.refusal(
                                 "etcdserverpb.Auth/UserAdd",
                                 AuthUserAddRequest.getDefaultInstance(),

@@ -48,7 +48,7 @@ final class ClusterCallsTest {
     }
 
     @Test
-    void anAdditionIsAnsweredWithTheNewMemberAndAll() {
+    void memberAddReturnsTheNewMemberAndTheMemberList() {
         MemberAddResponse added = client.unary(
                 "etcdserverpb.Cluster/MemberAdd",
                 MemberAddRequest.newBuilder()
@@ -121,7 +121,7 @@ final class ClusterCallsTest {
     }
 
     @Test
-    void theLeaderMovesToWhoIsNamed() {
+    void leadershipMovesToTheNamedMember() {
         MoveLeaderResponse moved = client.unary(
                 "etcdserverpb.Maintenance/MoveLeader",
                 MoveLeaderRequest.newBuilder().setTargetID(FakeMember.MEMBER_ID).build(),

@@ -57,7 +57,7 @@ final class DowngradeCallsTest {
     }
 
     @Test
-    void whatIsOnlyValidatedChangesNothing() {
+    void validationChangesNothing() {
         DowngradeResponse valid = answer(DowngradeAction.VALIDATE, "3.6");
 
         assertThat(valid.getVersion()).isEqualTo("3.7");
@@ -84,7 +84,7 @@ final class DowngradeCallsTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedInTheWordsOfEtcd() {
+    void anImpossibleDowngradeGetsEtcdsError() {
         assertThat(refusal(request(DowngradeAction.VALIDATE, "soon")))
                 .isEqualTo("INVALID_ARGUMENT etcdserver: wrong downgrade target version format");
         assertThat(refusal(request(DowngradeAction.ENABLE, "3.5")))
@@ -101,7 +101,7 @@ final class DowngradeCallsTest {
     }
 
     @Test
-    void statusAndVersionTellOfIt() {
+    void statusAndVersionReportTheDowngrade() {
         assertThat(status().hasDowngradeInfo()).isTrue();
         assertThat(status().getDowngradeInfo()).isEqualTo(DowngradeInfo.getDefaultInstance());
         running("3.6.0");

@@ -122,7 +122,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void aCandidateWhoseSeatIsGoneIsNotToldThatItLeads() throws InterruptedException {
+    void aCandidateWhoseKeyIsGoneDoesNotBecomeLeader() throws InterruptedException {
         LeaderKey first = elected(1, "one");
         var second = queue.campaign(2, "two");
         queue.awaitSubmitted(QueueFixture::isLook);
@@ -146,7 +146,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void onlyTheSeatsOwnerProclaims() throws InterruptedException {
+    void onlyTheKeysOwnerProclaims() throws InterruptedException {
         LeaderKey leader = elected(1, "one");
 
         assertThat(proclaim(leader, "uno")).isEqualTo(3);
@@ -160,7 +160,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void withoutALeaseTheSeatMovesToAFreshOne() throws InterruptedException {
+    void withoutALeaseTheKeyMovesToAFreshOne() throws InterruptedException {
         LeaderKey leader = elected(1, "one");
 
         proclaim(leader.toBuilder().setLease(0).build(), "uno");
@@ -182,7 +182,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void whoNoLongerLeadsMayResignAllTheSame() throws InterruptedException {
+    void aFormerLeaderMayStillResign() throws InterruptedException {
         LeaderKey leader = elected(1, "one");
         resign(leader);
         elected(1, "again");
@@ -229,7 +229,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void noLeaderIsMissedHoweverShortItsRule() throws InterruptedException {
+    void noLeaderIsMissedHoweverBrieflyItLeads() throws InterruptedException {
         elected(1, "a");
         var observer = observe();
         assertThat(seen(observer.next())).isEqualTo("e/1=a at 2");
@@ -260,7 +260,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void anObserverOutlivesItsWatchSessionAndTellsNothingTwice() throws InterruptedException {
+    void anObserverOutlivesItsWatchSessionWithoutDuplicates() throws InterruptedException {
         LeaderKey one = elected(1, "a");
         var observer = observe();
         observer.next();
@@ -291,7 +291,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void anObserverThatGoesLetsGoOfItsWatch() throws InterruptedException {
+    void anObserverThatLeavesClosesItsWatch() throws InterruptedException {
         elected(1, "a");
         var observer = observe();
         observer.next();
@@ -317,7 +317,7 @@ final class ElectionCallsTest {
     }
 
     @Test
-    void anObserverIsToldInTextWhyItCannotGoOn() {
+    void anObserverGetsTheReasonForAFailureAsText() {
         member.obstacle = request -> EtcdError.TIMEOUT;
 
         assertUnknown(observe().end(), "etcdserver: request timed out");

@@ -73,7 +73,7 @@ final class LockCallsTest {
     }
 
     @Test
-    void waitersAreServedInTheOrderOfTheirSeats() throws InterruptedException {
+    void waitersAreServedInQueueOrder() throws InterruptedException {
         queue.lock(5).next();
         var second = queue.waiting(9);
         var third = queue.waiting(1);
@@ -94,7 +94,7 @@ final class LockCallsTest {
     }
 
     @Test
-    void whoGivesUpInTheMiddleLetsNobodyThrough() throws InterruptedException {
+    void aWaiterThatCancelsMidQueueReleasesNoOther() throws InterruptedException {
         queue.lock(1).next();
         var second = queue.waiting(2);
         var third = queue.waiting(3);
@@ -203,7 +203,7 @@ final class LockCallsTest {
     }
 
     @Test
-    void aWaiterWhoseLeaseRanOutIsToldSo() throws InterruptedException {
+    void aWaiterWhoseLeaseExpiredGetsAnError() throws InterruptedException {
         queue.lock(1).next();
         var second = queue.waiting(2);
         member.done(new Request.LeaseRevoke(2));
@@ -214,7 +214,7 @@ final class LockCallsTest {
     }
 
     @Test
-    void aSeatTakenAnewIsNotTheSeatThatWaited() throws InterruptedException {
+    void aRecreatedKeyDoesNotCountAsTheWaitersKey() throws InterruptedException {
         queue.lock(1).next();
         var second = queue.waiting(2);
         var third = queue.waiting(3);
@@ -236,7 +236,7 @@ final class LockCallsTest {
         AtomicInteger looks = new AtomicInteger();
         member.obstacle = request -> {
             if (QueueFixture.isLook(request) && looks.incrementAndGet() == 1) {
-                // Between this look and the watch that follows it.
+                // Between this read and the watch that follows it.
                 member.submit(new Request.DeleteRange(KeyRange.single(Bytes.utf8("l/1")), false), done -> {});
                 member.submit(put("a"), done -> {});
                 member.submit(put("b"), done -> {});
@@ -295,7 +295,7 @@ final class LockCallsTest {
     }
 
     @Test
-    void aLookThatTimesOutEndsTheWaitAndTheSeatGoesOnceItCan() throws InterruptedException {
+    void aReadTimeoutEndsTheWaitAndTheKeyIsDeletedLater() throws InterruptedException {
         queue.lock(1).next();
         AtomicInteger departures = new AtomicInteger();
         member.obstacle = request ->
@@ -327,7 +327,7 @@ final class LockCallsTest {
     }
 
     @Test
-    void whoRequiresALeaderIsRefusedAtOnceWithoutOne() {
+    void aCallThatRequiresALeaderIsRefusedAtOnceWithoutOne() {
         queue.client.withHeader("hasleader", "true");
         member.status = FakeMember.withoutLeader();
 

@@ -36,12 +36,12 @@ final class QueueFixture implements AutoCloseable {
         for (int lease = 1; lease <= count; lease++) {
             member.done(new Request.LeaseGrant(lease, TTL_SECONDS));
         }
-        // Calls keep their order only on a connection that is there already.
+        // Calls keep their order only on an established connection.
         settle();
         member.submitted.clear();
     }
 
-    /** Asks for the lock {@code l} and does not wait for it. */
+    /** Requests the lock {@code l} and does not wait for it. */
     GrpcClient.Stream<LockRequest, LockResponse> lock(long lease) {
         return call(
                 "v3lockpb.Lock/Lock",
@@ -49,7 +49,7 @@ final class QueueFixture implements AutoCloseable {
                 LockResponse.getDefaultInstance());
     }
 
-    /** Asks for the lock, and returns when it has its place in the queue. */
+    /** Requests the lock, and returns once the request is queued. */
     GrpcClient.Stream<LockRequest, LockResponse> waiting(long lease) throws InterruptedException {
         var call = lock(lease);
         awaitSubmitted(QueueFixture::isLook);
@@ -85,7 +85,7 @@ final class QueueFixture implements AutoCloseable {
                 UnlockResponse.getDefaultInstance());
     }
 
-    /** Waits for the next request that is like this, and forgets those before it. */
+    /** Waits for the next matching request, and discards those before it. */
     Request awaitSubmitted(Predicate<Request> wanted) throws InterruptedException {
         for (int others = 0; others < 10_000; others++) {
             Request request = member.submitted.poll(20, TimeUnit.SECONDS);
@@ -97,7 +97,7 @@ final class QueueFixture implements AutoCloseable {
         throw new AssertionError("too many other requests");
     }
 
-    /** Until what the member does next: everything else waits behind it. */
+    /** Blocks the member's thread until the latch is released. */
     CountDownLatch hold() {
         CountDownLatch latch = new CountDownLatch(1);
         member.submit(

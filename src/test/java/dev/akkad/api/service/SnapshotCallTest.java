@@ -97,7 +97,7 @@ final class SnapshotCallTest {
     }
 
     @Test
-    void aClientThatCancelsEndsTheReading() throws InterruptedException {
+    void aClientThatCancelsStopsTheRead() throws InterruptedException {
         var stream = ask();
         FakeExport export = export();
         stream.cancel();
@@ -106,13 +106,13 @@ final class SnapshotCallTest {
     }
 
     @Test
-    void aClientThatDoesNotReadIsNotReadAheadFor() throws InterruptedException {
+    void thereIsNoReadAheadForAClientThatDoesNotRead() throws InterruptedException {
         int piece = 256 * 1024;
         Bytes copy = copy(200 * piece);
         client.askAndSleep(SNAPSHOT, SnapshotRequest.getDefaultInstance(), SnapshotResponse.getDefaultInstance());
         FakeExport export = export();
         export.serve(copy, piece, "");
-        // Meanwhile another client is served whole, so there was time for more.
+        // Meanwhile another client gets a whole snapshot, so there was time to read more.
         var other = ask();
         FakeExport second = export();
         second.serve(copy, piece, "");
@@ -125,7 +125,7 @@ final class SnapshotCallTest {
     }
 
     @Test
-    void aReadingThatFailsEndsTheCallWithItsError() throws InterruptedException {
+    void aFailedReadEndsTheCallWithItsError() throws InterruptedException {
         var stream = ask();
         export().fail(EtcdError.TIMEOUT);
 

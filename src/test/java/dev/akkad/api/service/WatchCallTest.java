@@ -54,7 +54,7 @@ final class WatchCallTest {
     }
 
     @Test
-    void aCreateReachesTheSessionWithAllItsWishes() throws InterruptedException {
+    void aCreateReachesTheSessionWithAllItsOptions() throws InterruptedException {
         var stream = watch();
         stream.send(create(WatchCreateRequest.newBuilder()
                 .setKey(KEY)
@@ -104,7 +104,7 @@ final class WatchCallTest {
     }
 
     @Test
-    void eventsGoOnAfterTheClientHasNothingMoreToAsk() throws InterruptedException {
+    void eventsContinueAfterTheClientHalfCloses() throws InterruptedException {
         var stream = watch();
         stream.send(create(WatchCreateRequest.newBuilder().setKey(KEY)));
         stream.halfClose();

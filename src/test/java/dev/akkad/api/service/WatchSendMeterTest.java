@@ -28,7 +28,7 @@ final class WatchSendMeterTest {
         return response(false, false, false, count);
     }
 
-    /** How many, and what they took together. */
+    /** The count and the total duration. */
     private static List<Long> of(Distribution values) {
         return List.of(values.count(), values.sum());
     }
@@ -44,7 +44,7 @@ final class WatchSendMeterTest {
     }
 
     @Test
-    void whatIsCreatedCancelledOrRefusedIsControl() {
+    void createdCancelledAndRefusedResponsesCountAsControl() {
         meter.onSent(response(true, false, false, 0), 1);
         meter.onSent(response(false, true, false, 0), 10);
         meter.onSent(response(true, true, false, 0), 100);
@@ -54,7 +54,7 @@ final class WatchSendMeterTest {
     }
 
     @Test
-    void aResponseThatSaysNothingButARevisionIsProgress() {
+    void aResponseWithOnlyARevisionIsProgress() {
         meter.onSent(events(0), 7);
 
         assertThat(of(meters.progressSends)).containsExactly(1L, 7L);
@@ -71,7 +71,7 @@ final class WatchSendMeterTest {
         assertThat(of(meters.eventSends)).containsExactly(1L, 1000L);
         assertThat(of(meters.sendsPerEvent)).containsExactly(1L, 200L);
 
-        meter.onSent(events(2), 10); // nothing of the one before is left
+        meter.onSent(events(2), 10); // nothing carries over from the previous one
 
         assertThat(of(meters.eventSends)).containsExactly(2L, 1010L);
         assertThat(of(meters.sendsPerEvent)).containsExactly(2L, 205L);

@@ -22,7 +22,7 @@ final class IdentitiesTest {
     }
 
     @Test
-    void whileAuthenticationIsOffNobodyAsks() {
+    void callersAreAnonymousWhileAuthenticationIsOff() {
         assertThat(identities.of(Credentials.of("garbage", ""), OFF).principal())
                 .isEqualTo(Principal.NOBODY);
         assertThat(identities.of(Credentials.of("garbage", ""), OFF).error()).isNull();
@@ -31,7 +31,7 @@ final class IdentitiesTest {
     }
 
     @Test
-    void aTokenStandsForItsUserWithOrWithoutBearer() {
+    void aTokenIdentifiesItsUserWithOrWithoutBearer() {
         identities.tokens().apply(new AuthChange.TokenIssued("abc.9", "alice"));
 
         assertThat(principal(Credentials.of("abc.9", ""))).isEqualTo(new Principal("alice", 5));
@@ -41,14 +41,14 @@ final class IdentitiesTest {
     }
 
     @Test
-    void aCertificateNamesAUserAndATokenGoesBeforeIt() {
+    void aCertificateNamesAUserAndATokenTakesPrecedence() {
         assertThat(principal(Credentials.of(null, "alice"))).isEqualTo(new Principal("alice", 5));
         assertThat(identities.of(Credentials.of("abc.8", "alice"), ON).error()).isEqualTo(EtcdError.INVALID_TOKEN);
         assertThat(principal(Credentials.of(null, ""))).isEqualTo(Principal.NOBODY);
     }
 
     @Test
-    void nobodyCanBecomeTheClusterItself() {
+    void noCallerCanActAsTheClusterItself() {
         assertThat(principal(Credentials.SELF)).isEqualTo(Principal.SELF);
         assertThat(Credentials.of(null, "")).isSameAs(Credentials.NOBODY).isNotSameAs(Credentials.SELF);
     }
@@ -66,7 +66,7 @@ final class IdentitiesTest {
     }
 
     @Test
-    void noTokenStandsInATextOfACaller() {
+    void theTextOfCredentialsContainsNoToken() {
         assertThat(Credentials.of("secretletters.5", "")).asString().doesNotContain("secret");
     }
 }

@@ -78,7 +78,7 @@ final class JwtTest {
                 "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA", "HS256",
                 "HS384", "HS512"
             })
-    void eachMethodReadsWhatItSignedUntilItEnds(String method) {
+    void eachMethodVerifiesItsTokensUntilTheyExpire(String method) {
         Jwt jwt = signing(method);
         String token = jwt.sign(ALICE, NOW);
 
@@ -90,7 +90,7 @@ final class JwtTest {
     }
 
     @Test
-    void whoHasThePublicKeyVerifiesAndCannotSign() throws GeneralSecurityException {
+    void aPublicKeyVerifiesButCannotSign() throws GeneralSecurityException {
         String token = signing("RS256").sign(ALICE, NOW);
         Jwt verifier = new Jwt(
                 JwtSigner.ofKeys("RS256", Optional.empty(), keys("RS256").getPublic()), TTL);
@@ -100,7 +100,7 @@ final class JwtTest {
     }
 
     @Test
-    void keysThatAreNoPairAreRefused() throws GeneralSecurityException {
+    void mismatchedKeysAreRefused() throws GeneralSecurityException {
         KeyPair other = KeyPairGenerator.getInstance("RSA").generateKeyPair();
 
         assertThatThrownBy(() -> JwtSigner.ofKeys(
@@ -109,7 +109,7 @@ final class JwtTest {
     }
 
     @Test
-    void aTokenSignedOtherwiseIsNone() {
+    void aTokenWithAnotherSignatureIsInvalid() {
         Jwt jwt = signing("HS256");
         Jwt other = new Jwt(JwtSigner.ofSecret("HS256", secret("another secret")), TTL);
 
@@ -117,7 +117,7 @@ final class JwtTest {
         assertThat(jwt.verify(signing("HS512").sign(ALICE, NOW), NOW)).isNull();
     }
 
-    /** The oldest trick: a token that says it needs no signature, or that the public key is a shared secret. */
+    /** The classic attacks: a token that claims to need no signature, or uses the public key as a shared secret. */
     @Test
     void aTokenDoesNotChooseItsMethod() {
         Jwt jwt = signing("RS256");

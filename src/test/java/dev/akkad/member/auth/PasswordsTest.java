@@ -25,7 +25,7 @@ final class PasswordsTest {
         assertThat(Passwords.match("", hash)).isFalse();
     }
 
-    /** Made by etcd 3.5.30, whose passwords were these. */
+    /** Hashes of these passwords, made by etcd 3.5.30. */
     @Test
     void hashesOfEtcdAreRead() {
         assertThat(Passwords.match(
@@ -39,7 +39,7 @@ final class PasswordsTest {
 
     /** Compared with the C library's bcrypt. */
     @Test
-    void hashesAreTheSameAsOthersMake() {
+    void hashesMatchOtherImplementations() {
         byte[] salt = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16};
         RandomGenerator fixed = new RandomGenerator() {
             @Override
@@ -75,7 +75,7 @@ final class PasswordsTest {
     }
 
     @Test
-    void whatIsNoHashMatchesNothing() {
+    void aMalformedHashMatchesNothing() {
         assertThat(Passwords.match("", Bytes.EMPTY)).isFalse();
         assertThat(Passwords.match("x", Bytes.utf8("x"))).isFalse();
         assertThat(Passwords.match("x", Passwords.unmatched(CHEAP))).isFalse();

@@ -30,7 +30,7 @@ final class SimpleTokensTest {
     }
 
     @Test
-    void itEndsWithItsUsersPasswordAndNoOthersDo() {
+    void aPasswordChangeRevokesOnlyThatUsersTokens() {
         issue("t.1", "alice");
         issue("t.2", "bob");
         issue("t.3", "alice");
@@ -44,7 +44,7 @@ final class SimpleTokensTest {
     }
 
     @Test
-    void whatIsExpiredTakesNoMemory() {
+    void expiredTokensTakeNoMemory() {
         for (int i = 0; i < 100; i++) {
             issue("old." + i, "alice");
         }
@@ -55,7 +55,7 @@ final class SimpleTokensTest {
     }
 
     @Test
-    void theLongestTimeIsNoShortOne() {
+    void theLongestTtlDoesNotOverflow() {
         SimpleTokens lasting = new SimpleTokens(Long.MAX_VALUE, () -> now);
         lasting.apply(new AuthChange.TokenIssued("t.1", "alice"));
         now += 1_000_000_000;

@@ -85,7 +85,7 @@ class EventCodecTest {
     }
 
     @Test
-    void everyShorterPieceIsRefused() {
+    void everyTruncationIsRefused() {
         byte[] whole = EventCodec.encode(List.copyOf(GOLDEN.keySet())).toByteArray();
 
         for (int length = 0; length < whole.length; length++) {
@@ -95,7 +95,7 @@ class EventCodecTest {
     }
 
     @Test
-    void bytesBehindTheEndAreRefused() {
+    void trailingBytesAreRefused() {
         byte[] whole = EventCodec.encode(List.of(new RaftEvent.TermStarted(7))).toByteArray();
 
         assertThatThrownBy(() -> EventCodec.decode(Bytes.wrap(Arrays.copyOf(whole, whole.length + 1))))

@@ -124,7 +124,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void everyShorterPieceIsRefused() {
+    void everyTruncationIsRefused() {
         for (PeerMessage message : GOLDEN.keySet()) {
             byte[] whole = PeerCodec.encode(message).toByteArray();
             for (int length = 0; length < whole.length; length++) {
@@ -154,7 +154,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void fieldsOfANewerVersionArePassedOver() throws Exception {
+    void fieldsOfANewerVersionAreSkipped() throws Exception {
         // ["keptAlive", [1, 2, 3]]
         assertThat(PeerCodec.decode(bytes("82696b657074416c697665" + "83010203")))
                 .isEqualTo(new PeerMessage.KeepAliveResponse(1, 2));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class FoundingCheckTest {
     private static final long SELF = 1;
-    /** Far more than fit into an election time-out. */
+    /** Far more than fit into an election timeout. */
     private static final int MANY = 1000;
 
     private final TestInbox<GuardianCommand> guardian = TestInbox.create();
@@ -63,7 +63,7 @@ final class FoundingCheckTest {
     }
 
     @Test
-    void whoIsKnownIsTurnedAwayHoweverLateItHears() {
+    void aKnownMemberIsRejectedHoweverLateTheAnswerArrives() {
         var check = check(3);
         askAgain(check, MANY);
 
@@ -75,9 +75,9 @@ final class FoundingCheckTest {
                         ExitReason.FORGOTTEN, "member 1 has already been bootstrapped", null));
     }
 
-    /** The one that knows it may be slower than the others. */
+    /** The peer that knows this member may be slower than the others. */
     @Test
-    void everybodyHasAnElectionTimeoutToAnswer() {
+    void everyPeerHasAnElectionTimeoutToAnswer() {
         var check = check(5);
         for (long id = 2; id <= 4; id++) {
             check.run(new RaftCommand.PeerKnows(id, false));
@@ -100,21 +100,21 @@ final class FoundingCheckTest {
     }
 
     @Test
-    void whoFoundsAloneWaitsForNobody() {
+    void aSoleFounderDoesNotWait() {
         check(1);
         assertThat(founded).isTrue();
     }
 
     /** A process that is stopped meanwhile ends at once. */
     @Test
-    void handsNothingOver() {
+    void aHandOverCompletesAtOnce() {
         List<String> done = new ArrayList<>();
         check(3).run(new RaftCommand.HandOver(() -> done.add("done")));
         assertThat(done).isNotEmpty();
     }
 
     @Test
-    void aRemovedMemberFoundsNothingWhateverTheOthersSay() {
+    void aRemovedMemberNeverFoundsACluster() {
         var check = check(3);
         member.raftState().isRemoved = true;
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who must be connected before a change, and since when. */
+/** Which members must be connected before a change, and for how long. */
 class HealthyPeersTest {
     private static final long SELF = 1;
     private static final long NOW = 60_000;
@@ -39,7 +39,7 @@ class HealthyPeersTest {
     }
 
     @Test
-    void aLoneMemberNeedsNobody() {
+    void aLoneMemberNeedsNoPeers() {
         assertThat(areEnough(1, Kind.ADD, 9)).isTrue();
     }
 
@@ -56,12 +56,12 @@ class HealthyPeersTest {
     }
 
     @Test
-    void whoIsGoneMayBeRemoved() {
+    void aDisconnectedMemberMayBeRemoved() {
         assertThat(areEnough(3, Kind.REMOVE, 3)).isTrue();
     }
 
     @Test
-    void whoWorksMayBeRemovedIfTheRestDoesWithout() {
+    void aHealthyMemberMayBeRemovedIfTheRestKeepAQuorum() {
         heard(2, Duration.ofSeconds(9));
         assertThat(areEnough(3, Kind.REMOVE, 2)).isFalse();
         assertThat(areEnough(3, Kind.REMOVE, SELF)).isFalse();
@@ -71,13 +71,13 @@ class HealthyPeersTest {
     }
 
     @Test
-    void promotionsAndAddressesAreNoMatterOfConnections() {
+    void promotionsAndAddressChangesIgnoreConnectivity() {
         assertThat(areEnough(3, Kind.PROMOTE, 3)).isTrue();
         assertThat(areEnough(3, Kind.UPDATE, 3)).isTrue();
     }
 
     @Test
-    void aGapBeginsTheCountAnew() {
+    void aGapRestartsTheCount() {
         connections.heard(2, 0);
         connections.heard(2, Connections.GAP_MILLIS_MAX);
         assertThat(connections.isConnectedFor(2, Duration.ofSeconds(3), 3_000)).isTrue();

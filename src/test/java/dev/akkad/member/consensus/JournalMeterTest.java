@@ -13,7 +13,7 @@ final class JournalMeterTest {
     final LoggedLines lines = new LoggedLines(JournalMeter.class);
 
     @Test
-    void aSyncOfMoreThanASecondIsLoggedInEtcdsWords() {
+    void aSyncOfMoreThanASecondIsLoggedAsInEtcd() {
         JournalMeter meter =
                 new JournalMeter(MemberContexts.of(1, new ArrayList<>()).env());
 

@@ -23,7 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a leader with a long way to apply answers about its leases; the core is the real one. */
+/** What a leader with a long apply backlog answers about its leases; uses the real core. */
 final class LeaderProofsTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final long LEASE = 100;
@@ -66,7 +66,7 @@ final class LeaderProofsTest {
     }
 
     @Test
-    void aKnownLeaseIsRenewedWhateverIsLeftToApply() {
+    void aKnownLeaseIsRenewedDespiteAnApplyBacklog() {
         carryOut(Input.Campaign.INSTANCE);
         commit(put(10), put(100_000), new Request.LeaseRevoke(OTHER), put(10));
 
@@ -76,7 +76,7 @@ final class LeaderProofsTest {
     }
 
     @Test
-    void aLeaseThatTheLogEndsIsNotRenewedBeforeThatIsApplied() {
+    void aLeaseWithAnUnappliedRevocationIsNotRenewed() {
         carryOut(Input.Campaign.INSTANCE);
         commit(put(10), new Request.LeaseRevoke(LEASE), put(10));
         PendingRead early = renewal(LEASE);
@@ -95,7 +95,7 @@ final class LeaderProofsTest {
     }
 
     @Test
-    void whatMustBeSeenInTheMachineWaitsForIt() {
+    void answersThatNeedTheMachineWaitForIt() {
         carryOut(Input.Campaign.INSTANCE);
         PendingRead list = read(null);
         PendingRead unknown = read(new LeaderProof(LEASE, false));
@@ -104,7 +104,7 @@ final class LeaderProofsTest {
     }
 
     @Test
-    void whoDoesNotLeadSaysSo() {
+    void aNonLeaderAnswersThatItDoesNotLead() {
         PendingRead list = read(null);
 
         assertThat(waiting(renewal(LEASE), list)).containsExactly(list);

@@ -68,7 +68,7 @@ final class LostProposalsTest {
     }
 
     @Test
-    void whatNoLogHoldsIsProposedAgainOnceTheNextTermCommits() {
+    void aLostProposalIsRepeatedOnceTheNextTermCommits() {
         append(1, OLD_LEADER, 0, 1, 0);
         propose(7, 1);
         propose(8, 1);
@@ -84,7 +84,7 @@ final class LostProposalsTest {
     }
 
     @Test
-    void whatIsProposedInThePresentTermMayStillCome() {
+    void aProposalOfTheCurrentTermMayStillCommit() {
         append(2, NEW_LEADER, 0, 1, 0);
         propose(7, 2);
         append(2, NEW_LEADER, 2, 2, 9);
@@ -93,9 +93,9 @@ final class LostProposalsTest {
         assertThat(waiting()).isEmpty();
     }
 
-    /** It may have been applied, or not: nobody here can tell. */
+    /** This member cannot know whether it was applied. */
     @Test
-    void whatASnapshotMayHoldIsNotProposedAgain() {
+    void aProposalThatASnapshotMayHoldIsNotRepeated() {
         append(1, OLD_LEADER, 0, 1, 0);
         propose(7, 1);
         raft.step(new Input.Receive(new Message.InstallSnapshot(2, NEW_LEADER, SELF, 5, 2, raft.membership())));
@@ -105,7 +105,7 @@ final class LostProposalsTest {
     }
 
     @Test
-    void whatRaftDidNotTakeWaitsForTheNextLeader() {
+    void aDroppedProposalWaitsForTheNextLeader() {
         propose(7, 1);
 
         lost.putBack(List.of(payload(7)));

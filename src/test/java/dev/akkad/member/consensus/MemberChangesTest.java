@@ -30,7 +30,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How a leader judges changes of the membership; it leads alone, with the real core and the real machine. */
+/** How a leader validates membership changes; it leads alone, with the real core and the real machine. */
 final class MemberChangesTest {
     private static final long SELF = 7;
     private static final long PEER = 8;
@@ -102,7 +102,7 @@ final class MemberChangesTest {
     }
 
     @Test
-    void whatIsRightIsProposedOnceUnderTheIdOfWhoAsked() {
+    void aValidChangeIsProposedOnceUnderItsRequestId() {
         Input proposed = ask(asked(5, Kind.ADD_LEARNER, 9, "http://h:9"));
 
         assertThat(proposed).isInstanceOf(Input.ProposeChange.class);
@@ -126,7 +126,7 @@ final class MemberChangesTest {
     }
 
     @Test
-    void whatIsWrongIsRefusedWithWhatWasKnownThen() {
+    void anInvalidChangeIsRefusedWithTheAppliedIndex() {
         assertThat(ask(asked(5, Kind.ADD, 9, "http://h:7"))).isNull();
         refused(5, EtcdError.PEER_URL_EXISTS);
         assertThat(ask(asked(6, Kind.UPDATE, 9, "http://h:9"))).isNull();
@@ -138,7 +138,7 @@ final class MemberChangesTest {
     }
 
     @Test
-    void anUpdateThatIsAskedAgainDoesNotUndoALaterOne() {
+    void aRetriedUpdateDoesNotUndoALaterOne() {
         PeerMessage.ChangeAsked first = asked(5, Kind.UPDATE, SELF, "http://a:7");
         PeerMessage.ChangeAsked second = asked(6, Kind.UPDATE, SELF, "http://b:7");
         carryOut(raft, raft.step(ask(first)));
@@ -167,7 +167,7 @@ final class MemberChangesTest {
     }
 
     @Test
-    void aLearnerThatLacksMuchStaysALearner() {
+    void aLaggingLearnerIsNotPromoted() {
         carryOut(raft, raft.step(ask(asked(5, Kind.ADD_LEARNER, 9, "http://h:9"))));
         machine.apply(machine.appliedIndex(), 1, new Request.PublishMember(9, "x", List.of("c")));
 
@@ -178,7 +178,7 @@ final class MemberChangesTest {
     }
 
     @Test
-    void ownClientsHearOfRefusalsToo() {
+    void localClientsGetRefusalsToo() {
         changes.ask(SELF, asked(5, Kind.REMOVE, 9));
 
         assertThat(changes.next(raft)).isNull();
@@ -188,7 +188,7 @@ final class MemberChangesTest {
     }
 
     @Test
-    void whoDoesNotLeadForgetsWhatItWasAsked() {
+    void aNonLeaderDropsItsPendingChanges() {
         RaftLog log = new RaftLog();
         log.apply(new RaftEvent.Bootstrapped(Membership.ofVoters(List.of(SELF, PEER))));
         Raft follower = Raft.recover(RaftTuning.of(member.env().settings()), new SplittableRandom(1), log, 0);

@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How a change of the membership gets from the member that was asked to the one that leads. */
+/** How a membership change gets from the member that received it to the leader. */
 final class MembershipChangeForwarderTest {
     private static final long SELF = 7;
     private static final long LEADER = 8;
@@ -82,7 +82,7 @@ final class MembershipChangeForwarderTest {
     }
 
     @Test
-    void whoLeadsAsksItself() {
+    void theLeaderForwardsToItself() {
         leads(SELF);
         ask();
 
@@ -91,16 +91,16 @@ final class MembershipChangeForwarderTest {
     }
 
     @Test
-    void aChangeWaitsForSomebodyToLead() {
+    void aChangeWaitsForALeader() {
         ask();
         leads(LEADER);
 
         client.awaitAssert(() -> assertThat(sent).contains(ASKED));
     }
 
-    /** Until then the first request may show to have taken effect, and the refusal was for the second. */
+    /** Until then the first attempt may turn out to have succeeded, with the refusal meant for the retry. */
     @Test
-    void aRefusalCountsOnceAllIsAppliedHereThatTheLeaderHadApplied() {
+    void aRefusalWaitsUntilTheLeadersAppliedIndexIsReached() {
         leads(LEADER);
         member.machineState().appliedIndex = 9;
         ask();
@@ -115,7 +115,7 @@ final class MembershipChangeForwarderTest {
     }
 
     @Test
-    void nobodyIsAskedForWhoGaveUp() {
+    void anAbandonedRequestIsNotForwarded() {
         leads(LEADER);
         ask();
         client.awaitAssert(() -> assertThat(sent).contains(ASKED));

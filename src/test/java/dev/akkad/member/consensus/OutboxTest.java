@@ -33,7 +33,7 @@ final class OutboxTest {
     }
 
     @Test
-    void whileEntriesAreFarApartNewsLeavesAtOnce() {
+    void aCommitNoticeIsSentAtOnceWhileEntriesAreFarApart() {
         send(entries(1, 0));
         clock.advance(10 * MILLI);
         send(entries(2, 1));
@@ -45,7 +45,7 @@ final class OutboxTest {
     }
 
     @Test
-    void whileEntriesFollowCloselyTheNextOfThemTellTheNews() {
+    void aCommitNoticeRidesOnTheNextEntriesWhileTheyAreFrequent() {
         sendCloseEntries();
 
         outbox.addAll(List.of(news(2)));
@@ -58,7 +58,7 @@ final class OutboxTest {
     }
 
     @Test
-    void newsThatWaitsLeavesBeforeWhateverElseIsSaid() {
+    void aHeldCommitNoticeIsSentBeforeOtherMessages() {
         sendCloseEntries();
         outbox.addAll(List.of(news(2)));
         outbox.flush();
@@ -68,9 +68,9 @@ final class OutboxTest {
         assertThat(sent).containsExactly(List.of(news(2), heartbeat()));
     }
 
-    /** It builds on them: before them, a follower would refuse it, and the leader would send everything again. */
+    /** Sent before those entries, the notice would be rejected, and the leader would resend everything. */
     @Test
-    void newsFollowsTheEntriesThatItBuildsOn() {
+    void aCommitNoticeFollowsTheEntriesThatItDependsOn() {
         sendCloseEntries();
         outbox.addAll(List.of(entries(3, 1), heartbeat()));
         outbox.addAll(List.of(news(3)));
@@ -80,7 +80,7 @@ final class OutboxTest {
     }
 
     @Test
-    void newsLeavesWhenItsTimeIsUp() {
+    void aHeldCommitNoticeIsSentAfterItsDelay() {
         sendCloseEntries();
         outbox.addAll(List.of(news(2)));
         outbox.flush();
@@ -93,7 +93,7 @@ final class OutboxTest {
     }
 
     @Test
-    void aPeerWhoseClientsAskedLatelyIsToldAtOnce() {
+    void aPeerWithRecentClientRequestsIsNotifiedAtOnce() {
         sendCloseEntries();
         outbox.heard(new Message.ReadIndexRequest(TERM, PEER, LEADER, 1));
         clock.advance(MILLI);
@@ -106,7 +106,7 @@ final class OutboxTest {
     }
 
     @Test
-    void aPeerWhoseClientsAskedLongAgoWaitsLikeOthers() {
+    void aPeerWithoutRecentClientRequestsWaitsLikeOthers() {
         send(entries(1, 0));
         outbox.heard(new Message.ForwardedProposal(TERM, PEER, LEADER, List.of(), List.of()));
         clock.advance(2_000 * MILLI);

@@ -29,7 +29,7 @@ final class RaftRecoveryTest {
         return log;
     }
 
-    /** @return who counts when the member goes on */
+    /** @return the membership after recovery */
     private Membership recover(RaftLog log) {
         List<Membership> running = new ArrayList<>();
         var actor = BehaviorTestKit.create(RaftRecovery.create(
@@ -50,7 +50,7 @@ final class RaftRecoveryTest {
     }
 
     @Test
-    void aMemberIsForcedToBeAloneOnceForEachStartOfItsProcess() {
+    void forceNewClusterAppliesOncePerProcessStart() {
         assertThat(recover(logOf(SELF, 2L, 3L))).isEqualTo(Membership.ofVoters(List.of(SELF)));
         assertThat(written).isNotEmpty();
         written.clear();
@@ -61,7 +61,7 @@ final class RaftRecoveryTest {
     }
 
     @Test
-    void whoDiesBeforeItIsWrittenIsForcedAgain() {
+    void forceNewClusterIsRepeatedAfterACrashBeforeItsWrite() {
         var actor = BehaviorTestKit.create(RaftRecovery.create(
                 member.env(),
                 member.raftState(),
@@ -74,9 +74,9 @@ final class RaftRecoveryTest {
         assertThat(recover(logOf(SELF, 2L, 3L))).isEqualTo(Membership.ofVoters(List.of(SELF)));
     }
 
-    /** Its flag found nobody to remove, and is used up all the same. */
+    /** The flag found no member to remove, but is still used up. */
     @Test
-    void whoWasAloneAlreadyKeepsThoseWhoComeLater() {
+    void aMemberThatWasAlreadyAloneKeepsMembersAddedLater() {
         assertThat(recover(logOf(SELF))).isEqualTo(Membership.ofVoters(List.of(SELF)));
 
         assertThat(recover(logOf(SELF, 2L))).isEqualTo(Membership.ofVoters(List.of(SELF, 2L)));

@@ -59,7 +59,7 @@ final class ReadRoundsTest {
     }
 
     @Test
-    void anAnswerToARoundOfAFormerLifeMeansNothing() {
+    void anAnswerToARoundOfAPreviousIncarnationIsIgnored() {
         AtomicLong numbers = new AtomicLong();
         ReadRounds former = new ReadRounds(new ReadMeters(), numbers::incrementAndGet);
         long old = former.begin(List.of(FIRST), 0);
@@ -70,7 +70,7 @@ final class ReadRoundsTest {
     }
 
     @Test
-    void allThatIsOpenIsTakenBackWhenItsActorDies() {
+    void allOpenRoundsAreTakenBackWhenTheActorDies() {
         rounds.begin(List.of(FIRST), 0);
 
         assertThat(rounds.drain()).containsExactly(FIRST);

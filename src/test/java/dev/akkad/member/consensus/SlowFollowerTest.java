@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A learner that receives its snapshot so slowly that the leader's log no longer holds what follows it: two real cores
- * and a real disk. The leader votes alone.
+ * and a real disk. The leader is the only voter.
  */
 final class SlowFollowerTest {
     private static final long LEADER = 1;
@@ -136,7 +136,7 @@ final class SlowFollowerTest {
     }
 
     @Test
-    void comesToTheLogHoweverMuchWasDroppedMeanwhile() {
+    void catchesUpHoweverMuchWasDroppedMeanwhile() {
         write(5);
         long snapshot = leader.committed();
         write(10);
@@ -161,7 +161,7 @@ final class SlowFollowerTest {
     }
 
     @Test
-    void whatIsLostOnTheWayIsReadAgain() {
+    void entriesLostInTransitAreReadAgain() {
         long snapshot = leader.committed();
         write(10);
         dropLog(snapshot);
@@ -180,9 +180,9 @@ final class SlowFollowerTest {
         assertThat(slow.lastIndex()).isEqualTo(leader.lastIndex());
     }
 
-    /** What the log has dropped last is written before anything is read. */
+    /** The entries that the log dropped last are written before anything is read. */
     @Test
-    void aDiskThatTakesLongerThanAnElectionCostsNoOtherSnapshot() {
+    void aDiskSlowerThanAnElectionTimeoutCausesNoSecondSnapshot() {
         long snapshot = leader.committed();
         write(10);
         dropLog(snapshot);
@@ -202,7 +202,7 @@ final class SlowFollowerTest {
         assertThat(slow.lastIndex()).isEqualTo(leader.lastIndex());
     }
 
-    /** Else memory would hold what the log was cut for. */
+    /** Otherwise memory would hold the entries that the log was compacted to free. */
     @Test
     void aDiskThatDoesNotKeepUpIsGivenNoMore() {
         long snapshot = leader.committed();
@@ -237,7 +237,7 @@ final class SlowFollowerTest {
     }
 
     @Test
-    void nothingIsKeptForNobody() {
+    void nothingIsKeptWithoutASlowFollower() {
         write(10);
         dropLog(Long.MAX_VALUE);
 

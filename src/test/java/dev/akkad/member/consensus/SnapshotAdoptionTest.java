@@ -20,9 +20,9 @@ final class SnapshotAdoptionTest {
     private final TestInbox<GuardianCommand> guardian = TestInbox.create();
     private final SnapshotAdoption adoption = new SnapshotAdoption(guardian.getRef());
 
-    /** Another machine may say where it stands, and lack what is in the snapshot, before the journal names that. */
+    /** Before the journal names the snapshot, another machine may report its position and lack the snapshot's data. */
     @Test
-    void waitsUntilTheJournalNamesTheSnapshotWhoeverAsksForIt() {
+    void adoptionAlwaysWaitsUntilTheJournalNamesTheSnapshot() {
         Raft raft = MemberContexts.loneRaft(MemberContexts.of(SELF, new ArrayList<>()));
         Step accepted =
                 raft.step(new Input.Receive(new Message.InstallSnapshot(1, LEADER, SELF, INDEX, 1, raft.membership())));

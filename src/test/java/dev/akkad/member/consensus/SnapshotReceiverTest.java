@@ -26,9 +26,9 @@ final class SnapshotReceiverTest {
     private final List<PeerMessage> sent = new ArrayList<>();
     private final TestInbox<RaftCommand> raft = TestInbox.create();
 
-    /** Told at once, the leader would send the next one at once, and so for ever. */
+    /** If rejected at once, the leader would send the next snapshot at once, in an endless loop. */
     @Test
-    void aSnapshotWithoutRoomIsRejectedLaterAndLater() {
+    void aSnapshotWithoutSpaceIsRejectedWithGrowingDelay() {
         MemberPorts.Incoming full = new MemberPorts.Incoming() {
             @Override
             public CheckpointStore.Incoming open(long index) throws IOException {
@@ -56,9 +56,9 @@ final class SnapshotReceiverTest {
         assertThat(receiver.isAlive()).isTrue();
     }
 
-    /** RaftMember may have installed any of them since it asked: its journal would name a snapshot that is gone. */
+    /** RaftMember may have installed any of them since its request; its journal would then name a deleted snapshot. */
     @Test
-    void aDiscardSparesWhatCameAfterItWasSentAlsoAcrossARestart() {
+    void aDiscardSparesLaterSnapshotsEvenAcrossARestart() {
         Directories disk = new Directories();
         var behavior = MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), disk, raft.getRef());
         BehaviorTestKit<SnapshotReceiverCommand> first = BehaviorTestKit.create(behavior);

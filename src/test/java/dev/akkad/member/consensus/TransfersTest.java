@@ -11,7 +11,7 @@ final class TransfersTest {
     private final List<String> told = new ArrayList<>();
 
     @Test
-    void whoWaitsForALeaderIsToldOnceItLeads() {
+    void aWaiterIsNotifiedOnceItsTargetLeads() {
         transfers.await(leader -> leader == 3, () -> true, () -> told.add("three leads"));
 
         transfers.leads(0);
@@ -25,7 +25,7 @@ final class TransfersTest {
     }
 
     @Test
-    void whoGaveUpIsForgotten() {
+    void aWaiterThatGaveUpIsForgotten() {
         transfers.await(leader -> leader == 3, () -> false, () -> told.add("three leads"));
 
         transfers.leads(2);
@@ -35,7 +35,7 @@ final class TransfersTest {
     }
 
     @Test
-    void oneChangeOfLeadersAnswersAllThatItIsRightFor() {
+    void oneLeaderChangeAnswersAllMatchingWaiters() {
         transfers.await(leader -> leader != 1, () -> true, () -> told.add("one is free"));
         transfers.await(leader -> leader == 2, () -> true, () -> told.add("two leads"));
         transfers.await(leader -> leader == 3, () -> true, () -> told.add("three leads"));

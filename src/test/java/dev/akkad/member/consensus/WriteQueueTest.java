@@ -31,7 +31,7 @@ final class WriteQueueTest {
     }
 
     @Test
-    void whatComesDuringAWriteGathersForTheNext() {
+    void stepsDuringAWriteAreBatchedForTheNext() {
         writes.add(step(1, List.of(new RaftEvent.TermStarted(3)), List.of(VOTE)));
         WriteQueue.Write first = writes.begin();
         writes.add(step(2, List.of(new RaftEvent.TermStarted(4)), List.of()));
@@ -46,9 +46,9 @@ final class WriteQueueTest {
         assertThat(writes.persisted(3)).containsExactly(OTHER_VOTE);
     }
 
-    /** One record of the journal holds what one write gathered, and must be read back as a whole. */
+    /** One journal record holds the batch of one write, and must be read back as a whole. */
     @Test
-    void whatGathersDuringASlowWriteBecomesSeveral() {
+    void theBacklogOfASlowWriteIsSplitIntoSeveralWrites() {
         int steps = 40;
         Bytes mebibyte = Bytes.wrap(new byte[1 << 20]);
         for (int i = 1; i <= steps; i++) {

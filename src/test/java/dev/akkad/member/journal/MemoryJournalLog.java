@@ -64,17 +64,17 @@ final class MemoryJournalLog implements JournalLog {
         failure = next;
     }
 
-    /** Whether it can be read, but has no room for more. */
+    /** Whether it is readable but full. */
     synchronized void fill(boolean isFull) {
         full = isFull;
     }
 
-    /** Records that there was no room for, each time that it was tried. */
+    /** Records refused for lack of space, once per attempt. */
     synchronized List<Record> refused() {
         return List.copyOf(refused);
     }
 
-    /** Puts other bytes in the place of a record's. */
+    /** Replaces a record's bytes. */
     synchronized void damage(int at, Record record) {
         records.set(at, record);
     }

@@ -99,7 +99,7 @@ class RaftJournalTest {
     }
 
     @Test
-    void nobodyElseIsToldOfEvents() {
+    void eventsAreNotPublishedToOthers() {
         TestProbe<PublishedEvent> eavesdropper = kit.createTestProbe(PublishedEvent.class);
         kit.system().eventStream().tell(new EventStream.Subscribe<>(PublishedEvent.class, eavesdropper.ref()));
         ActorRef<JournalCommand> journal = start();
@@ -278,9 +278,9 @@ class RaftJournalTest {
         assertThat(log.lastSequence()).isEqualTo(2);
     }
 
-    /** The next journal has read what is there, and numbers its own records from there on. */
+    /** The next journal has replayed the existing records, and continues their numbering. */
     @Test
-    void aWriteThatWaitsForSpaceIsGivenUpWithTheJournalThatAskedForIt() {
+    void aWriteThatWaitsForSpaceIsAbandonedWithItsJournal() {
         ActorRef<JournalCommand> first = start();
         recovered();
         log.fill(true);
@@ -327,7 +327,7 @@ class RaftJournalTest {
                 .isEqualTo("akkad.journal.dispatcher");
     }
 
-    /** What a guardian does: spawns, watches, and hears why a child failed. */
+    /** Acts as a guardian: spawns, watches, and learns why a child failed. */
     private Behavior<Void> parent(ActorRef<Throwable> failures, ActorRef<ActorRef<JournalCommand>> children) {
         return Behaviors.setup(context -> {
             ActorRef<JournalCommand> child =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 final class AutoCompactorTest {
     private static final long SELF = 7;
-    /** Of a period of a minute. */
+    /** The check interval for a period of one minute. */
     private static final Duration LOOK = Duration.ofSeconds(6);
 
     private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
@@ -74,7 +74,7 @@ final class AutoCompactorTest {
                 MemberContext.create(settings, () -> false, clock, () -> ++index, new SplittableRandom(1));
         member.machineState().machine = machine;
         lead(member, true);
-        // Each look is over when the time at which it comes has passed.
+        // Each check is complete once its time has passed.
         kit.spawn(
                 AutoCompactor.create(
                         member.env(),
@@ -111,7 +111,7 @@ final class AutoCompactorTest {
     }
 
     @Test
-    void everyFiveMinutesSoManyRevisionsAreKept() {
+    void theConfiguredRevisionsAreKeptEveryFiveMinutes() {
         start(Mode.REVISION, 100);
         writeUpTo(150);
         pass(Duration.ofSeconds(299));
@@ -135,13 +135,13 @@ final class AutoCompactorTest {
     }
 
     @Test
-    void whatFailedIsTriedAgain() {
+    void aFailedCompactionIsRetried() {
         start(Mode.REVISION, 100);
         writeUpTo(150);
         pass(Duration.ofMinutes(5));
         expect(50).answered(new Outcome.Refused(EtcdError.TIMEOUT));
         pass(Duration.ofMinutes(5));
-        // Somebody else was first: as good as done.
+        // Another caller compacted first, which counts as done.
         expect(50).answered(new Outcome.Refused(EtcdError.COMPACTED));
         pass(Duration.ofMinutes(5));
         asked.expectNoMessage(Duration.ZERO);
@@ -158,7 +158,7 @@ final class AutoCompactorTest {
         asked.expectNoMessage(Duration.ZERO);
         lead(member, true);
         pass(LOOK);
-        // The newest seen is of the last look, and ten before that are kept.
+        // The newest revision seen is from the last check, and the ten before it are kept.
         expect(21).answered(done(121));
         for (int look = 1; look <= 9; look++) {
             pass(LOOK);

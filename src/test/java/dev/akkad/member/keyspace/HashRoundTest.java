@@ -21,7 +21,7 @@ final class HashRoundTest {
     }
 
     @Test
-    void itIsOverWhenAllHaveAnswered() {
+    void theRoundEndsWhenAllHaveAnswered() {
         round.answered(2, answer(42, HashState.HASHED), 10);
         assertThat(round.isOver(10)).isFalse();
         assertThat(round.unanswered()).containsExactly(3L);
@@ -31,7 +31,7 @@ final class HashRoundTest {
     }
 
     @Test
-    void oncePastAMajorityTheSilentAreNotWaitedForLong() {
+    void afterAMajoritySilentPeersGetOnlyAShortWait() {
         round.answered(2, answer(42, HashState.HASHED), 10);
         assertThat(round.isOver(1_009)).isFalse();
         assertThat(round.isOver(1_010)).isTrue();
@@ -44,35 +44,35 @@ final class HashRoundTest {
     }
 
     @Test
-    void whoIsAtItIsGivenTime() {
+    void aPeerThatIsStillHashingGetsMoreTime() {
         round.answered(2, answer(42, HashState.UNDER_WAY), 59_000);
         assertThat(round.isOver(59_999)).isFalse();
         assertThat(round.isOver(60_000)).isTrue();
     }
 
-    /** They may be of a later revision, at which this member does not stand yet. */
+    /** They may be for a later revision, which this member has not reached yet. */
     @Test
-    void answersAfterTheEndArePassedOver() {
+    void answersAfterTheEndAreIgnored() {
         round.close();
         round.answered(2, answer(42, HashState.HASHED), 60_001);
         assertThat(round.answers()).isEmpty();
     }
 
     @Test
-    void answersToOtherQuestionsAndOfStrangersArePassedOver() {
+    void answersToOtherRequestsAndFromUnknownMembersAreIgnored() {
         round.answered(2, answer(41, HashState.HASHED), 10);
         round.answered(9, answer(42, HashState.HASHED), 10);
         assertThat(round.answers()).isEmpty();
     }
 
     @Test
-    void aloneThereIsNobodyToWaitFor() {
+    void aLoneMemberDoesNotWait() {
         assertThat(new HashRound(1, OWN, new StateHash(5, 7), List.of(), TIMEOUTS, 0).isOver(0))
                 .isTrue();
     }
 
     @Test
-    void whoFallsSilentWhileAtItIsNotWaitedForLong() {
+    void aPeerThatFallsSilentWhileHashingGetsOnlyAShortWait() {
         round.answered(2, answer(42, HashState.HASHED), 10);
         round.answered(3, answer(42, HashState.UNDER_WAY), 500);
         assertThat(round.isOver(1_499)).isFalse();

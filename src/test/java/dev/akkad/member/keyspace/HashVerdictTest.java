@@ -26,7 +26,7 @@ final class HashVerdictTest {
     }
 
     @Test
-    void nobodyIsBlamedWhereAllAreAlike() {
+    void noMemberIsBlamedWhenAllAgree() {
         HashVerdict verdict = answer(2, 0xabc, 5).answer(3, 0xabc, 5).of(3);
 
         assertThat(verdict.blamed()).isEmpty();
@@ -35,7 +35,7 @@ final class HashVerdictTest {
     }
 
     @Test
-    void whoDiffersFromAMajorityIsBlamed() {
+    void aMemberThatDiffersFromTheMajorityIsBlamed() {
         HashVerdict verdict = answer(2, 0xabc, 5).answer(3, 0xdef, 5).of(3);
 
         assertThat(verdict.blamed()).containsExactly(3L);
@@ -51,7 +51,7 @@ final class HashVerdictTest {
     }
 
     @Test
-    void whereNoMajorityIsAlikeTheWholeClusterIsMeant() {
+    void withoutAnAgreeingMajorityTheWholeClusterIsBlamed() {
         assertThat(answer(2, 0xdef, 5).of(3).blamed()).containsExactly(HashVerdict.WHOLE_CLUSTER);
         assertThat(answer(3, 0x123, 5).of(3).blamed()).containsExactly(HashVerdict.WHOLE_CLUSTER);
         assertThat(of(3).isSuspect(SELF)).isTrue();
@@ -69,7 +69,7 @@ final class HashVerdictTest {
     }
 
     @Test
-    void hashesComputedWithAnotherCompactionSayNothing() {
+    void hashesComputedWithAnotherCompactionAreIgnored() {
         HashVerdict verdict = answer(2, 0xdef, 4).of(3);
 
         assertThat(verdict.blamed()).isEmpty();
@@ -78,16 +78,16 @@ final class HashVerdictTest {
     }
 
     @Test
-    void whoHasNoHashIsNotCompared() {
+    void aMemberWithoutAHashIsNotCompared() {
         answers.put(2L, HashAnswer.ofKeys(0, HashState.FUTURE, 3, 0, 0));
         answers.put(3L, HashAnswer.ofKeys(0, HashState.COMPACTED, 12, 0, 0));
 
         assertThat(of(3)).isEqualTo(new HashVerdict(0, new java.util.TreeSet<>()));
     }
 
-    /** A member of the first release does not know the question, and gives no index. */
+    /** A member of the first release does not know this request, and returns no index. */
     @Test
-    void whoHasOtherLeasesIsBlamedAndWhoCannotTellIsNot() {
+    void differentLeasesAreBlamedAndUnreportedOnesAreNot() {
         StateHash own = new StateHash(12, 7);
         HashAnswer keys = HashAnswer.ofKeys(0, HashState.HASHED, 9, 1, -1);
         answers.put(2L, keys.with(own));

@@ -35,7 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a member does with renewals while it is slow, is elected, or is deposed. Time moves when the test says so. */
+/** What a member does with renewals while it is slow, is elected, or is deposed. The test controls time. */
 @Slow
 final class LeaseManagerTest {
     private static final long SELF = 7;
@@ -97,7 +97,7 @@ final class LeaseManagerTest {
         }
     }
 
-    /** Answered after all that was told before. */
+    /** Answered after all earlier messages. */
     private List<Long> listed() {
         leases.tell(new LeaseCommand.ListLeases(register(others)));
         Outcome.Done done = (Outcome.Done) others.receiveMessage();
@@ -156,7 +156,7 @@ final class LeaseManagerTest {
     }
 
     @Test
-    void aRenewalThatCameTooLateHearsOfTheEnd() {
+    void aLateRenewalReportsTheExpiry() {
         leads(true);
         knowsALease(3);
         pass(Duration.ofSeconds(5));
@@ -171,9 +171,9 @@ final class LeaseManagerTest {
         client.expectMessage(renewed(0));
     }
 
-    /** Else it would seem alive to the next life, be renewed once more, and end all the same. */
+    /** Otherwise the next incarnation would see it as alive and renew it, and it would still be revoked. */
     @Test
-    void aLeaseThatIsBeingRevokedStaysSoInTheNextLife() {
+    void aRevocationInProgressSurvivesAnActorRestart() {
         leads(true);
         knowsALease(3);
         pass(Duration.ofSeconds(5));
@@ -190,7 +190,7 @@ final class LeaseManagerTest {
         client.expectMessage(renewed(0));
     }
 
-    /** Until then it can confirm to nobody that it leads, so nobody can renew. */
+    /** Until then it cannot confirm its leadership, so no client can renew. */
     @Test
     void leasesAreArmedOnceTheNewLeaderCanAnswer() {
         leads(false);
@@ -207,7 +207,7 @@ final class LeaseManagerTest {
     }
 
     @Test
-    void timeInWhichTheMemberStoodStillDoesNotCount() {
+    void timeInWhichTheMemberWasPausedDoesNotCount() {
         leads(true);
         knowsALease(3);
         pass(Duration.ofSeconds(1));
@@ -223,7 +223,7 @@ final class LeaseManagerTest {
 
     /** Its actor system was replaced while the client waited. */
     @Test
-    void whatOneDidNotAnswerIsAskedOfTheNext() {
+    void anUnansweredRenewalIsRetriedWithTheNextManager() {
         leads(true);
         knowsALease(3);
         TestProbe<LeaseCommand> former = kit.createTestProbe();
@@ -238,9 +238,9 @@ final class LeaseManagerTest {
         client.expectMessage(renewed(3));
     }
 
-    /** A later one may be that at which the lease ended. */
+    /** A later revision may be the one at which the lease ended. */
     @Test
-    void aRenewalIsAnsweredAtTheRevisionAtWhichItCame() {
+    void aRenewalIsAnsweredWithTheRevisionAtItsArrival() {
         leads(true);
         knowsALease(3);
         renew();

@@ -52,9 +52,9 @@ final class MachineHistoryTest {
         return result.get();
     }
 
-    /** A watcher goes on behind what it was told, and this machine will come to it yet. */
+    /** A watcher resumes after the last revision it received, which this machine has yet to reach. */
     @Test
-    void nothingIsPassedOverThatTheMachineHasNotComeTo() throws Exception {
+    void revisionsThatTheMachineHasNotReachedAreNotSkipped() throws Exception {
         Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         machine.apply(1, 1, new Request.Put(KEY, Bytes.EMPTY, 0, false, false, false));
         member.machineState().machine = machine;

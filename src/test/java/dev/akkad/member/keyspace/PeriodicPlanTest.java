@@ -48,7 +48,7 @@ final class PeriodicPlanTest {
     }
 
     @Test
-    void aShortPeriodIsLookedAtTenTimes() {
+    void aShortPeriodIsCheckedTenTimes() {
         assertThat(new PeriodicPlan(5_000, 0, 1).lookMillis()).isEqualTo(500);
         assertThat(run(new PeriodicPlan(10 * MINUTE, 0, 1), 1))
                 .extracting(Done::atMinute)
@@ -56,7 +56,7 @@ final class PeriodicPlanTest {
     }
 
     @Test
-    void whatFailedIsDueAgainAtTheNextLook() {
+    void aFailedCompactionIsDueAgainAtTheNextCheck() {
         PeriodicPlan plan = new PeriodicPlan(10 * MINUTE, 0, 1);
         for (int minute = 1; minute <= 10; minute++) {
             plan.saw(minute + 1);

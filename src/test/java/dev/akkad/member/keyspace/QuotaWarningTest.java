@@ -8,7 +8,7 @@ final class QuotaWarningTest {
     private final QuotaWarning warning = new QuotaWarning();
 
     @Test
-    void itIsSaidOnceFromFourFifthsOn() {
+    void warnsOnceAtFourFifthsOfTheQuota() {
         assertThat(warning.look(799, 500, 1000)).isEmpty();
         assertThat(warning.look(800, 500, 1000))
                 .hasValueSatisfying(text -> assertThat(text).contains("800 of 1000 bytes, 500 in use"));
@@ -16,7 +16,7 @@ final class QuotaWarningTest {
     }
 
     @Test
-    void itIsSaidAgainAfterTheStoreHasBeenWellBelow() {
+    void warnsAgainAfterTheStoreHasBeenWellBelow() {
         warning.look(900, 900, 1000);
         assertThat(warning.look(760, 760, 1000)).isEmpty();
         assertThat(warning.look(900, 900, 1000)).isEmpty();
@@ -25,7 +25,7 @@ final class QuotaWarningTest {
     }
 
     @Test
-    void withoutAQuotaThereIsNothingToSay() {
+    void neverWarnsWithoutAQuota() {
         assertThat(warning.look(Long.MAX_VALUE, 1, 0)).isEmpty();
     }
 }

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** On the threads of production, while every lane of lists has a list in hand and more of them waiting. */
+/** On the production threads, while every list lane is reading a list and has more waiting. */
 @Timeout(30)
 final class ReaderLanesTest {
     private static final int LANES = 2;
     private static final int LISTS = 50;
 
-    /** What may be read before it is another lane's turn: one list on each thread, and some for good measure. */
+    /** How many lists may be read before another lane's turn: one per thread, plus a margin. */
     private static final int LISTS_OF_A_TURN = 10;
 
     private final ActorTestKit kit = ActorTestKit.create();

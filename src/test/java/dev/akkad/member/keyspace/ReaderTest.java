@@ -20,7 +20,7 @@ final class ReaderTest {
         return BehaviorTestKit.create(Reader.create(member.forReaders(), work));
     }
 
-    /** Somebody waits for it, and would wait for ever. */
+    /** A caller waits for it, and would wait for ever. */
     @Test
     void workThatADeadReaderHadNotBegunIsDoneByTheNext() {
         work.add(new ReadWork.History(() -> read++));
@@ -34,7 +34,7 @@ final class ReaderTest {
     }
 
     @Test
-    void beingToldMoreOftenThanThereIsWorkDoesNoHarm() {
+    void spuriousWakeUpsAreHarmless() {
         BehaviorTestKit<Reader.Command> reader = started();
         work.add(new ReadWork.History(() -> read++));
 

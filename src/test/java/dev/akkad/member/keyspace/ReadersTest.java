@@ -39,7 +39,7 @@ final class ReadersTest {
     }
 
     @Test
-    void whatReadsFewKeysDoesNotWaitForLists() {
+    void pointReadsDoNotWaitForLists() {
         KeyRange single = KeyRange.single(Bytes.utf8("k"));
         assertThat(isAmongPoints(new Request.Range(single, 0, true, RangeOptions.DEFAULT)))
                 .isTrue();
@@ -50,7 +50,7 @@ final class ReadersTest {
     }
 
     @Test
-    void aLimitThatBoundsOnlyWhatIsToldMakesNoShortRead() {
+    void aLimitThatBoundsOnlyTheResponseMakesNoPointRead() {
         assertThat(isAmongPoints(range(0, SortOrder.NONE, SortTarget.KEY, RevisionFilter.NONE)))
                 .isFalse();
         assertThat(isAmongPoints(range(1_000, SortOrder.NONE, SortTarget.KEY, RevisionFilter.NONE)))
@@ -95,9 +95,9 @@ final class ReadersTest {
         assertThat(pending.size()).isZero();
     }
 
-    /** Who asks may know the lane since the former actor system. */
+    /** The caller may still hold the lane from the previous actor system. */
     @Test
-    void theReaderThatTakesOverIsToldOfEachPiece() {
+    void aReplacementReaderIsWokenForEachItem() {
         ReaderQueue lane = lane(points);
         lane.add(new ReadWork.Hash(1));
         lane.servedBy(lists.getRef());

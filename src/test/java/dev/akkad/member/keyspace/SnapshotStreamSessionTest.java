@@ -27,9 +27,9 @@ final class SnapshotStreamSessionTest {
                 SnapshotStreamSession.create(member.env(), member.machineState(), handle, () -> {}));
     }
 
-    /** Whoever spawned it may be held up for as long as the copy takes to open. */
+    /** Its spawner may be delayed for as long as the copy takes to open. */
     @Test
-    void aSessionThatRunsIsHeardWhateverWhoSpawnedItDoes() {
+    void aRunningSessionIsReachableWithoutItsSpawner() {
         BehaviorTestKit<SnapshotStreamCommand> session = started();
 
         handle.next();
@@ -47,7 +47,7 @@ final class SnapshotStreamSessionTest {
     }
 
     @Test
-    void aStoreThatCannotBeReadFailsTheCopyAndSaysSo() {
+    void anUnreadableStoreFailsTheCopyWithAnError() {
         List<EtcdError> told = new ArrayList<>();
         member.machineState().store(unreadable());
         SnapshotStreamHandle copy = new SnapshotStreamHandle(

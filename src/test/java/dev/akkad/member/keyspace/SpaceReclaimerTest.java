@@ -23,7 +23,7 @@ final class SpaceReclaimerTest {
     private final MemberContext member = MemberContexts.of(1, List.of());
     private final TestInbox<KeyspaceCommand> keyspace = TestInbox.create();
 
-    /** What everybody hears who asked to defragment a store that throws this. */
+    /** What every defragment caller gets when the store throws this. */
     private List<Outcome> outcomes(@Nullable IOException failure) {
         List<Outcome> told = new ArrayList<>();
         for (long id = 1; id <= 2; id++) {
@@ -50,19 +50,19 @@ final class SpaceReclaimerTest {
     }
 
     @Test
-    void whoeverAskedToDefragmentIsAnswered() {
+    void everyDefragmentCallerIsAnswered() {
         assertThat(outcomes(null)).hasSize(2).allMatch(Outcome.Done.class::isInstance);
     }
 
     @Test
-    void aStoreThatCannotBeRewrittenIsSaid() {
+    void aFailedRewriteIsReported() {
         Outcome refused = new Outcome.Refused(EtcdError.NOT_DEFRAGMENTED);
 
         assertThat(outcomes(new IOException("input/output error"))).containsExactly(refused, refused);
     }
 
     @Test
-    void thatThereIsNoSpaceToRewriteItIsSaid() {
+    void lackOfSpaceForARewriteIsReported() {
         Outcome refused = new Outcome.Refused(EtcdError.NO_SPACE);
 
         assertThat(outcomes(new NoSpaceException("no space left on device"))).containsExactly(refused, refused);

@@ -8,7 +8,7 @@ class DistributionTest {
     private final Distribution values = Distribution.doubling(100, 3);
 
     @Test
-    void aBoundBelongsToItsBucketAndWhatIsLargerToTheNext() {
+    void aBoundBelongsToItsBucketAndLargerValuesToTheNext() {
         values.add(100);
         values.add(101);
         values.add(400);
@@ -20,7 +20,7 @@ class DistributionTest {
     }
 
     @Test
-    void manyAlikeCountAsManySingleOnes() {
+    void aBatchOfEqualValuesCountsLikeSingleOnes() {
         values.add(150, 8);
 
         assertThat(counts()).containsExactly(0, 8, 0, 0);

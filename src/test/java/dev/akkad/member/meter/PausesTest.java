@@ -10,7 +10,7 @@ class PausesTest {
     private final Pauses pauses = new Pauses();
 
     @Test
-    void whatLiesInTheTimeOfARequestIsToldInOrder() {
+    void pausesDuringARequestAreReportedInOrder() {
         pauses.note("before", 1_000 * MILLI, 100 * MILLI);
         pauses.note("journal write", 1_500 * MILLI, 300 * MILLI);
         pauses.note("garbage collection", 1_900 * MILLI, 50 * MILLI);
@@ -29,7 +29,7 @@ class PausesTest {
     }
 
     @Test
-    void manyOfAKindAreToldAsOne() {
+    void pausesOfOneKindAreReportedAsOne() {
         pauses.note("garbage collection", 1_000 * MILLI, 50 * MILLI);
         pauses.note("store write", 1_100 * MILLI, 30 * MILLI);
         pauses.note("garbage collection", 1_200 * MILLI, 70 * MILLI);
@@ -39,7 +39,7 @@ class PausesTest {
     }
 
     @Test
-    void shortPausesExplainNothingAndOldOnesMakeRoom() {
+    void shortPausesAreIgnoredAndOldOnesEvicted() {
         pauses.note("short", 100 * MILLI, MILLI);
         for (int i = 1; i <= 100; i++) {
             pauses.note("p" + i, i * 1_000L * MILLI, 100 * MILLI);

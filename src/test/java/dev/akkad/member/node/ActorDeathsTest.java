@@ -53,7 +53,7 @@ final class ActorDeathsTest {
     private static final long LEASE = 77;
     private static final int ROUNDS = 2;
 
-    /** Those that hear something while a member works. */
+    /** The actors that receive messages while a member works. */
     private static final List<String> ACTORS = List.of(
             "raft",
             "keyspace",
@@ -80,7 +80,7 @@ final class ActorDeathsTest {
     private final String url = "http://127.0.0.1:" + Ports.free(1).get(0);
     private volatile boolean isError;
 
-    /** The next message of the actor that is doomed is its last. */
+    /** The doomed actor dies on its next message. */
     private final class Doom implements BehaviorDecorator {
         @Override
         public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
@@ -180,7 +180,7 @@ final class ActorDeathsTest {
         return answers;
     }
 
-    /** Ends when the copy does, whole or not. */
+    /** Returns when the copy ends, complete or not. */
     private static CompletableFuture<Void> copy(MemberNode node) {
         CompletableFuture<Void> over = new CompletableFuture<>();
         AtomicReference<SnapshotStream> export = new AtomicReference<>();
@@ -218,7 +218,7 @@ final class ActorDeathsTest {
     }
 
     @Test
-    void nobodyWaitsInVainWhenAnyActorFails() throws Exception {
+    void noCallHangsWhenAnyActorFails() throws Exception {
         List<String> ends = new ArrayList<>();
         MemberSystem system = start(ends::add);
         try {
@@ -258,7 +258,7 @@ final class ActorDeathsTest {
     }
 
     @Test
-    void anErrorInAnyActorEndsTheMemberAndTheNextStartHasItAll() throws Exception {
+    void anErrorInAnyActorStopsTheMemberAndLosesNoData() throws Exception {
         isError = true;
         int keys = 0;
         for (String actor : ACTORS) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class AuthenticatorTest {
     @Test
-    void soManyPasswordsWaitAndTheNextIsRefusedAtOnce() {
+    void passwordChecksBeyondTheQueueLimitAreRefusedAtOnce() {
         MemberContext member = MemberContexts.of(1, new ArrayList<>());
         List<Runnable> waiting = new ArrayList<>();
         List<Outcome> answers = new ArrayList<>();

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Quiet.class)
 @Slow
 final class MemberSystemTest {
-    /** What no guardian can handle. */
+    /** A failure that no guardian can handle. */
     private static final ActorKind NOBODY = null;
 
     @Test
-    void whoseGuardianFailsEndsAndSaysSo() throws Exception {
+    void aGuardianFailureStopsTheMemberAndIsReported() throws Exception {
         try (SingleMember member = SingleMember.akkadHere()) {
             var guardian = member.here().system().actors();
 

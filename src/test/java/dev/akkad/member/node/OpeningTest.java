@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What a member answers whose store is still being opened. */
+/** What a member answers while its store is still being opened. */
 final class OpeningTest {
     private static final KeyRange KEY = KeyRange.single(Bytes.utf8("k"));
     private static final Request GET = new Request.Range(KEY, 0, false, Request.RangeOptions.DEFAULT);
@@ -58,7 +58,7 @@ final class OpeningTest {
     }
 
     @Test
-    void nobodyIsLetInWhileItIsNotKnownWhoMay() {
+    void noCallerIsAdmittedUntilTheAuthStateIsKnown() {
         assertThat(node.isAuthEnabled()).isTrue();
         Member nobody = node.as(Credentials.NOBODY);
         nobody.hash(answers::add);
@@ -73,7 +73,7 @@ final class OpeningTest {
     }
 
     @Test
-    void whatWasAskedBeforeIsCarriedOut() {
+    void requestsMadeWhileOpeningAreExecuted() {
         node.submit(GET, answers::add);
         node.as(Credentials.of(null, "somebody")).submit(GET, answers::add);
         assertThat(member.inFlight().reads.isEmpty()).isTrue();
@@ -85,7 +85,7 @@ final class OpeningTest {
     }
 
     @Test
-    void whoWaitsTooLongAndWhoWaitsWhenTheMemberStopsIsTold() {
+    void waitingRequestsFailOnTimeoutAndOnStop() {
         node.submit(GET, answers::add);
         member.inFlight().pending.expire(0, waiting -> EtcdError.TIMEOUT);
         node.submit(GET, answers::add);
@@ -103,7 +103,7 @@ final class OpeningTest {
     }
 
     @Test
-    void whatItsClientHasGivenUpIsNotBegun() {
+    void anAbandonedRequestIsNotStarted() {
         node.submit(GET, new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
@@ -124,13 +124,13 @@ final class OpeningTest {
 
     /** Its probes and timers ask again. */
     @Test
-    void theMemberItselfIsToldAtOnce() {
+    void theMembersOwnRequestsAreAnsweredAtOnce() {
         node.as(Credentials.SELF).submit(GET, answers::add);
 
         assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.STOPPED));
     }
 
-    /** A client takes a watch that is cancelled for one that has ended. */
+    /** A client treats a cancelled watch as ended. */
     @Test
     void aWatchThatResumesWaits() {
         List<WatchResponse> responses = new CopyOnWriteArrayList<>();

@@ -12,10 +12,10 @@ import dev.akkad.member.state.RaftView;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What a client is told whose request was not answered in time. */
+/** The error that a client gets when its request times out. */
 final class TimeoutsTest {
     private static final long SELF = 7;
-    /** As the settings of the test have it. */
+    /** As in the test's settings. */
     private static final long ELECTION_MILLIS = 1000;
 
     private static final long ELECTED_AT_MILLIS = 50_000;
@@ -33,7 +33,7 @@ final class TimeoutsTest {
     }
 
     @Test
-    void whatHasTimedOutLeavesItsQueueWithoutALeader() {
+    void aTimedOutRequestLeavesItsQueueWithoutALeader() {
         member.inFlight()
                 .pending
                 .register(
@@ -57,14 +57,14 @@ final class TimeoutsTest {
     }
 
     @Test
-    void withoutALeaderNobodyKnowsWhatBecameOfIt() {
+    void withoutALeaderTheOutcomeIsUnknown() {
         assertThat(reason(PendingRequests.Kind.PROPOSAL, 0)).isEqualTo(EtcdError.DEADLINE_EXCEEDED);
         assertThat(reason(PendingRequests.Kind.LEASE, 0)).isEqualTo(EtcdError.NO_LEADER);
         assertThat(reason(PendingRequests.Kind.READ, 0)).isEqualTo(EtcdError.TIMEOUT);
     }
 
     @Test
-    void whatBeganShortlyBeforeAnElectionMayBeLostWithTheLeader() {
+    void aRequestShortlyBeforeAnElectionMayBeLostWithTheLeader() {
         lead();
 
         long before = ELECTED_AT_MILLIS - ELECTION_MILLIS;

@@ -162,7 +162,7 @@ class ArteryPeerTransportTest {
     }
 
     @Test
-    void aPeerIsReachedWhereItListensUntilItHasHeardOfItsNewAddress() throws Exception {
+    void aPeerIsReachedAtItsOldAddressUntilItLearnsItsNewOne() throws Exception {
         connect();
         Node.sendUntilReceived(two, one, Lane.RAFT, Bytes.utf8("I am here"));
 
@@ -181,7 +181,7 @@ class ArteryPeerTransportTest {
         }
         for (int i = 0; i < 40; ) {
             String payload = next(two).payload().utf8();
-            if (payload.matches("m\\d+")) { // what was said before may still be under way
+            if (payload.matches("m\\d+")) { // earlier messages may still be in flight
                 assertThat(payload).as("none takes the old way").isEqualTo("m" + i++);
             }
         }
@@ -224,9 +224,9 @@ class ArteryPeerTransportTest {
         assertThat(one.system.whenTerminated().isCompleted()).isFalse();
     }
 
-    /** Akka shortens references that it meets often, and may have met this one when nobody was behind it yet. */
+    /** Akka compresses frequently used references, and may have seen this one before its actor existed. */
     @Test
-    void aPeerThatIsSpokenToBeforeItListensIsHeardForGood() throws Exception {
+    void aPeerContactedBeforeItListensStaysReachable() throws Exception {
         two.close();
         Config config = ConfigFactory.parseString(
                         "akka.remote.artery.advanced.compression.actor-refs.advertisement-interval = 100 ms")
@@ -272,7 +272,7 @@ class ArteryPeerTransportTest {
     }
 
     @Test
-    void aPeerThatStaysAwayStopsNobody() throws Exception {
+    void anAbsentPeerBlocksNoOther() throws Exception {
         connect();
         two.close();
 
@@ -319,7 +319,7 @@ class ArteryPeerTransportTest {
     private Node.Received connect() throws InterruptedException {
         Node.Received first = Node.sendUntilReceived(one, two, Lane.RAFT, Bytes.utf8("hello"));
         Node.sendUntilReceived(one, two, Lane.BULK, Bytes.utf8("hello"));
-        // Greetings that were sent more than once may still be under way; nothing behind these two is.
+        // Repeated greetings may still be in flight, but nothing after these two is.
         one.transport.send(2, Lane.RAFT, Bytes.utf8("last"));
         one.transport.send(2, Lane.BULK, Bytes.utf8("last"));
         for (int seen = 0; seen < 2; ) {

@@ -74,7 +74,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    void withoutALeaderNobodyFounds() throws Exception {
+    void noClusterIsFoundedWithoutALeader() throws Exception {
         startAll(2);
         leader(0);
 
@@ -163,9 +163,11 @@ class ClusterJoinerTest {
         allUp(2);
     }
 
-    /** It could not go to where the log says; who was removed at the same moment tells when the leader has judged. */
+    /**
+     * It could not move to its registered address. A member removed at the same time shows when the leader has decided.
+     */
     @Test
-    void aMemberThatSpeaksFromElsewhereIsNotDowned() throws Exception {
+    void aMemberThatConnectsFromAnotherAddressIsNotDowned() throws Exception {
         startAll(4);
         leader(1);
         allUp(4);
@@ -240,9 +242,9 @@ class ClusterJoinerTest {
         assertThat(one.rebuilds).isEmpty();
     }
 
-    /** The founder welcomed the third and died before the second heard of it, which then takes no gossip from it. */
+    /** The founder welcomed the third and died before the second learned of it, so the second ignores its gossip. */
     @Test
-    void whoDoesNotKnowTheLeaderAsksToBeRebuiltAlthoughTheLeaderKnowsIt() throws Exception {
+    void aMemberThatDoesNotKnowTheLeaderAsksToBeRebuiltAlthoughTheLeaderKnowsIt() throws Exception {
         startAll(2);
         leader(2);
         allUp(2);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 final class ClusterStartTest {
     /** Akka reads gossip with settings of the extension, and waits for it on the thread that has read the socket. */
     @Test
-    void gossipThatComesBeforeTheClusterIsMadeDoesNotHoldItUp() throws Exception {
+    void gossipDuringClusterStartDoesNotBlockIt() throws Exception {
         String peerUrl = Node.peerUrl(Ports.free(1).get(0));
         CompletableFuture<Object> gossip = new CompletableFuture<>();
         Config config =

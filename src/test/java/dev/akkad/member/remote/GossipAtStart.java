@@ -22,8 +22,8 @@ import scala.jdk.javaapi.CollectionConverters;
 import scala.util.Try;
 
 /**
- * Has the gossip of a peer arrive while the Cluster extension of an actor system is being created: Akka makes a {@link
- * Checker} then, by its name, before it starts the actors of the cluster. One at a time.
+ * Makes a peer's gossip arrive while an actor system's Cluster extension is being created. At that point Akka
+ * instantiates a {@link Checker} by name, before it starts the cluster's actors. Use one at a time.
  */
 final class GossipAtStart {
     private static volatile ActorSystemImpl starting;
@@ -31,14 +31,14 @@ final class GossipAtStart {
 
     private GossipAtStart() {}
 
-    /** @return configuration under which it happens, to be put above all other */
+    /** @return the configuration that triggers this; it must override all other configuration */
     static Config config(CompletableFuture<Object> gossip) {
         heard = gossip;
         return ConfigFactory.parseString("akka.actor.provider = \"" + Provider.class.getName() + "\"\n"
                 + "akka.cluster.configuration-compatibility-check.checkers.test = \"" + Checker.class.getName() + "\"");
     }
 
-    /** Akka's own; it says which system starts. */
+    /** Passed by Akka; identifies the system that starts. */
     public static final class Provider extends ClusterActorRefProvider {
         public Provider(String system, ActorSystem.Settings settings, EventStream events, DynamicAccess access) {
             super(system, settings, events, access);

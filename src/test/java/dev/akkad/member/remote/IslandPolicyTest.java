@@ -16,7 +16,7 @@ class IslandPolicyTest {
     private final IslandPolicy policy = new IslandPolicy(2);
 
     @Test
-    void whoIsNotInTheLeadersClusterForLongIsOnAnIsland() {
+    void aMemberLongOutsideTheLeadersClusterIsOnAnIsland() {
         assertThat(rounds(ENOUGH - 1, 3, Standing.ELSEWHERE)).isEmpty();
 
         assertThat(rounds(1, 3, Standing.ELSEWHERE)).hasValue(3);
@@ -42,7 +42,7 @@ class IslandPolicyTest {
     }
 
     @Test
-    void whatOthersThanTheLeaderSayDoesNotMatterWhileItIsInACluster() {
+    void onlyTheLeadersAnswerCountsWhileItIsInACluster() {
         for (int round = 0; round < 2 * ENOUGH; round++) {
             policy.answered(1, Standing.ELSEWHERE);
             assertThat(rounds(1, 3, Standing.SAME)).isEmpty();
@@ -51,7 +51,7 @@ class IslandPolicyTest {
     }
 
     @Test
-    void whileTheLeaderIsInNoneTheSmallestIdCounts() {
+    void theSmallestIdCountsWhileTheLeaderIsInNoCluster() {
         rounds(1, 3, Standing.OUTSIDE);
         assertThat(policy.asksAll()).isTrue();
 

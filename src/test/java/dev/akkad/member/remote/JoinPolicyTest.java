@@ -23,7 +23,7 @@ class JoinPolicyTest {
     }
 
     @Test
-    void whoeverIsInAClusterIsJoinedThroughByTheLeaderAndOnceTheLeaderIsKnownToBeInNone() {
+    void aFollowerJoinsThroughAnotherMemberOnlyOnceTheLeaderIsInNoCluster() {
         policy.answered(3, true);
         assertThat(policy.decide(THREE, 1, true)).isEqualTo(new JoinThrough(3));
         assertThat(policy.decide(THREE, 2, false)).isEqualTo(Plain.WAIT);
@@ -33,7 +33,7 @@ class JoinPolicyTest {
     }
 
     @Test
-    void aLeaderThatIsSilentOrUnknownIsWaitedForAndNotForEver() {
+    void aSilentOrUnknownLeaderIsAwaitedForALimitedTime() {
         for (long leader : new long[] {0, 2}) {
             policy.leaderChanged();
             for (int round = 0; round < JoinPolicy.LEADER_SILENT_ROUNDS; round++) {
@@ -48,7 +48,7 @@ class JoinPolicyTest {
     }
 
     @Test
-    void whatWasSaidUnderAnotherLeaderFoundsNoCluster() {
+    void answersUnderAnotherLeaderFoundNoCluster() {
         policy.answered(2, false);
         policy.answered(3, false);
 
@@ -73,7 +73,7 @@ class JoinPolicyTest {
     }
 
     @Test
-    void theLeaderFoundsWhenAllOthersAreInNone() {
+    void theLeaderFoundsWhenNoOtherMemberIsInACluster() {
         policy.answered(2, false);
         assertThat(policy.decide(THREE, 1, true)).isEqualTo(Plain.WAIT);
 
@@ -90,7 +90,7 @@ class JoinPolicyTest {
     }
 
     @Test
-    void withASilentMemberTheLeaderFoundsAfterAMajorityHasBeenLonelyForSomeRounds() {
+    void withASilentMemberTheLeaderFoundsAfterAMajorityHasHadNoClusterForSomeRounds() {
         for (int round = 0; round < JoinPolicy.NO_CLUSTER_ROUNDS; round++) {
             policy.answered(2, false);
             assertThat(policy.decide(THREE, 1, true)).isEqualTo(Plain.WAIT);

@@ -64,7 +64,7 @@ final class Node implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-    /** Sends until the other has it: what is lost while a connection is made is sent again, as Raft does. */
+    /** Resends until the other has it, as Raft does: messages may be lost while a connection is being made. */
     static Received sendUntilReceived(Node from, Node to, Lane lane, Bytes payload) throws InterruptedException {
         for (int attempt = 0; attempt < 200; attempt++) {
             from.transport.send(to.id, lane, payload);
@@ -85,7 +85,7 @@ final class Node implements AutoCloseable {
         joiner.tell(new JoinerCommand.MembersChanged(peerUrls));
     }
 
-    /** As kill -9 looks from outside: gone without a word to the cluster. */
+    /** Like kill -9 seen from outside: stops without notifying the cluster. */
     @Override
     public void close() {
         system.terminate();

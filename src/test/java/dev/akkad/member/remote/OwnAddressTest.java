@@ -25,7 +25,7 @@ class OwnAddressTest {
     }
 
     @Test
-    void isNotFollowedIntoThePast() {
+    void anOlderChangeIsIgnored() {
         own.changedAddress(members("http://m1:2"), 7);
 
         assertThat(own.changedAddress(members("http://m1:1"), 6)).isEmpty();
@@ -33,7 +33,7 @@ class OwnAddressTest {
     }
 
     @Test
-    void staysWhereNobodyCouldFollow() {
+    void anUnusableAddressIsIgnored() {
         assertThat(own.changedAddress(members("http://[::::]:1"), 5)).isEmpty();
         assertThat(own.changedAddress(members("http://m1:1"), 6)).contains(new PeerAddress("m1", 1));
         assertThat(own.changedAddress(members("http://[::::]:1"), 7)).isEmpty();
@@ -45,7 +45,7 @@ class OwnAddressTest {
     }
 
     @Test
-    void isWhatTheStoreSaysWhateverTheFlagsSay() {
+    void theStoredAddressOverridesTheFlags() {
         OwnAddress stored = new OwnAddress(1, "http://m1:1");
         PeerAddress m1 = new PeerAddress("m1", 1);
 
@@ -55,15 +55,15 @@ class OwnAddressTest {
         assertThat(own.atStart(flags("m1:1", "0.0.0.0:1"), true)).isEqualTo(flags("m1:1", "0.0.0.0:1"));
     }
 
-    /** The first change that is heard of may be the first word about the members at all. */
+    /** The first change received may be the first information about the members at all. */
     @Test
-    void isFollowedFromWhatTheStoreSaid() {
+    void changesAreFollowedFromTheStoredAddress() {
         assertThat(new OwnAddress(1, "http://m1:1").changedAddress(members("http://m1:2"), 5))
                 .contains(new PeerAddress("m1", 2));
     }
 
     @Test
-    void isLeftSoonerWhereNothingListens() {
+    void anAddressWithoutAListenerIsAbandonedSooner() {
         PeerAddress flag = new PeerAddress("m1", 2);
 
         Duration moved = OwnAddress.patience(flags("m1:1", "0.0.0.0:2").withAdvertised(new PeerAddress("m1", 1), flag));

@@ -32,7 +32,7 @@ final class PeerRejectionsTest {
     }
 
     @Test
-    void aMemberOfAnotherClusterIsToldOfWithBothIds() {
+    void aMemberOfAnotherClusterIsLoggedWithBothIds() {
         heard(0xc2, "h:1");
 
         assertThat(lines.list).singleElement().satisfies(line -> {
@@ -44,7 +44,7 @@ final class PeerRejectionsTest {
     }
 
     @Test
-    void whoGoesOnSpeakingFillsNoLog() {
+    void repeatedRejectionsDoNotFloodTheLog() {
         for (int i = 0; i < 1_000; i++) {
             heard(0xc2, "h:1");
         }

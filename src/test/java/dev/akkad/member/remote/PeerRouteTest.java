@@ -28,9 +28,9 @@ final class PeerRouteTest {
                 .collect(Collectors.toSet());
     }
 
-    /** Half a snapshot is none. */
+    /** Half a snapshot is useless. */
     @Test
-    void aSnapshotTakesOneWayAndAllElseBoth() {
+    void snapshotsTakeOneRouteAndOtherMessagesBoth() {
         PeerRoute moving = new PeerRoute(log, elsewhere, Bytes.utf8("elsewhere:1"));
 
         assertThat(used(moving, Lane.BULK)).containsExactly(elsewhere.bulk());
@@ -38,7 +38,7 @@ final class PeerRouteTest {
     }
 
     @Test
-    void whoWasNotHeardIsWhereTheLogSays() {
+    void aSilentPeerIsReachedAtItsRegisteredAddress() {
         PeerRoute silent = new PeerRoute(log, null, Bytes.EMPTY);
 
         assertThat(used(silent, Lane.BULK)).containsExactly(log.bulk());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which connections count as handshakes, of which a member answers so many in a second. */
+/** Which connections count against a member's limit of handshakes per second. */
 final class PeerTlsTest {
     private static final int BYTES_MAX = 64 * 1024;
     private static final String REFUSED = "too many handshakes at once";
@@ -52,7 +52,7 @@ final class PeerTlsTest {
                 .getHandshakeStatus();
     }
 
-    /** What a member says first. */
+    /** The first bytes that a member sends. */
     private byte[] hello() throws SSLException {
         SSLEngine client = tls.createClientSSLEngine("127.0.0.1", 1);
         client.beginHandshake();
@@ -71,7 +71,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void soManyHandshakesBeginInASecondAndNoMore() throws SSLException {
+    void handshakesPerSecondAreLimited() throws SSLException {
         handshakes(PeerTls.HANDSHAKES_PER_SECOND);
         byte[] hello = hello();
         assertThatThrownBy(() -> receive(accepted(), hello)).hasMessageContaining(REFUSED);
@@ -82,7 +82,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void whoeverSaysNothingTakesNoHandshakeFromTheOthers() throws SSLException {
+    void aSilentConnectionDoesNotCountAsAHandshake() throws SSLException {
         for (int i = 0; i < 2 * PeerTls.HANDSHAKES_PER_SECOND; i++) {
             accepted();
         }
@@ -91,7 +91,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void norDoesWhoeverSaysHalfAHelloOrSomethingElse() throws SSLException {
+    void aPartialHelloOrOtherBytesDoNotCountAsAHandshake() throws SSLException {
         byte[] hello = hello();
         byte[] half = Arrays.copyOf(hello, hello.length / 2);
         for (int i = 0; i < PeerTls.HANDSHAKES_PER_SECOND; i++) {

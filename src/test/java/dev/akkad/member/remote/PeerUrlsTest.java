@@ -18,7 +18,7 @@ class PeerUrlsTest {
                 "http://db_1.the_net:2380",
                 "http://1st-:2380"
             })
-    void aMemberCanBeReachedByThese(String url) {
+    void reachableUrlsAreAccepted(String url) {
         assertThat(PeerUrls.areValid(List.of(url))).isTrue();
     }
 
@@ -45,7 +45,7 @@ class PeerUrlsTest {
                 "ftp://m1:2380",
                 "unix://m1:2380"
             })
-    void orNotByThese(String url) {
+    void unreachableUrlsAreRefused(String url) {
         assertThat(PeerUrls.areValid(List.of(url))).isFalse();
     }
 

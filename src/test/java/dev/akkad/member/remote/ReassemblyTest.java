@@ -46,7 +46,7 @@ class ReassemblyTest {
     }
 
     @Test
-    void aMissingPieceGivesThePayloadUp() {
+    void aMissingPieceDropsThePayload() {
         List<PeerFrame> frames = frames(1, 7, payload(40), 10);
 
         reassembly.accept(frames.get(0));
@@ -58,7 +58,7 @@ class ReassemblyTest {
     }
 
     @Test
-    void aPayloadLongerThanAllRoomIsRefusedAtItsFirstPiece() {
+    void aPayloadLargerThanTheBufferIsRefusedAtItsFirstPiece() {
         assertThat(reassembly.accept(frames(1, 7, payload(101), 10).get(0))).isNull();
 
         assertThat(reassembly.givenUp()).isEqualTo(1);
@@ -66,7 +66,7 @@ class ReassemblyTest {
     }
 
     @Test
-    void theOldestPartialPayloadMakesRoom() {
+    void theOldestPartialPayloadIsEvicted() {
         List<PeerFrame> oldest = frames(1, 1, payload(60), 30);
         List<PeerFrame> middle = frames(1, 2, payload(30), 15);
         List<PeerFrame> youngest = frames(1, 3, payload(50), 25);

@@ -87,7 +87,7 @@ class RemoteSerializerTest {
     }
 
     @Test
-    void whatIsCutShortOrUnknownIsRefused() {
+    void truncatedOrUnknownInputIsRefused() {
         byte[] whole = HexFormat.of().parseHex(FRAME_BYTES);
         for (int length = 0; length < whole.length - 2; length++) {
             byte[] piece = Arrays.copyOf(whole, length);

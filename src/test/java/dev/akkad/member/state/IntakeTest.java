@@ -34,7 +34,7 @@ final class IntakeTest {
     }
 
     @Test
-    void whatIsPutBackWakesNobodyAndLeavesTheNextOfferItsWakeUp() {
+    void puttingBackCausesNoWakeUpButTheNextOfferDoes() {
         intake.putBack(1);
         offer(2);
 
@@ -54,7 +54,7 @@ final class IntakeTest {
     }
 
     @Test
-    void whatIsNoLongerWantedIsLeftOut() {
+    void unwantedItemsAreSkipped() {
         offer(1);
         offer(2);
         offer(3);

@@ -14,7 +14,7 @@ final class PeerProtocolsTest {
     private final PeerProtocols protocols = new PeerProtocols();
 
     @Test
-    void nothingNewIsWrittenBeforeTheLogSaysThatAllReadIt() {
+    void noNewFormatIsWrittenUntilTheLogShowsThatAllReadIt() {
         protocols.told(2, SECOND.number());
 
         assertThat(protocols.allSpeak(SECOND, FIRST)).isFalse();
@@ -23,7 +23,7 @@ final class PeerProtocolsTest {
     }
 
     @Test
-    void whatTheLogSaysHoldsWhileAMemberIsAway() {
+    void theLoggedProtocolHoldsWhileAMemberIsAway() {
         assertThat(protocols.allSpeak(SECOND, SECOND)).isTrue();
     }
 
@@ -39,7 +39,7 @@ final class PeerProtocolsTest {
     }
 
     @Test
-    void aMessageOfALaterProtocolIsOnlyForWhoHasToldIt() {
+    void aMessageOfALaterProtocolGoesOnlyToPeersThatAnnouncedIt() {
         protocols.told(2, SECOND.number());
         protocols.told(3, NONE);
 
@@ -50,7 +50,7 @@ final class PeerProtocolsTest {
     }
 
     @Test
-    void theLowestIsKnownWhenEachHasTold() {
+    void theLowestIsKnownOnceEveryPeerHasAnnounced() {
         assertThat(protocols.lowest(List.of())).contains(Protocol.CURRENT);
         protocols.told(2, SECOND.number());
         assertThat(protocols.lowest(List.of(2L, 3L))).isEmpty();
@@ -60,7 +60,7 @@ final class PeerProtocolsTest {
     }
 
     @Test
-    void whoSpeaksALaterOneSpeaksOursToo() {
+    void aPeerWithALaterProtocolSupportsOursToo() {
         protocols.told(2, Protocol.CURRENT.number() + 1);
 
         assertThat(protocols.lowest(List.of(2L))).contains(Protocol.CURRENT);

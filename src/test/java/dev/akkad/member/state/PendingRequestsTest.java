@@ -50,7 +50,7 @@ final class PendingRequestsTest {
     }
 
     @Test
-    void whatItsClientHasGivenUpIsNotGivenToRaft() {
+    void anAbandonedRequestIsNotProposed() {
         pending.register(new PendingRequests.Waiting(1, PendingRequests.Kind.PROPOSAL, 0, new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
@@ -83,7 +83,7 @@ final class PendingRequestsTest {
     }
 
     @Test
-    void theReasonOfATimeOutSeesWhetherRaftHadTheRequest() {
+    void theTimeoutReasonDependsOnWhetherRaftHadTheRequest() {
         register(1, 0);
         register(2, 0);
         pending.handOver(handed(2));
@@ -121,7 +121,7 @@ final class PendingRequestsTest {
     }
 
     @Test
-    void whatExpiredIsNotBegun() {
+    void anExpiredRequestIsNotStarted() {
         register(1, 0);
         pending.expire(100, waiting -> EtcdError.TIMEOUT);
 

@@ -18,7 +18,7 @@ final class RestartPolicyTest {
     private final RestartPolicy policy = new RestartPolicy(RestartPolicy.FAILURES_MAX);
     private long nowMillis = 1_000_000;
 
-    /** It starts, works for so long, and fails. */
+    /** The actor starts, runs for the given time, and fails. */
     private Verdict failsAfter(long millis) {
         policy.started(nowMillis);
         nowMillis += millis;
@@ -30,7 +30,7 @@ final class RestartPolicyTest {
     }
 
     @Test
-    void anErrorIsTheEndWhateverIsAroundIt() {
+    void anErrorIsFatalHoweverItIsWrapped() {
         assertThat(policy.failed(new AssertionError("broken"), true, nowMillis)).isEqualTo(new Broken());
         assertThat(policy.failed(new StackOverflowError(), false, nowMillis)).isEqualTo(new Broken());
         assertThat(policy.failed(new CompletionException(new AssertionError("broken")), true, nowMillis))
@@ -59,7 +59,7 @@ final class RestartPolicyTest {
     }
 
     @Test
-    void whoWorksForASecondStartsWithoutAPause() {
+    void anActorThatRanForASecondRestartsWithoutAPause() {
         for (int i = 0; i < 10; i++) {
             failsAfter(10);
         }
@@ -69,9 +69,9 @@ final class RestartPolicyTest {
         assertThat(failsAfter(999)).isEqualTo(after(5));
     }
 
-    /** However long it tried to. */
+    /** However long the attempt to start took. */
     @Test
-    void whoCannotStartHasNotWorked() {
+    void aFailedStartDoesNotCountAsRunning() {
         policy.started(nowMillis);
         for (int i = 0; i < 10; i++) {
             nowMillis += 2_000;
@@ -82,7 +82,7 @@ final class RestartPolicyTest {
     }
 
     @Test
-    void whoFailsAgainAndAgainIsGivenUpWithinHalfAMinute() {
+    void anActorThatKeepsFailingIsGivenUpWithinHalfAMinute() {
         long began = nowMillis;
         Verdict verdict = failsAfter(0);
         int failures = 1;
@@ -97,7 +97,7 @@ final class RestartPolicyTest {
     }
 
     @Test
-    void whatIsLongPastDoesNotCount() {
+    void oldFailuresDoNotCount() {
         long oftenEnough = Duration.ofMinutes(RestartPolicy.WINDOW_MINUTES).toMillis() / RestartPolicy.FAILURES_MAX;
 
         for (int i = 0; i < 10 * RestartPolicy.FAILURES_MAX; i++) {

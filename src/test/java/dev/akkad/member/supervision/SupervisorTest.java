@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** An actor that fails on request, and tells of all else that it hears. Time stands still unless a test moves it. */
+/** An actor that fails on request and reports every other message. Time is frozen unless a test advances it. */
 final class SupervisorTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final String FAIL = "fail";
@@ -117,7 +117,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void whoFailsStartsAgainAtOnce() {
+    void aFailedActorRestartsAtOnce() {
         tell(spawn(Children.STOP), "a", FAIL, "b");
 
         expect("a", "last words", "b");
@@ -141,7 +141,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void whatFailsWhileItStartsIsStartedAgainToo() {
+    void anActorThatFailsDuringStartIsRestartedToo() {
         startsThatFail = 3;
         ActorRef<String> actor = spawn(Children.STOP);
         tell(actor, FAIL, "a");
@@ -155,7 +155,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void childrenAreGoneBeforeItStartsAgainOrStayWhereTheyAre() {
+    void childrenAreStoppedBeforeARestartOrKept() {
         tell(spawn(Children.STOP), "spawn", FAIL, "spawn");
         expect("children: 1", "last words", "children: 1");
 
@@ -165,7 +165,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void anErrorIsTheLastThingItMeets() {
+    void anErrorStopsTheActorForGood() {
         tell(spawn(Children.STOP), "break", "a");
 
         expect("last words", "broken: told to");
@@ -206,7 +206,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void whoFailsAgainAndAgainStops() {
+    void anActorThatKeepsFailingStops() {
         ActorRef<String> actor = kit.spawn(Supervisor.restarting("mortal", mortal(), Children.STOP, 3, () -> 0, owner));
         tell(actor, FAIL, FAIL, "a", FAIL, "b");
 
@@ -215,7 +215,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void whoIsThereForOnePieceOfWorkIsNotStartedAgain() {
+    void aOneShotActorIsNotRestarted() {
         ActorRef<String> actor = kit.spawn(Supervisor.once("mortal", mortal(), owner));
         tell(actor, "a", FAIL, "b");
 

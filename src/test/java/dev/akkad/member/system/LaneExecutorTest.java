@@ -63,7 +63,7 @@ final class LaneExecutorTest {
     }
 
     @Test
-    void whatWasTakenBeforeTheEndIsDone() throws InterruptedException {
+    void workAcceptedBeforeShutdownIsCompleted() throws InterruptedException {
         Lanes lanes = new Lanes(Thread::new);
         LaneExecutor executor = new LaneExecutor(lanes, Lane.KEYSPACE, lanes::close);
         CountDownLatch free = new CountDownLatch(1);

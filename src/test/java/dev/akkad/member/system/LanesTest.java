@@ -55,7 +55,7 @@ final class LanesTest {
     }
 
     @Test
-    void whoeverGivesWorkToAnotherLaneGoesOnWithItHimself() throws Exception {
+    void aThreadContinuesWithTheWorkItGaveToAnotherLane() throws Exception {
         List<Thread> path = new ArrayList<>();
         CompletableFuture<List<Thread>> whole = new CompletableFuture<>();
         lanes.execute(Lane.SELECTOR, () -> {
@@ -99,7 +99,7 @@ final class LanesTest {
         }
     }
 
-    /** What the first leaves to be done after it must not wait for what may take long. */
+    /** Follow-up work of the first task must not wait for a task that may take long. */
     @Test
     void beforeWorkThatMayTakeLongTheRestIsHandedOver() {
         CountDownLatch selected = new CountDownLatch(1);
@@ -115,9 +115,9 @@ final class LanesTest {
         await(opened);
     }
 
-    /** Raft's ticks see to that. */
+    /** In production, Raft's ticks provide that submission. */
     @Test
-    void workLeftByWhoeverIsBusyIsDoneWhenAnythingComesFromOutside() {
+    void workLeftByABusyThreadRunsOnTheNextExternalSubmission() {
         CountDownLatch left = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(1);
         CountDownLatch over = new CountDownLatch(1);
@@ -144,9 +144,9 @@ final class LanesTest {
                         null);
     }
 
-    /** Akka waits for extensions so. With each lane, and with work given before and meanwhile. */
+    /** This is how Akka waits for extensions. Tested on each lane, with work submitted before and meanwhile. */
     @Test
-    void whatAPieceBlocksForMayComeFromItsOwnLane() throws InterruptedException {
+    void aTaskMayBlockOnWorkOfItsOwnLane() throws InterruptedException {
         for (Lane lane : Lane.values()) {
             CountDownLatch done = new CountDownLatch(1);
             lanes.execute(lane, () -> {
@@ -168,9 +168,9 @@ final class LanesTest {
         }
     }
 
-    /** Each piece that blocks costs a thread, which is given back; too many at once wait for each other. */
+    /** Each blocking task costs a thread, which is released afterwards; beyond the limit they wait for each other. */
     @Test
-    void threadsThatTookTheirPlaceEndAndAreBounded() throws InterruptedException {
+    void replacementThreadsEndAndAreBounded() throws InterruptedException {
         CountDownLatch free = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(2 * Lanes.ASIDE_MAX);
         for (long left = done.getCount(); left > 0; left--) {
@@ -214,7 +214,7 @@ final class LanesTest {
     }
 
     @Test
-    void whatThrowsEndsNoThread() {
+    void aTaskThatThrowsEndsNoThread() {
         for (int i = 0; i < 2 * Lane.values().length; i++) {
             lanes.execute(Lane.RAFT, () -> {
                 throw new IllegalStateException("meant");
@@ -230,7 +230,7 @@ final class LanesTest {
 
     /** From many threads, and from lane to lane: nothing is lost, nothing overtakes, and no lane runs twice at once. */
     @Test
-    void eachLaneDoesOnePieceAtATimeInTheOrderGiven() throws InterruptedException {
+    void eachLaneRunsOneTaskAtATimeInOrder() throws InterruptedException {
         int givers = 4;
         int each = 20_000;
         Map<Lane, AtomicInteger> inside = new EnumMap<>(Lane.class);

@@ -9,7 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import java.util.function.Consumer;
 
-/** Stands for the actor that applies entries: owns a world and its hub, answers history reads, can be killed. */
+/** Stands in for the actor that applies entries: owns a world and its hub, answers history reads, can be killed. */
 final class HubOwner extends AbstractBehavior<HubOwner.Command> {
     sealed interface Command {}
 
@@ -31,7 +31,7 @@ final class HubOwner extends AbstractBehavior<HubOwner.Command> {
         final World world = new World(8);
         boolean died;
         long back;
-        /** Nobody's until somebody is told. */
+        /** Has no consumer until one is set. */
         WatchCommandQueue sessions = new WatchCommandQueue();
     }
 

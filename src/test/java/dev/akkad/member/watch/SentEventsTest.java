@@ -24,7 +24,7 @@ final class SentEventsTest {
             new WatchStream.Create(1, RANGE, 0, false, false, false, false, false),
             WatchPermit.ALWAYS);
 
-    /** Thousands of quiet streams are open for days: what each held of its last events would add up. */
+    /** Thousands of quiet streams stay open for days: if each retained its last events, that would add up. */
     @Test
     void aStreamHoldsNothingOfWhatItHasSent() {
         Bytes value = Bytes.wrap(new byte[(int) Outbox.BYTES_MAX]);
@@ -38,7 +38,7 @@ final class SentEventsTest {
         outbox.sent();
         assertThat(outbox.room(1)).isPositive();
 
-        // Counted again, so it was not known any more.
+        // Counted again, so it was no longer cached.
         outbox.events(watcher, 2, 2, events);
         assertThat(outbox.room(1)).isZero();
     }

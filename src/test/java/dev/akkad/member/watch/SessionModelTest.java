@@ -180,7 +180,7 @@ class SessionModelTest {
             progress += run.model.progressCount;
             compacted += run.model.compactedCount;
         }
-        // The model has met everything it is there for.
+        // The run has covered every case that the model checks.
         assertThat(events).isGreaterThan(SEEDS * 50);
         assertThat(progress).isGreaterThan(SEEDS);
         assertThat(compacted).isGreaterThan(SEEDS / 20);

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** A session's state between a hub and a history, with every hand-over in a queue of its own that a test may hold. */
 final class SessionRig {
-    /** A read that was asked for and not answered. */
+    /** A pending read. */
     record PendingRead(long readId, HistoryReader.Request request) {}
 
     final World world;

@@ -28,7 +28,7 @@ class SessionStateTest {
     }
 
     @Test
-    void whoMayNotWatchIsRefusedInTheOrderOfRequests() {
+    void anUnauthorizedWatchIsRefusedInRequestOrder() {
         rig.credit(100)
                 .tell(
                         SessionRig.create("a", "", 0),
@@ -39,7 +39,7 @@ class SessionStateTest {
     }
 
     @Test
-    void aWatchEndsBeforeTheFirstEventAfterItsRightsWereTakenAway() {
+    void aWatchEndsBeforeTheFirstEventAfterItsPermissionIsRevoked() {
         String[] refusal = {null};
         rig.credit(100)
                 .tell(
@@ -63,7 +63,7 @@ class SessionStateTest {
     }
 
     @Test
-    void aWatchThatNothingHappensToEndsWhenItIsLookedAtAgain() {
+    void anIdleWatchEndsAtTheNextPermissionCheck() {
         String[] refusal = {null};
         rig.credit(100)
                 .tell(new SessionCommand.Create(SessionRig.create("a", "", 0).create(), () -> refusal[0]))
@@ -124,7 +124,7 @@ class SessionStateTest {
     }
 
     @Test
-    void historyComesInOneBatchAndOneRevisionNeverApart() {
+    void historyComesInOneBatchAndNoRevisionIsSplit() {
         world.put("a", "1");
         world.write(new Change("a", "2"), new Change("b", "2"));
         world.put("c", "3");
@@ -215,7 +215,7 @@ class SessionStateTest {
     }
 
     @Test
-    void aThousandLargeFormerValuesComeOneAfterTheOther() {
+    void aThousandLargePreviousValuesComeOneAfterTheOther() {
         for (int i = 0; i < 100; i++) {
             world.put("a" + i, "x".repeat(200_000));
         }
@@ -250,7 +250,7 @@ class SessionStateTest {
     }
 
     @Test
-    void manualProgressIsAboutTheWatchersThatWereThereWhenItWasAskedFor() {
+    void manualProgressCoversTheWatchersThatExistedAtTheRequest() {
         rig.credit(100).tell(SessionRig.create(1, "a", "", 0, ""), SessionRig.create(2, "b", "", 0, ""));
         rig.take();
         rig.toSession.add(SessionCommand.RequestProgress.INSTANCE);
@@ -262,7 +262,7 @@ class SessionStateTest {
         assertThat(text(rig.take())).containsExactly("-1 r1", "1 canceled r1");
     }
 
-    /** What was on its way to it is dropped: progress must not promise that it was told. */
+    /** Its pending events are dropped, so progress must not claim that they were delivered. */
     @Test
     void manualProgressPromisesNothingToAWatcherThatIsCancelledMeanwhile() {
         rig.credit(100).tell(SessionRig.create(1, "a", "", 0, ""), SessionRig.create(2, "b", "", 0, ""));
@@ -347,7 +347,7 @@ class SessionStateTest {
         for (int i = 0; i < 4; i++) {
             world.put("a", large);
         }
-        // One for the answer, four for each large one: the first that is more than there is goes out all the same.
+        // One for the response, four for each large one; the first that exceeds the credit is still sent.
         assertThat(rig.take()).extracting(WatchResponse::credit).containsExactly(1, 4);
         rig.credit(5);
         assertThat(rig.take()).extracting(WatchResponse::credit).containsExactly(4, 4);
@@ -404,7 +404,7 @@ class SessionStateTest {
         small.world.write(changes);
         small.world.applyAll();
         small.run();
-        small.tell(new SessionCommand.Cancel(1)); // amid the parts: they are owed
+        small.tell(new SessionCommand.Cancel(1)); // between the fragments: the rest must still be sent
         small.tell(new SessionCommand.Crash("amid the parts"));
         small.credit(100);
 
@@ -504,7 +504,7 @@ class SessionStateTest {
     }
 
     @Test
-    void closedStreamLeavesTheHubAndSaysNothing() {
+    void closedStreamLeavesTheHubAndSendsNothing() {
         rig.credit(10).tell(SessionRig.create("a", "", 0));
         rig.take();
         rig.tell(SessionCommand.Close.INSTANCE);
@@ -516,7 +516,7 @@ class SessionStateTest {
     }
 
     @Test
-    void failedStreamTellsTheErrorOnce() {
+    void failedStreamReportsTheErrorOnce() {
         rig.credit(10).tell(new SessionCommand.Fail(EtcdError.NO_LEADER), new SessionCommand.Fail(EtcdError.STOPPED));
         rig.state.stopped();
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** A client that believes nothing: it checks each response of a stream against everything the world ever wrote. */
+/** A client model that checks each response of a stream against everything the world ever wrote. */
 final class StreamModel {
     private static final class Watch {
         final EventSelection selection;

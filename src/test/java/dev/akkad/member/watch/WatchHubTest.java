@@ -65,7 +65,7 @@ class WatchHubTest {
     }
 
     @Test
-    void whatWasBeforeTheCompactedRevisionIsNotToldFromMemory() {
+    void eventsBeforeTheCompactedRevisionAreNotServedFromMemory() {
         for (int i = 0; i < 10; i++) {
             world.put("a", "x");
         }
@@ -93,9 +93,9 @@ class WatchHubTest {
         assertThat(((HubReply.Joined) told.get(2)).missed()).hasSize(5);
     }
 
-    /** Its former values are gone, or may be: as in etcd it is told that, and not given events without them. */
+    /** Its previous values may be gone. As in etcd, it is notified instead of getting events without them. */
     @Test
-    void aCompactionOvertakesAResumedWatcherThatWantsFormerValues() {
+    void aCompactionOvertakesAResumedWatcherThatWantsPreviousValues() {
         for (int i = 0; i < 10; i++) {
             world.put("a", "x");
         }
@@ -107,7 +107,7 @@ class WatchHubTest {
     }
 
     @Test
-    void formerValuesCountAmongWhatIsKept() {
+    void previousValuesCountTowardsRetainedMemory() {
         EventSelection withPrevKv = new EventSelection(range("a", "b").range(), false, false, true);
         largeKeys(100, 200_000);
         join(1, withPrevKv, world.applied + 1);
@@ -123,9 +123,9 @@ class WatchHubTest {
         assertThat(told.get(1)).isEqualTo(new HubReply.Behind(world.hub.token(), world.applied, 3, -1));
     }
 
-    /** Many small deletes may come in one flush, and each bring a large value along. */
+    /** Many small deletes may come in one flush, each with a large previous value. */
     @Test
-    void whoWantsTooManyFormerValuesAtOnceIsSentToHistory() {
+    void aWatcherThatNeedsTooManyPreviousValuesFallsBackToHistory() {
         largeKeys(100, 200_000);
         join(1, new EventSelection(range("a", "b").range(), false, false, true), world.applied + 1);
         join(2, range("a", "b"), world.applied + 1);
@@ -165,7 +165,7 @@ class WatchHubTest {
     }
 
     @Test
-    void compactionTellsEverySessionWhereItStands() {
+    void compactionReportsItsPositionToEverySession() {
         join(1, key("quiet"), 2);
         told.clear();
         world.put("a", "1");
@@ -201,7 +201,7 @@ class WatchHubTest {
     }
 
     @Test
-    void filteredRevisionIsNotToldAndFiltersAreIndependent() {
+    void filteredRevisionIsNotSentAndFiltersAreIndependent() {
         KeyRange a = KeyRange.single(Bytes.utf8("a"));
         join(1, new EventSelection(a, true, false, false), 2);
         join(2, new EventSelection(a, false, true, false), 2);

@@ -41,10 +41,10 @@ class WatchSessionActorTest {
     private final ActorTestKit kit =
             ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.parseString("akka.loglevel = OFF")));
     private final ManualTime time = ManualTime.get(kit.system());
-    /** Whose next message is to be its last, "" = nobody's. */
+    /** The actor that dies on its next message; "" = none. */
     private final AtomicReference<String> doomed = new AtomicReference<>("");
 
-    /** Nobody fails twice in the same hour: no restart waits for time that stands still. */
+    /** Every failure falls in a new hour, so no restart waits for the frozen clock. */
     private final AtomicLong hours = new AtomicLong();
 
     private final ActorRef<HubOwner.Command> owner = kit.spawn(HubOwner.create());
@@ -63,7 +63,7 @@ class WatchSessionActorTest {
         return serving;
     }
 
-    /** Actors die of a message before they have done anything about it. */
+    /** Actors die on a message before they have acted on it. */
     private final class Doom implements BehaviorDecorator {
         @Override
         public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
@@ -222,7 +222,7 @@ class WatchSessionActorTest {
     }
 
     @Test
-    void stoppedMemberTellsItsStreams() throws InterruptedException {
+    void stoppedMemberNotifiesItsStreams() throws InterruptedException {
         owner.tell(new HubOwner.Sessions(sessions));
         Client client = new Client();
         client.stream.create(SessionRig.create("a", "", 0).create());
@@ -282,7 +282,7 @@ class WatchSessionActorTest {
     }
 
     @Test
-    void streamsAreOpenedAndHubsMadeKnownThoughTheirParentDiesOfIt() throws InterruptedException {
+    void opensAndHubAnnouncementsSurviveTheParentsDeath() throws InterruptedException {
         owner.tell(new HubOwner.Sessions(sessions));
         Client first = watching();
         assertThat(first.next().created()).isTrue();
@@ -301,7 +301,7 @@ class WatchSessionActorTest {
     }
 
     @Test
-    void aStreamThatIsOpenedWhileNobodyServesWaitsForWhoDoes() throws InterruptedException {
+    void aStreamOpenedWithoutAServingActorWaitsForOne() throws InterruptedException {
         kit.stop(parent);
         Client client = watching();
 

@@ -20,7 +20,7 @@ final class World {
     /** What a client asks for in one request: value null = delete. */
     record Change(String key, @Nullable String value) {}
 
-    /** With few recent revisions few former values are told at once as well: some two. */
+    /** With few recent revisions, only about two previous values are sent at once. */
     private static final long FORMER_BYTES_FEW = 20;
 
     /** Element i is main revision i + 2. */
@@ -91,7 +91,7 @@ final class World {
         return true;
     }
 
-    /** Writes, applies and tells. */
+    /** Writes, applies and publishes. */
     void put(String key, String value) {
         write(new Change(key, value));
         applyAll();

@@ -56,7 +56,7 @@ final class AuthFlagsTest {
     }
 
     @Test
-    void costAndLifeOfTokensAreTaken() {
+    void bcryptCostAndTokenTtlAreRead() {
         assertThat(auth("--bcrypt-cost=5", "--auth-token-ttl=7"))
                 .isEqualTo(new AuthSettings(5, 7, java.util.Optional.empty()));
         assertThat(auth("--auth-token-ttl=0").tokenTtlSeconds()).isEqualTo(300);
@@ -130,7 +130,7 @@ final class AuthFlagsTest {
                 "jwt,sign-method=HS256,sign-method=HS256",
                 "jwt,colour=blue,sign-method=HS256",
             })
-    void whatCannotWorkIsRefused(String spec) {
+    void invalidSettingsAreRefused(String spec) {
         assertThatThrownBy(() -> auth("--auth-token=" + spec))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining("--auth-token");
@@ -150,7 +150,7 @@ final class AuthFlagsTest {
                 "sign-method=HS256,priv-key=/dev/null | 1",
                 "sign-method=RS256,pub-key=/dev/null | 1",
             })
-    void onlyKeyFilesAreWorthAnotherStart(String options, int exitCode) {
+    void onlyKeyFileErrorsAreWorthARestart(String options, int exitCode) {
         assertThatThrownBy(() -> auth("--auth-token=jwt," + options))
                 .isInstanceOfSatisfying(
                         StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(exitCode));

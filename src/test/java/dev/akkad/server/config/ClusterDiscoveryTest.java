@@ -51,7 +51,7 @@ final class ClusterDiscoveryTest {
             }
             socket.send(new DatagramPacket(answer.array(), answer.position(), packet.getSocketAddress()));
         } catch (IOException closed) {
-            // Nobody asked.
+            // No lookup was made.
         }
     }
 
@@ -77,7 +77,7 @@ final class ClusterDiscoveryTest {
     }
 
     @Test
-    void whoIsNotNamedFoundsNothing() {
+    void anUnlistedMemberFoundsNoCluster() {
         assertThatThrownBy(() -> at(4)).hasMessageStartingWith("cannot find local etcd member \"1\" in SRV records");
     }
 }

@@ -42,7 +42,7 @@ class ConfigFileTest {
         unknown-key: {a: 1}
         """;
 
-    /** Every key of the sample that comes with etcd, as it stands there. */
+    /** Every key of etcd's sample file, unchanged. */
     private static final String SAMPLE = """
         name: 'default'
         data-dir:
@@ -159,7 +159,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void whoMayConnectIsSaidByTheFileToo() throws IOException {
+    void theFileAlsoSetsAllowedNames() throws IOException {
         String sides = """
             listen-client-urls: https://127.0.0.1:1
             advertise-client-urls: https://127.0.0.1:1
@@ -181,7 +181,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void logsAreRotatedAndSlowRequestsNamedByTheFileToo() throws IOException {
+    void theFileAlsoSetsLogRotationAndSlowRequestWarnings() throws IOException {
         ServerSettings settings = read("""
             enable-log-rotation: true
             log-outputs: [/tmp/x.log]

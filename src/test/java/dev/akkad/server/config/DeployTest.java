@@ -21,11 +21,11 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** What lies under {@code deploy/} says what our own parser understands, and does not contradict itself. */
+/** The files under {@code deploy/} are accepted by our own parser and consistent with each other. */
 class DeployTest {
     private static final Path DEPLOY = Path.of("deploy");
     private static final String IMAGE = "akkad:" + Version.AKKAD;
-    /** As {@code deploy/hand-over} says of itself. */
+    /** The limit that {@code deploy/hand-over} documents. */
     private static final int HAND_OVER_SECONDS_MAX = 10;
 
     private static final String NAMESPACE = "default";
@@ -46,7 +46,7 @@ class DeployTest {
                 .isEqualTo("Parallel");
     }
 
-    /** The unit is started once the member serves; without a quorum apt would wait for that for ever. */
+    /** The unit counts as started once the member serves; without a quorum apt would wait for ever. */
     @Test
     void noScriptOfThePackageWaitsForAMemberToServe() throws IOException {
         for (String script : List.of("postinst", "prerm", "postrm")) {
@@ -164,7 +164,7 @@ class DeployTest {
     }
 
     @Test
-    void whatRunsBeforeAPodStopsIsInstalledAndInTime() throws IOException {
+    void thePreStopHookIsInstalledAndFinishesInTime() throws IOException {
         JsonNode command = container().at("/lifecycle/preStop/exec/command");
         Matcher installed = Pattern.compile("(?m)^ *put 755 (\\S+) \\$share/(\\S+)$")
                 .matcher(Files.readString(DEPLOY.resolve("stage")));
@@ -189,7 +189,7 @@ class DeployTest {
     }
 
     @Test
-    void whatAsksForTheHealthIsInTheImageAndAsksAMember() throws IOException {
+    void theHealthCheckIsInTheImageAndQueriesAMember() throws IOException {
         String dockerfile = Files.readString(DEPLOY.resolve("docker/Dockerfile"));
         String image = dockerfile.substring(dockerfile.lastIndexOf("\nFROM "));
         Matcher health = Pattern.compile("(?m)^HEALTHCHECK .*CMD (\\[.*\\])$").matcher(image);
@@ -245,7 +245,7 @@ class DeployTest {
         assertThat(volumes).as("one for each").hasSize(3).allMatch(volume -> volume.endsWith(":/var/lib/akkad"));
     }
 
-    /** The file is all comments: here is what it says once an operator has taken the marks away. */
+    /** The file is all comments: this is its content once an operator has uncommented it. */
     @Test
     void theVariablesOfTheServiceAreOurs() throws IOException {
         Map<String, String> environment = new HashMap<>();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every flag of etcd against the table of what a drop-in must make of it. */
+/** Every etcd flag against the table of how a drop-in replacement must treat it. */
 class FlagTableTest {
     private static final Map<String, Set<Flag.Support>> ALLOWED = Map.of(
             "M", EnumSet.of(Flag.Support.HONOURED),
@@ -23,11 +23,11 @@ class FlagTableTest {
             "I", EnumSet.of(Flag.Support.HONOURED, Flag.Support.IGNORED),
             "S", EnumSet.of(Flag.Support.FORGOTTEN));
 
-    /** Whose features are not there yet: to be taken off this list with them. */
+    /** Flags whose features are not implemented yet; remove each from this list when it is. */
     private static final Set<String> DUE =
             Set.of("peer-skip-client-san-verification", "experimental-peer-skip-client-san-verification");
 
-    /** Ours alone, and forms of etcd's own that the table leaves out. */
+    /** Our own flags, and forms of etcd's that the table leaves out. */
     private static final Set<String> BESIDES = Set.of(
             "config-file",
             "keep-log",
@@ -110,7 +110,7 @@ class FlagTableTest {
 
     @ParameterizedTest
     @MethodSource("ignored")
-    void whatHasNoEffectIsAcceptedWithAWarning(Row row) {
+    void flagsWithoutEffectAreAcceptedWithAWarning(Row row) {
         ServerSettings settings = ServerSettings.of(List.of(argument(Flags.named(row.name()))), Map.of());
 
         assertThat(settings.warnings())
@@ -119,7 +119,7 @@ class FlagTableTest {
     }
 
     @Test
-    void theFlagsOfEtcd2AreAcceptedWithoutAWord() {
+    void theFlagsOfEtcd2AreAcceptedSilently() {
         List<String> arguments =
                 rowsOf("S").map(row -> "--" + row.name() + "=true").toList();
 

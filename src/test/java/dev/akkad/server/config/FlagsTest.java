@@ -30,7 +30,7 @@ class FlagsTest {
     }
 
     @Test
-    void upkeepIsAskedForByFlagsAndFeatureGates() {
+    void maintenanceIsEnabledByFlagsAndFeatureGates() {
         assertThat(of("").upkeep()).isEqualTo(dev.akkad.member.MemberSettings.Maintenance.DEFAULT);
         String all = "--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true --corrupt-check-time=1h"
                 + " --experimental-compact-hash-check-time=2m --compaction-batch-limit=10"
@@ -114,7 +114,7 @@ class FlagsTest {
                         + "for flag -listen-peer-urls: "
                         + "URL must not contain a path: http://1.2.3.4:1/x",
             })
-    void whatGosFlagPackageRefusesEndsWithTwo(String commandLine, String text) {
+    void goFlagSyntaxErrorsExitWithCodeTwo(String commandLine, String text) {
         refuses(commandLine, ExitCode.FLAGS, text);
     }
 
@@ -167,7 +167,7 @@ class FlagsTest {
                         + "multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\", "
                         + "\"discovery-endpoints\" or \"discovery-srv\"",
             })
-    void contradictionsEndWithTwo(String commandLine, String text) {
+    void contradictionsExitWithCodeTwo(String commandLine, String text) {
         refuses(commandLine, ExitCode.FLAGS, text);
     }
 
@@ -258,7 +258,7 @@ class FlagsTest {
     }
 
     @Test
-    void whereThereIsDataNobodyLooksAtWhatFoundsACluster(@TempDir Path directory) throws IOException {
+    void bootstrapFlagsAreIgnoredWhenDataExists(@TempDir Path directory) throws IOException {
         String slip = "--initial-cluster http://a:1 --data-dir " + directory;
         refuses(slip, 2, "empty URL given for \"http://a:1\"");
 
@@ -272,9 +272,9 @@ class FlagsTest {
                 .isFalse();
     }
 
-    /** A cluster of its own is the last thing that it was told to make. */
+    /** A member configured for discovery must not bootstrap a cluster of its own. */
     @Test
-    void whoeverCountsOnDiscoveryFoundsNoClusterAlone() {
+    void aMemberThatReliesOnDiscoveryDoesNotBootstrapAlone() {
         ServerSettings settings = of("--name n1 --discovery http://d/1");
 
         assertThat(settings.warnings()).containsExactly("--discovery is accepted and has no effect");
@@ -284,7 +284,7 @@ class FlagsTest {
     }
 
     @Test
-    void nothingWaitsForTheDiskOnlyWhereThatIsAskedFor() {
+    void fsyncIsSkippedOnlyOnRequest() {
         assertThat(of("").unsafeNoFsync()).isFalse();
         ServerSettings unsafe = of("--unsafe-no-fsync");
         assertThat(unsafe.unsafeNoFsync()).isTrue();
@@ -292,7 +292,7 @@ class FlagsTest {
     }
 
     @Test
-    void theLogIsKeptOnlyWhereThatIsAskedFor() {
+    void theLogIsKeptOnlyOnRequest() {
         assertThat(of("").keepLog()).isFalse();
         assertThat(of("--keep-log").keepLog()).isTrue();
     }

@@ -53,7 +53,7 @@ final class SecurityReaderTest {
     }
 
     @Test
-    void anAuthorityMeansThatCertificatesAreAskedForButNotThatTheyNameUsers() {
+    void aCaRequiresClientCertificatesButDoesNotMakeThemNameUsers() {
         assertThat(client("--cert-file=c --key-file=k").asksForCertificate()).isFalse();
         TlsSettings withAuthority = client("--cert-file=c --key-file=k --trusted-ca-file=a");
         assertThat(withAuthority.asksForCertificate()).isTrue();
@@ -76,7 +76,7 @@ final class SecurityReaderTest {
     }
 
     @Test
-    void whoMayConnectIsReadForEachSide() {
+    void allowedNamesAreReadForEachSide() {
         TlsSettings.Allowed clients = client(
                         "--cert-file=c --key-file=k --client-cert-allowed-hostname=a.example,b.example")
                 .allowed();
@@ -96,7 +96,7 @@ final class SecurityReaderTest {
     }
 
     @Test
-    void certificatesMadeHereAreForTheAddressesListenedOn() {
+    void generatedCertificatesCoverTheListenAddresses() {
         TransportSecurity.Side side = Objects.requireNonNull(
                 of(PEER + "--peer-auto-tls --data-dir=d").security().peer());
 
@@ -135,7 +135,7 @@ final class SecurityReaderTest {
                 PEER + "--peer-cert-file=c --peer-key-file=k --peer-cert-allowed-cn=a --peer-cert-allowed-hostname=b"
                         + " | AllowedCNs and AllowedHostnames are mutually exclusive (cns=[\"a\"], hostnames=[\"b\"])",
             })
-    void contradictionsAreRefusedInEtcdsWords(String commandLine, String text) {
+    void contradictionsGetEtcdsErrors(String commandLine, String text) {
         assertThatThrownBy(() -> of(commandLine))
                 .isInstanceOf(StartupException.class)
                 .hasMessage(text);

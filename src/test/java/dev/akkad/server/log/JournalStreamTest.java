@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class JournalStreamTest {
     @Test
     void linesGoToTheJournalWithThePriorityOfTheirLevel() throws IOException {
-        // Not below the build directory: the name of a socket may have about a hundred letters only.
+        // Not below the build directory: a socket's path is limited to about a hundred characters.
         Path directory = Files.createTempDirectory("akkad");
         Path socket = directory.resolve("s");
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -74,7 +74,7 @@ class JournalStreamTest {
     }
 
     @Test
-    void withoutAJournalItSaysSo() {
+    void aMissingJournalIsReported() {
         assertThatThrownBy(() -> JournalStream.connect(Path.of("/nowhere/s")))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("can't find journal (");

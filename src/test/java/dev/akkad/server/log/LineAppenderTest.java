@@ -21,7 +21,7 @@ final class LineAppenderTest {
     private int bytesLeft = Integer.MAX_VALUE;
     private Instant now = Instant.parse("2026-01-02T03:04:05Z");
 
-    /** Has room for so much, as a disk has. */
+    /** Has limited capacity, like a disk. */
     private final OutputStream disk = new OutputStream() {
         @Override
         public void write(int oneByte) throws IOException {
@@ -92,7 +92,7 @@ final class LineAppenderTest {
     }
 
     @Test
-    void whoWantsToSeeEverythingDoes() {
+    void debugLinesAreNeverSuppressed() {
         for (int i = 0; i < 100; i++) {
             log(Level.DEBUG, "seen");
         }

@@ -73,7 +73,7 @@ class LogFileTest {
     }
 
     @Test
-    void aFileThatWouldGrowTooLongIsPutAsideUnderTheTime() throws IOException {
+    void aFullFileIsRotatedUnderATimestamp() throws IOException {
         try (LogFile file = open(new LogRotation(25, 0, 0, false, false))) {
             for (int i = 0; i < 3; i++) {
                 file.write(LINE);
@@ -114,7 +114,7 @@ class LogFileTest {
     }
 
     @Test
-    void onlySoManyAreKept() throws IOException {
+    void theNumberOfBackupsIsLimited() throws IOException {
         try (LogFile file = open(new LogRotation(11, 0, 2, false, false))) {
             for (int i = 0; i < 5; i++) {
                 file.write(LINE);
@@ -128,7 +128,7 @@ class LogFileTest {
     }
 
     @Test
-    void oldOnesGoAndStrangersStay() throws IOException {
+    void oldBackupsAreDeletedAndUnrelatedFilesKept() throws IOException {
         Files.createDirectories(directory.resolve("logs"));
         Files.writeString(directory.resolve("logs/akkad-old.log"), "");
         Files.writeString(directory.resolve("logs/akkad-2025-01-01T00-00-00.000.log"), "");
@@ -142,7 +142,7 @@ class LogFileTest {
     }
 
     @Test
-    void whatIsPutAsideIsCompressed() throws IOException {
+    void rotatedFilesAreCompressed() throws IOException {
         try (LogFile file = open(new LogRotation(11, 0, 0, false, true))) {
             file.write(LINE);
             file.write(LINE);
@@ -201,7 +201,7 @@ class LogFileTest {
                 "{\"maxage\":1.5} | invalid log rotation config: maxage",
                 "{\"compress\":1} | invalid log rotation config: compress",
             })
-    void whatIsNotUnderstoodIsRefused(String json, String reason) {
+    void invalidSettingsAreRefused(String json, String reason) {
         assertThatThrownBy(() -> LogRotation.parse(json))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(reason);
@@ -218,7 +218,7 @@ class LogFileTest {
     }
 
     @Test
-    void theJournalIsToldTheLevelOfEachLine() {
+    void theJournalGetsTheLevelOfEachLine() {
         assertThat(JournalStream.priority("{\"level\":\"debug\",")).isEqualTo(7);
         assertThat(JournalStream.priority("{\"level\":\"info\",")).isEqualTo(6);
         assertThat(JournalStream.priority("{\"level\":\"warn\",")).isEqualTo(4);

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class BoltFileTest {
     private static final int PAGE = 4096;
     private static final int HASH_BYTES = 32;
-    /** Of the file of 3.5.30, the root of bucket key. */
+    /** The root page of bucket key in the file of 3.5.30. */
     private static final int KEY_ROOT = 37;
-    /** Of a page, where its header and its first elements lie. */
+    /** The part of a page that holds its header and its first elements. */
     private static final int TELLING_BYTES = 16 + 3 * 16;
 
     @TempDir
@@ -95,7 +95,7 @@ final class BoltFileTest {
 
     @ParameterizedTest
     @EnumSource
-    void whereverItIsCutOffItIsRefused(RealFiles real) throws IOException {
+    void everyTruncationIsRefused(RealFiles real) throws IOException {
         byte[] whole = real.bytes();
         int database = whole.length - HASH_BYTES;
         Path path = root.resolve("cut.db");
@@ -108,7 +108,7 @@ final class BoltFileTest {
         }
     }
 
-    /** What is changed where nobody looks, in a free page or the older meta, may be read; nothing else may happen. */
+    /** A change in unused data (a free page or the older meta) may go unnoticed; nothing else may happen. */
     private int refusedOf(RealFiles real, IntUnaryOperator change) throws IOException {
         byte[] whole = real.bytes();
         int database = whole.length - HASH_BYTES;
@@ -135,7 +135,7 @@ final class BoltFileTest {
     @EnumSource
     void aChangedByteInAnyPageIsRefusedOrChangesOneValue(RealFiles real) throws IOException {
         int pages = real.bytes().length / PAGE;
-        // Every number in the header of a page that counts, and most of its elements, must be as they are.
+        // Every number in the header of a live page, and most of its elements, must be unchanged.
         assertThat(refusedOf(real, b -> b ^ 1)).isGreaterThan(pages * 20);
         assertThat(refusedOf(real, b -> b ^ 0x80)).isGreaterThan(pages * 30);
         assertThat(refusedOf(real, b -> ~b)).isGreaterThan(pages * 30);
@@ -176,7 +176,7 @@ final class BoltFileTest {
     }
 
     @Test
-    void anOverflowThatNothingExplainsIsRefusedBeforeMemoryIsTakenForIt() throws IOException {
+    void anImplausibleOverflowIsRefusedBeforeAllocation() throws IOException {
         Path path = RealFiles.ETCD_3_5_30.copyTo(root);
         overwrite(path, 2L * PAGE + 12, new byte[] {1, 0, 0, 0});
 
@@ -198,7 +198,7 @@ final class BoltFileTest {
     }
 
     @Test
-    void whatIsNoDatabaseIsRefused() throws IOException {
+    void aFileThatIsNoDatabaseIsRefused() throws IOException {
         Path text = Files.writeString(root.resolve("text"), "no database\n".repeat(1000));
         Path empty = Files.createFile(root.resolve("empty"));
 

@@ -20,13 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written is read back, checked and the same. */
+/** What is written is read back, passes the checks and is equal. */
 @Slow
 final class BoltWriterTest {
     @TempDir
     Path root;
 
-    /** Records of one bucket, made anew each time from a seed. */
+    /** Records of one bucket, regenerated each time from a seed. */
     private record Records(int count, int keyBytes, int valueBytesMin, int valueBytesMax, long seed) {
         Records(int count, int keyBytes, int valueBytesMax, long seed) {
             this(count, keyBytes, 0, valueBytesMax, seed);
@@ -149,14 +149,14 @@ final class BoltWriterTest {
     @ValueSource(ints = {1, 2, 3, 4, 119, 120, 121, 122, 123, 124, 125, 126, 239, 241, 243, 245, 7_400, 14_700})
     void everyNumberOfLeavesAroundTheSizeOfABranchWorks(int leaves) throws IOException {
         SortedMap<String, Records> buckets = new TreeMap<>();
-        // Few records share a leaf, whatever its length: four of these.
+        // A leaf holds only a few records, whatever its length: four of these.
         buckets.put("key", new Records(leaves * 4, 17, 1500, 1500, 3));
 
         assertHolds(write(buckets), buckets);
     }
 
     @Test
-    void soManyBucketsAsDoNotFitAPageWork() throws IOException {
+    void moreBucketsThanFitAPageWork() throws IOException {
         SortedMap<String, Records> buckets = new TreeMap<>();
         for (int i = 100; i < 700; i++) {
             buckets.put("bucket" + i, new Records(i % 40, 8, 30, i));
@@ -177,7 +177,7 @@ final class BoltWriterTest {
     }
 
     @Test
-    void whatDiffersFromWhatWasMeasuredIsABug() throws IOException {
+    void contentThatDiffersFromItsMeasurementIsABug() throws IOException {
         BoltLayout layout = put(BoltWriter.measuring(), new TreeMap<>());
         SortedMap<String, Records> more = new TreeMap<>();
         more.put("key", new Records(1000, 17, 10, 1));

@@ -16,7 +16,7 @@ public enum RealFiles {
     ETCD_3_4_23("etcd-3.4.23", 1340169309L, 366, 0x13b0a216062b0d1bL, 385528736L),
     ETCD_3_5_30("etcd-3.5.30", 4274620730L, 368, 0x64f3a216062f5f1aL, 882876216L);
 
-    /** Of all these files: the newest revision, and how far they are compacted. */
+    /** The newest revision and the compacted revision, the same in all these files. */
     public static final long REVISION = 23;
 
     public static final long COMPACTED = 12;
@@ -37,7 +37,7 @@ public enum RealFiles {
         this.hashKv = hashKv;
     }
 
-    /** As {@code etcdutl snapshot status} says. */
+    /** As {@code etcdutl snapshot status} reports it. */
     public long hash() {
         return hash;
     }

@@ -98,7 +98,7 @@ final class JournalHistoryTest {
     }
 
     @Test
-    void whatIsDroppedWaitsInTheJournalUntilItIsWorthAFile() throws IOException {
+    void droppedRecordsStayInTheJournalUntilTheyAreWorthAFile() throws IOException {
         JournalHistory patient = new JournalHistory(directory, true, 1 << 20);
         try (JournalUnderTest open = JournalUnderTest.open(root, SMALL, patient)) {
             appendAndDrop(open.journal(), 50);
@@ -143,7 +143,7 @@ final class JournalHistoryTest {
     }
 
     @Test
-    void onceItIsNotWantedAnyMoreTheNextCompactionRemovesIt() throws IOException {
+    void aDisabledHistoryIsRemovedByTheNextCompaction() throws IOException {
         try (JournalUnderTest open = keeping(SMALL)) {
             appendAndDrop(open.journal(), 30);
             open.journal().reclaim();
@@ -160,7 +160,7 @@ final class JournalHistoryTest {
     }
 
     @Test
-    void whatIsWantedLaterIsKeptFromThenOn() throws IOException {
+    void aHistoryEnabledLaterIsKeptFromThenOn() throws IOException {
         try (JournalUnderTest open = plain()) {
             appendAndDrop(open.journal(), 30);
             open.journal().reclaim();
@@ -174,7 +174,7 @@ final class JournalHistoryTest {
     }
 
     @Test
-    void aDamagedHistoryIsNoticedByItsReaderAndByNobodyElse() throws IOException {
+    void aDamagedHistoryAffectsOnlyItsReader() throws IOException {
         try (JournalUnderTest open = keeping(SMALL)) {
             appendAndDrop(open.journal(), 30);
             open.journal().reclaim();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is looked at before LevelDB may open a directory. */
+/** The checks that run before LevelDB may open a directory. */
 final class FileChecksTest {
     private static final int HEADER_BYTES = 7;
     private static final int BLOCK_BYTES = 32 * 1024;

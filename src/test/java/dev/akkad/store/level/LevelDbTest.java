@@ -34,7 +34,7 @@ final class LevelDbTest {
     @TempDir
     Path root;
 
-    /** A compaction removes tables that a read may be on its way to. */
+    /** A compaction removes tables that a read may be about to open. */
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

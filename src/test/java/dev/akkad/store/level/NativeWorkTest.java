@@ -115,7 +115,7 @@ final class NativeWorkTest {
     }
 
     @Test
-    void oneWhoseSpaceIsNotLowKeepsTheDriverAtWork() throws IOException {
+    void aDatabaseWithEnoughSpaceKeepsTheDriverRunning() throws IOException {
         SpaceGuard space = guardOfLittleSpace();
         try (LevelDb full = open("full", space)) {
             assertThat(NativeWork.PROCESS.isSuspended()).isTrue();

@@ -32,7 +32,7 @@ final class SpaceGuardTest {
     }
 
     @Test
-    void spaceThatSomebodyElseTookIsMissedBeforeTheNextWrite() throws IOException {
+    void spaceTakenByOthersIsNoticedBeforeTheNextWrite() throws IOException {
         SpaceGuard guard = guard();
         guard.check(100);
         usableBytes = 0;
@@ -55,7 +55,7 @@ final class SpaceGuardTest {
     }
 
     @Test
-    void lowIsToldBeforeWritesAreRefused() throws IOException {
+    void lowSpaceIsReportedBeforeWritesAreRefused() throws IOException {
         SpaceGuard guard = guard();
         usableBytes = 60 * MIB;
         guard.check(5 * MIB);
@@ -96,7 +96,7 @@ final class SpaceGuardTest {
     }
 
     @Test
-    void theReserveThatWasGivenUpIsNoSpaceThatCameBack() throws IOException {
+    void theReleasedReserveDoesNotCountAsRecoveredSpace() throws IOException {
         SpaceGuard guard = guard();
         guard.start();
         usableBytes = 64 * MIB - 1;
@@ -132,7 +132,7 @@ final class SpaceGuardTest {
     }
 
     @Test
-    void spaceIsLowOnceWhatWasAdmittedWouldUseItUp() throws IOException {
+    void spaceIsLowOnceAdmittedWritesWouldUseItUp() throws IOException {
         SpaceGuard guard = guard();
         usableBytes = 100 * MIB;
         assertThat(guard.refresh()).isFalse();

@@ -122,7 +122,7 @@ final class StoreHandleTest {
                     handle.release();
                 }
             } catch (IOException e) {
-                // Closed: the next one comes.
+                // Closed: retry with the next one.
                 assertThat(e).hasMessageContaining("is closed");
             }
         }
