@@ -21,6 +21,6 @@ final class JournalMeterTest {
         assertThat(lines.all()).isEmpty();
 
         meter.written(100, Duration.ofMillis(1001).toNanos());
-        assertThat(lines.all()).containsExactly("slow fdatasync");
+        assertThat(lines.all()).containsExactly("slow fdatasync [took=\"PT1.001S\", expected-duration=\"PT1S\"]");
     }
 }
