@@ -159,12 +159,17 @@ public final class RuntimeMetrics {
 
     /** Logs etcd's warning if four fifths of the allowed file descriptors are open. */
     public static void warnOfDescriptors() {
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                && system.getOpenFileDescriptorCount() >= system.getMaxFileDescriptorCount() / 5 * 4) {
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
+            warnOfDescriptors(system.getOpenFileDescriptorCount(), system.getMaxFileDescriptorCount());
+        }
+    }
+
+    static void warnOfDescriptors(long used, long limit) {
+        if (used >= limit / 5 * 4) {
             LoggerFactory.getLogger(RuntimeMetrics.class)
                     .atWarn()
-                    .addKeyValue("used", system.getOpenFileDescriptorCount())
-                    .addKeyValue("limit", system.getMaxFileDescriptorCount())
+                    .addKeyValue("used", used)
+                    .addKeyValue("limit", limit)
                     .log("80% of file descriptors are used");
         }
     }

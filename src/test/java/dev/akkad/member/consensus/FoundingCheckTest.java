@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.LoggedLines;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.MemberInfo;

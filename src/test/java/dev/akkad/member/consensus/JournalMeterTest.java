@@ -2,6 +2,7 @@ package dev.akkad.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.LoggedLines;
 import dev.akkad.member.MemberContexts;
 import java.time.Duration;
 import java.util.ArrayList;

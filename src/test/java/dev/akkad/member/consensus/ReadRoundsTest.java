@@ -2,6 +2,7 @@ package dev.akkad.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.LoggedLines;
 import dev.akkad.member.meter.ReadMeters;
 import dev.akkad.member.state.ConfirmedRound;
 import dev.akkad.member.state.PendingRead;
@@ -9,10 +10,14 @@ import dev.akkad.raft.Step;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class ReadRoundsTest {
     private static final PendingRead FIRST = new PendingRead(1, null);
     private static final PendingRead SECOND = new PendingRead(2, null);
+
+    @RegisterExtension
+    final LoggedLines lines = new LoggedLines(ReadRounds.class);
 
     private final ReadRounds rounds = new ReadRounds(new ReadMeters(), new AtomicLong()::incrementAndGet);
 
@@ -88,5 +93,17 @@ final class ReadRoundsTest {
 
         counted.tick(7000, id -> false);
         assertThat(meters.slowRounds.sum()).isOne();
+    }
+
+    @Test
+    void aLateRoundIsLoggedOnce() {
+        rounds.begin(List.of(FIRST), 0);
+        rounds.tick(ReadRounds.RETRY_MILLIS - 1, id -> true);
+        assertThat(lines.all()).isEmpty();
+
+        rounds.tick(ReadRounds.RETRY_MILLIS, id -> true);
+        rounds.tick(2 * ReadRounds.RETRY_MILLIS, id -> true);
+
+        assertThat(lines.all()).containsExactly("waiting for ReadIndex response took too long, retrying");
     }
 }

@@ -1,4 +1,4 @@
-package dev.akkad.member.consensus;
+package dev.akkad;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -11,11 +11,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
 /** Captures what one class logs during a test. */
-final class LoggedLines implements BeforeEachCallback, AfterEachCallback {
+public final class LoggedLines implements BeforeEachCallback, AfterEachCallback {
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
     private final Logger logger;
 
-    LoggedLines(Class<?> source) {
+    public LoggedLines(Class<?> source) {
         logger = (Logger) LoggerFactory.getLogger(source);
     }
 
@@ -35,7 +35,7 @@ final class LoggedLines implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** Each message, followed by its key-value pairs if it has any. */
-    List<String> all() {
+    public List<String> all() {
         return appender.list.stream()
                 .map(line -> line.getFormattedMessage()
                         + (line.getKeyValuePairs() == null ? "" : " " + line.getKeyValuePairs()))
