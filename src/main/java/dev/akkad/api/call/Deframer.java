@@ -77,8 +77,7 @@ public final class Deframer {
         int size = (int) announced;
         int taken = Math.min(end - at, size - bodyFilled);
         if (bodyFilled + taken > body.length) {
-            int room = taken == size ? size : Math.max(FIRST_ROOM_BYTES, 2 * (bodyFilled + taken));
-            body = Arrays.copyOf(body, Math.min(size, room));
+            body = Arrays.copyOf(body, capacity(bodyFilled + taken, size));
         }
         chunk.getBytes(at, body, bodyFilled, taken);
         bodyFilled += taken;
@@ -86,6 +85,11 @@ public final class Deframer {
             finishMessage(size);
         }
         return taken;
+    }
+
+    /** The buffer's length once {@code received} bytes of a message of {@code size} bytes have arrived. */
+    static int capacity(int received, int size) {
+        return (int) Math.min(size, Math.max(FIRST_ROOM_BYTES, 2L * received));
     }
 
     private void finishMessage(int size) {
@@ -111,13 +115,15 @@ public final class Deframer {
             return;
         }
         byte[] message;
+        boolean isTooLarge;
         try (GZIPInputStream in = new Gunzip(compressed)) {
-            message = in.readNBytes(bytesMax + 1);
+            message = in.readNBytes(bytesMax);
+            isTooLarge = message.length == bytesMax && in.read() >= 0;
         } catch (IOException e) {
             fail(GrpcErrors.internal("grpc: failed to decompress the received message: " + e.getMessage()));
             return;
         }
-        if (message.length > bytesMax) {
+        if (isTooLarge) {
             fail(GrpcErrors.decompressedTooLarge(bytesMax));
         } else {
             sink.onMessage(message);

@@ -73,4 +73,30 @@ final class DeframerTest {
     void damagedInput() throws IOException {
         Damage.check(List.of(compressed(2, 100), new byte[] {0, 0, 0, 0, 2, 8, 1, 0, 0, 0, 0, 0}), DeframerTest::read);
     }
+
+    @Test
+    void aCompressedMessagePassesAtTheLargestLimit() throws IOException {
+        List<Integer> lengths = new ArrayList<>();
+        Deframer.Sink sink = new Deframer.Sink() {
+            @Override
+            public void onMessage(byte[] message) {
+                lengths.add(message.length);
+            }
+
+            @Override
+            public void onMalformed(GrpcError error) {
+                throw new AssertionError(error.text());
+            }
+        };
+
+        new Deframer(sink, Integer.MAX_VALUE, "gzip").feed(Unpooled.wrappedBuffer(compressed(1, 100)));
+
+        assertThat(lengths).containsExactly(100);
+    }
+
+    @Test
+    void theBufferStillGrowsBeyondOneGibibyte() {
+        assertThat(Deframer.capacity(1 << 29, Integer.MAX_VALUE)).isEqualTo(1 << 30);
+        assertThat(Deframer.capacity(1 << 30, Integer.MAX_VALUE)).isEqualTo(Integer.MAX_VALUE);
+    }
 }
