@@ -3,6 +3,7 @@ package dev.akkad.ctl.cli;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the elapsed seconds on a terminal for work whose progress is unknown. Static: there is one terminal. */
@@ -14,10 +15,14 @@ public final class Ticker {
 
     private Ticker() {}
 
-    public static synchronized void start(String title) {
+    public static void start(String title) {
+        start(title, Executors::newSingleThreadScheduledExecutor);
+    }
+
+    static synchronized void start(String title, Supplier<ScheduledExecutorService> newTimer) {
         if (timer == null && Boolean.getBoolean("akkad.terminal")) {
             seconds = 0;
-            timer = Executors.newSingleThreadScheduledExecutor();
+            timer = newTimer.get();
             var unused = timer.scheduleAtFixedRate(() -> tick(title), 1, 1, TimeUnit.SECONDS);
         }
     }

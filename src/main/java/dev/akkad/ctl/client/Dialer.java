@@ -150,7 +150,7 @@ final class Dialer {
         return text.toString();
     }
 
-    private void schedulePing(Connection fresh) {
+    void schedulePing(Connection fresh) {
         long pause = Math.max(settings.keepAliveTime().toMillis(), KEEP_ALIVE_MILLIS_MIN);
         schedule(() -> ping(fresh), fresh, pause);
     }
