@@ -78,4 +78,27 @@ class LauncherScriptTest {
                 .startsWith("akkad: cannot write to ")
                 .hasLineCount(1);
     }
+
+    @Test
+    void theFirstStartFromACloneShowsTheStepsOfItsBuild() throws Exception {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/true"));
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Path maven = Files.writeString(directory.resolve("mvnw"), """
+                #!/bin/sh
+                echo '[INFO] --- compiler:3.14.0:compile (default-compile) @ akkad ---'
+                echo '[INFO] Compiling 500 source files'
+                echo '[INFO] --- jar:3.4.2:jar (default-jar) @ akkad ---'
+                """);
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+
+        String output = run(Files.copy(SCRIPT, bin.resolve("akkad")), 0, "local");
+
+        assertThat(output.replaceAll("\\(\\d+ s\\)", "(N s)").lines())
+                .containsExactly(
+                        "akkad: building " + directory.toRealPath().resolve("target/akkad.jar") + ", once",
+                        "akkad:   compile (N s)",
+                        "akkad:   jar (N s)");
+        assertThat(directory.resolve("target/build.log")).content().contains("Compiling 500 source files");
+    }
 }

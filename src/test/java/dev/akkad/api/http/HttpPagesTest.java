@@ -266,4 +266,13 @@ final class HttpPagesTest {
                         "# TYPE etcd_network_snapshot_receive_failures counter",
                         "etcd_network_snapshot_receive_failures{From=\"b2\"} 1");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/debug/requests", "/debug/events", "/debug/pprof/", "/debug/pprof/heap"})
+    void goDebugPagesAnswer404AndNameTheJvmTool(String path) {
+        PortFixture.Page page = fixture.get(path);
+
+        assertThat(page.status()).isEqualTo(404);
+        assertThat(page.text()).startsWith("404 page not found\n").contains("jcmd");
+    }
 }
