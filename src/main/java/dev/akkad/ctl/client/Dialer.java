@@ -151,6 +151,9 @@ final class Dialer {
     }
 
     void schedulePing(Connection fresh) {
+        if (settings.keepAliveTime().isZero()) {
+            return; // turned off, as in etcdctl
+        }
         long pause = Math.max(settings.keepAliveTime().toMillis(), KEEP_ALIVE_MILLIS_MIN);
         schedule(() -> ping(fresh), fresh, pause);
     }

@@ -56,10 +56,13 @@ final class DialerTest {
 
     /** Asks for a ping every 2 s, akkadctl's default, which is raised to the minimum interval. */
     private void keepAlive(int timeoutSeconds) {
+        keepAlive(Duration.ofSeconds(2), Duration.ofSeconds(timeoutSeconds));
+    }
+
+    private void keepAlive(Duration time, Duration timeout) {
         channel.freezeTime();
         channel.releaseOutbound(); // the preface
-        ClientSettings settings = new ClientSettings(
-                List.of(), null, "", "", "", Duration.ZERO, Duration.ofSeconds(2), Duration.ofSeconds(timeoutSeconds));
+        ClientSettings settings = new ClientSettings(List.of(), null, "", "", "", Duration.ZERO, time, timeout);
         new Dialer(settings, null).schedulePing(connection);
     }
 
@@ -95,6 +98,14 @@ final class DialerTest {
         connection.cancel(call);
         assertThat(pingsWithin(3 * INTERVAL_SECONDS)).isZero();
         assertThat(connection.isOpen()).isTrue();
+    }
+
+    @Test
+    void aKeepAliveTimeOfZeroSendsNoPings() {
+        keepAlive(Duration.ZERO, Duration.ofSeconds(6));
+        connection.open(call);
+
+        assertThat(pingsWithin(3 * INTERVAL_SECONDS)).isZero();
     }
 
     @Test
