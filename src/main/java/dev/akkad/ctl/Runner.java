@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** Parses a command line, runs the command and returns its exit code, for akkadctl and akkadutl. */
 final class Runner {
     private static final int OUTPUT_BYTES = 1 << 16;
-    private static final Set<String> SHOWS_ELAPSED_TIME = Set.of(
-            "get", "del", "compaction", "defrag", "hashkv", "status", "health", "history", "diff", "tree", "top");
+    /** Commands that wait by design, or draw their own progress. All others show the elapsed time when slow. */
+    private static final Set<String> WITHOUT_TICKER =
+            Set.of("watch", "lock", "elect", "keep-alive", "make-mirror", "txn", "save", "restore", "import", "export");
 
     private Runner() {}
 
@@ -57,7 +58,7 @@ final class Runner {
             if (action == null || line.values().isSet("help")) {
                 io.out().print(Help.of(line.path(), globals));
             } else {
-                if (SHOWS_ELAPSED_TIME.contains(line.command().name())) {
+                if (!WITHOUT_TICKER.contains(line.command().name())) {
                     Ticker.start(line.command().name());
                 }
                 try {

@@ -43,6 +43,7 @@ final class Passwords {
 
     /** Reads a new password from the next line. */
     static String line(InputStream in) throws Failure {
+        Ticker.stop();
         return requireText(readLine(in));
     }
 
