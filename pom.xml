@@ -731,6 +731,16 @@
       </properties>
       <build>
         <directory>${project.basedir}/target/quick</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- Short tests end before the optimizing compiler pays off. -->
+              <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
+            </configuration>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>

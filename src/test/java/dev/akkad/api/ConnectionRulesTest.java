@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.ListenAddress;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** Rules below the calls: deadlines, pings, resets, limits. Uses a plain HTTP/2 client, which hides nothing. */
+@Slow
 final class ConnectionRulesTest {
     private static final long CANCEL = 8;
     private static final long ENHANCE_YOUR_CALM = 11;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
+import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.ListenAddress;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JSON gateway over HTTP/1.1 against a fake member: one request, one answer. */
+@Slow
 final class GatewayTest {
     private static final String HEADER =
             "\"header\":{\"cluster_id\":\"13961653357748797889\",\"member_id\":\"10276657743932975437\","

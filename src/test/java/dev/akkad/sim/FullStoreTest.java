@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What accumulates in a member whose disk refuses writes. */
 @ExtendWith(Quiet.class)
+@Slow
 final class FullStoreTest {
     private static void play(Consumer<Stage> script) {
         Options options = Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1).with(Setting.COMPACTION_BATCH, 1000);

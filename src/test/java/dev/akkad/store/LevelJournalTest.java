@@ -3,6 +3,7 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.store.journal.JournalLog.Record;
 import dev.akkad.store.level.LevelCursor;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Slow
 final class LevelJournalTest {
     private static final int PAYLOAD_BYTES = 8 * 1024;
     private static final int MIB = 1024 * 1024;

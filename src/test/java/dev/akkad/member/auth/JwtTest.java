@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Damage;
+import dev.akkad.Slow;
 import dev.akkad.auth.Accounts;
 import dev.akkad.auth.Role;
 import dev.akkad.auth.User;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 final class JwtTest {
     private static final long NOW = 1_700_000_000;
     private static final long TTL = 300;

@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.remote.DaemonMsgCreate;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
+import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** Akka's own commands from a peer are not obeyed. */
 @ExtendWith(Quiet.class)
+@Slow
 final class UntrustedPeerTest {
     @Test
     void aPeerStopsNoActor() throws InterruptedException {
