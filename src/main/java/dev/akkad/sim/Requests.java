@@ -25,11 +25,7 @@ public final class Requests {
     /** @param lease the lease that every put attaches its key to; 0 = none */
     public static Request of(Action action, long lease) {
         if (action instanceof Action.Read read) {
-            return new Request.Range(
-                    new KeyRange(Bytes.utf8(read.from()), Bytes.utf8(read.to())),
-                    read.revision(),
-                    read.serializable(),
-                    Request.RangeOptions.DEFAULT);
+            return new Request.Range(range(read), read.revision(), read.serializable(), Request.RangeOptions.DEFAULT);
         }
         Action.Write write = (Action.Write) action;
         if (write.guards().isEmpty() && write.changes().size() == 1) {
@@ -40,6 +36,12 @@ public final class Requests {
         List<Request.Op> ops =
                 write.changes().stream().map(change -> op(change, lease)).toList();
         return new Request.Txn(compares, ops, List.of());
+    }
+
+    /** One key is requested without a range end, as clients do: a member gives such reads to another reader. */
+    private static KeyRange range(Action.Read read) {
+        Bytes from = Bytes.utf8(read.from());
+        return read.to().equals(read.from() + '\0') ? KeyRange.single(from) : new KeyRange(from, Bytes.utf8(read.to()));
     }
 
     /** Wraps the write in {@code depth} transactions, alternately in the success and the failure branch. */
