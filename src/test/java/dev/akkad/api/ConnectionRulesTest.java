@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Frames;
@@ -44,6 +45,11 @@ final class ConnectionRulesTest {
     // Kept in a field: Vert.x closes an unreferenced client.
     private final HttpClientAgent client = fixture.vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
+    /** The window of its connections is four times that of a stream. */
+    private final HttpClientAgent wideClient = fixture.vertx.createHttpClient(new HttpClientOptions()
+            .setProtocolVersion(HttpVersion.HTTP_2)
+            .setHttp2ClearTextUpgrade(false)
+            .setHttp2ConnectionWindowSize(256 * 1024));
 
     @AfterEach
     void close() {
@@ -51,8 +57,18 @@ final class ConnectionRulesTest {
     }
 
     private HttpClientConnection connect() {
+        return connect(client);
+    }
+
+    private HttpClientConnection connect(HttpClientAgent by) {
         return PortFixture.await(
-                client.connect(new HttpConnectOptions().setHost("127.0.0.1").setPort(fixture.number())));
+                by.connect(new HttpConnectOptions().setHost("127.0.0.1").setPort(fixture.number())));
+    }
+
+    private FakeWatch nextWatch() throws InterruptedException {
+        FakeWatch session = fixture.member.watches.poll(20, TimeUnit.SECONDS);
+        assertThat(session).isNotNull();
+        return session;
     }
 
     private static HttpClientRequest request(HttpClientConnection connection, String path) {
@@ -185,8 +201,7 @@ final class ConnectionRulesTest {
             open.pause();
         });
         PortFixture.await(request.sendHead());
-        FakeWatch session = fixture.member.watches.poll(20, TimeUnit.SECONDS);
-        assertThat(session).isNotNull();
+        FakeWatch session = nextWatch();
 
         Bytes value = Bytes.wrap(new byte[10_000]);
         session.put(0, 43, value);
@@ -199,6 +214,55 @@ final class ConnectionRulesTest {
             assertThat(session.creditReturned.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(received.get()).isPositive();
+    }
+
+    /** Events are shared between watchers, but every encoded response is a copy. */
+    @Test
+    void responsesForAClientThatDoesNotReadAreEncodedOnlyWhenItDoes() throws InterruptedException {
+        HttpClientRequest request =
+                request(connect(), "/etcdserverpb.Watch/Watch").setChunked(true);
+        AtomicInteger received = new AtomicInteger();
+        Future<HttpClientResponse> response = request.response().onSuccess(open -> {
+            open.handler(data -> received.addAndGet(data.length()));
+            open.pause();
+        });
+        PortFixture.await(request.sendHead());
+        FakeWatch session = nextWatch();
+
+        Bytes value = Bytes.wrap(new byte[200_000]);
+        int handedOver = session.putWhileCredit(100, value);
+        assertThat(handedOver).isGreaterThan(3);
+        assertThat(fixture.get("/metrics").text())
+                .containsPattern("grpc_server_msg_sent_total\\{grpc_method=\"Watch\",grpc_service=\"etcd[^}]*} [01]\n");
+
+        PortFixture.await(response.onSuccess(HttpClientResponse::resume));
+        Eventually.holds("all arrive", () -> received.get() > handedOver * value.length());
+    }
+
+    /** More is queued for the first stream than the window of the whole connection holds. */
+    @Test
+    void aStreamThatIsNotReadHoldsUpNoOtherOnItsConnection() throws InterruptedException {
+        HttpClientConnection connection = connect(wideClient);
+        HttpClientRequest stalled =
+                request(connection, "/etcdserverpb.Watch/Watch").setChunked(true);
+        Future<HttpClientResponse> paused = stalled.response().onSuccess(HttpClientResponse::pause);
+        PortFixture.await(stalled.sendHead());
+        nextWatch().put(0, 43, Bytes.wrap(new byte[1_000_000]));
+        PortFixture.await(paused);
+
+        HttpClientRequest read =
+                request(connection, "/etcdserverpb.Watch/Watch").setChunked(true);
+        AtomicInteger received = new AtomicInteger();
+        read.response().onSuccess(open -> open.handler(data -> received.addAndGet(data.length())));
+        PortFixture.await(read.sendHead());
+        FakeWatch session = nextWatch();
+        Bytes value = Bytes.wrap(new byte[100]);
+        for (int sent = 0; sent < 100; sent++) {
+            Eventually.holds("there is credit", () -> session.credit.get() > 0);
+            assertThat(session.putWhileCredit(1, value)).isOne();
+        }
+
+        Eventually.holds("all arrive", () -> received.get() > 100 * value.length());
     }
 
     @Test

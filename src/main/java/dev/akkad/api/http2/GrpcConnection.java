@@ -308,8 +308,17 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
     // Outbound
 
+    /**
+     * Netty counts what is queued for any stream against the connection's window, so one stream that the client does
+     * not read would stop all others. A stream with nothing queued therefore only needs both windows open.
+     */
     boolean isWritable(Http2Stream stream) {
-        return handler.encoder().flowController().isWritable(stream);
+        Http2RemoteFlowController windows = handler.encoder().flowController();
+        return windows.isWritable(stream)
+                || !windows.hasFlowControlled(stream)
+                        && windows.windowSize(stream) > 0
+                        && windows.windowSize(handler.connection().connectionStream()) > 0
+                        && context.channel().isWritable();
     }
 
     /** Calls {@link GrpcExchange#onRoom} when the stream or the socket may be writable again. */
@@ -396,6 +405,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         isFlushDue = false;
         answers.write();
         context.channel().flush();
+        unblock(); // a stream's queue may be empty now
     }
 
     /** Call before the codec writes: buffered frames go first, because they may belong to the same stream. */

@@ -10,19 +10,26 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * {@code Watch/Watch}: the client's stream on one side, a session of the member on the other.
  *
  * <p>The session may send as many responses as it has credit for. Credit comes back in batches while the client reads;
  * when its window is full it is held until there is room. A response costs credit by its size, so a slow client costs
- * at most a megabyte and one response.
+ * at most a megabyte and one response. Responses are encoded only when the client has room for them: until then their
+ * events are shared with other watchers, so a hundred slow clients do not cost a hundred copies.
  */
 public final class WatchCall implements GrpcStream, WatchListener {
     private static final int CREDIT = 32;
     private static final int CREDIT_BATCH = 8;
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
+    /** @param handOverNanos how long it took from the session to the event loop */
+    private record Waiting(WatchResponse response, long handOverNanos) {}
+
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final GrpcCall call;
     private final WatchStream session;
     private final WatchSendMeter meter;
@@ -63,35 +70,48 @@ public final class WatchCall implements GrpcStream, WatchListener {
     @Override
     public void onResponse(WatchResponse response) {
         long sinceNanos = System.nanoTime();
-        call.loop().inbox().execute(() -> send(response, sinceNanos));
+        call.loop().inbox().execute(() -> {
+            waiting.add(new Waiting(response, System.nanoTime() - sinceNanos));
+            flush();
+        });
     }
 
     @Override
     public void onError(EtcdError error) {
-        call.loop().inbox().execute(() -> call.refuse(error));
+        call.loop().inbox().execute(() -> {
+            while (!waiting.isEmpty()) {
+                send(waiting.remove());
+            }
+            call.refuse(error);
+        });
     }
 
-    private void send(WatchResponse response, long sinceNanos) {
+    /** Sends responses and returns credit as far as the client reads, and continues when it reads more. */
+    private void flush() {
         if (call.isEnded()) {
+            waiting.clear();
             return;
         }
-        call.send(message(response));
-        meter.onSent(response, System.nanoTime() - sinceNanos);
-        heldCredit += response.credit();
-        if (heldCredit < CREDIT_BATCH) {
+        while (!waiting.isEmpty() && call.isWritable()) {
+            send(waiting.remove());
+        }
+        if (waiting.isEmpty() && heldCredit < CREDIT_BATCH) {
             return;
         }
-        if (call.isWritable()) {
-            returnCredit();
+        if (waiting.isEmpty() && call.isWritable()) {
+            int returned = heldCredit;
+            heldCredit = 0;
+            session.request(returned);
         } else {
-            call.onWritable(this::returnCredit);
+            call.onWritable(this::flush);
         }
     }
 
-    private void returnCredit() {
-        int returned = heldCredit;
-        heldCredit = 0;
-        session.request(returned);
+    private void send(Waiting next) {
+        long beginNanos = System.nanoTime();
+        call.send(message(next.response()));
+        meter.onSent(next.response(), next.handOverNanos() + System.nanoTime() - beginNanos);
+        heldCredit += next.response().credit();
     }
 
     private dev.akkad.wire.pb.etcdserverpb.WatchResponse message(WatchResponse response) {
