@@ -44,9 +44,9 @@ final class StatusColumns {
         StringBuilder row = new StringBuilder();
         for (int i = first; i < cells.length - first; i++) {
             if (!without.contains(i - first)) {
-                // Term and indexes depend on the server's other requests.
+                // Term, indexes and the share of free pages depend on the server's other requests and its timing.
                 String cell = cells[i].strip();
-                row.append(cell.matches("\\d+") ? "N" : cell).append(';');
+                row.append(cell.matches("\\d+%?") ? "N" : cell).append(';');
             }
         }
         return row.toString();
