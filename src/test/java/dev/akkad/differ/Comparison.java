@@ -75,6 +75,10 @@ final class Comparison {
     }
 
     private Message intended(StatusResponse status, StatusResponse ours) {
+        if (status.getStorageVersion().equals("3.5.0")) {
+            // What etcd 3.7 reports after its first start, until a background task has written the version.
+            return status.toBuilder().setStorageVersion("3.7.0").build();
+        }
         if (!Intended.STATUS_FIELDS.holds() || ours.getStorageVersion().isEmpty() || ours.getDbSizeQuota() <= 0) {
             return status;
         }
@@ -82,6 +86,7 @@ final class Comparison {
         return status.toBuilder()
                 .setStorageVersion(ours.getStorageVersion())
                 .setDbSizeQuota(ours.getDbSizeQuota())
+                .setDowngradeInfo(status.getDowngradeInfo())
                 .build();
     }
 

@@ -15,7 +15,7 @@ enum Intended {
     KEYS_ONLY_WITHOUT_LEASE(Judge.ETCD_3_5, "keys_only is answered from the index: no lease, unless sorted by value"),
     RANGE_STREAM(Judge.ETCD_3_5, "RangeStream exists; held against Range"),
     HASH_REVISION(Judge.ETCD_3_5, "HashKV names the revision it hashed"),
-    STATUS_FIELDS(Judge.ETCD_3_5, "Status has storageVersion and dbSizeQuota"),
+    STATUS_FIELDS(Judge.ETCD_3_5, "Status has storageVersion, dbSizeQuota and downgradeInfo"),
     NEGATIVE_WATCH_START(Judge.ETCD_3_5, "a watch from a negative revision is refused, not created and then cancelled"),
     NESTED_PUTS_COUNT(Judge.ETCD_3_5, "without space, a put in a nested transaction is refused like any other");
 

@@ -63,9 +63,10 @@ final class GatewayJudgeIT {
         return requests;
     }
 
-    /** Without the fields that differ between clusters. */
+    /** Without the fields that differ between clusters, and the blank that some builds of etcd put after a comma. */
     private static String anonymous(String body) {
-        return body.replaceAll("\"(cluster_id|member_id|raft_term)\":\"\\d+\"", "\"$1\":\"\"");
+        return body.replaceAll("(\"(?:[^\"\\\\]++|\\\\.)*+\")|(,) ", "$1$2")
+                .replaceAll("\"(cluster_id|member_id|raft_term)\":\"\\d+\"", "\"$1\":\"\"");
     }
 
     private static JsonNode json(String body) {

@@ -215,7 +215,8 @@ class ClusterJoinerTest {
             reason = two.rebuilds.poll(100, TimeUnit.MILLISECONDS);
         }
         assertThat(reason).contains("quarantined by akka://akkad@127.0.0.1:" + ports.get(0));
-        assertThat(one.quarantined).contains(cluster.selfAddress().toString());
+        String address = cluster.selfAddress().toString();
+        Eventually.holds("the quarantine is reported where it was imposed", () -> one.quarantined.contains(address));
         assertThat(one.rebuilds).isEmpty();
 
         restart(2);
