@@ -47,9 +47,9 @@ final class Normal {
     }
 
     private static StatusResponse status(Side side, StatusResponse status) {
-        // Go's protobuf prints one or two spaces between fields, depending on the build of etcd.
+        // Go's protobuf prints one or two spaces between fields, depending on the build; 3.5 adds one at the end.
         List<String> errors = status.getErrorsList().stream()
-                .map(error -> error.replace("  ", " "))
+                .map(error -> error.replace("  ", " ").stripTrailing())
                 .toList();
         return status.toBuilder()
                 .clearErrors()

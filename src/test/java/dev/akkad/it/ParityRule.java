@@ -76,7 +76,7 @@ enum ParityRule {
             judge -> judge.withStdout(hash(cells(judge.stdout()))),
             ours -> ours.withStdout(hash(withoutLines(cells(ours.stdout()), "\"HashRevision\" : .*")
                     .replaceAll(" HASH REVISION", "")
-                    .replaceAll("(ENDPOINT,? \\d+),? \\d+\\n", "$1\n")
+                    .replaceAll("(ENDPOINT,? (?:\\d+|HASH)),? \\d+\\n", "$1\n")
                     .replaceAll(",\"hash_revision\":\\d+", "")))),
     DEFRAG_TIME(
             "defrag of 3.6 and newer tells how long it took",
@@ -95,6 +95,16 @@ enum ParityRule {
             "fields leave a revision out that is 0",
             (line, judge) -> judge.stdout().contains("\"Revision\" : 0\n"),
             judge -> judge.withStdout(judge.stdout().replace("\"Revision\" : 0\n", "")),
+            UnaryOperator.identity()),
+    SAVE_USAGE(
+            "the error of snapshot save names its argument",
+            (line, judge) -> judge.stderr().contains("snapshot save expects one argument"),
+            UnaryOperator.identity(),
+            ours -> ours.withStderr(ours.stderr().replace(" <filename>", ""))),
+    DISARM_PANIC(
+            "disarming no alarm prints an empty header; etcdctl 3.5 panics",
+            (line, judge) -> line.isOf("alarm disarm") && judge.stderr().startsWith("panic: "),
+            judge -> new ParityRun(0, "\"ClusterID\" : 0\n\"MemberID\" : 0\n\"RaftTerm\":T\n", ""),
             UnaryOperator.identity()),
     TABLE_WIDTH(
             "column widths",
@@ -135,8 +145,8 @@ enum ParityRule {
     }
 
     /** Differences tolerated with etcdctl 3.5, because akkadctl follows etcdctl 3.7. */
-    static final Set<ParityRule> OF_3_5 =
-            EnumSet.of(VERSION, STATUS_COLUMNS, HASH_REVISION, DEFRAG_TIME, TXN_JSON, REVISION_0);
+    static final Set<ParityRule> OF_3_5 = EnumSet.of(
+            VERSION, STATUS_COLUMNS, HASH_REVISION, DEFRAG_TIME, TXN_JSON, REVISION_0, SAVE_USAGE, DISARM_PANIC);
 
     /** The rules that must apply with the installed judge. */
     static Set<ParityRule> needed() {

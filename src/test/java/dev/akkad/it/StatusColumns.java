@@ -16,8 +16,9 @@ final class StatusColumns {
         return hasCells ? rows(text, List.of()) : text;
     }
 
+    /** Its fields name the term twice. */
     static String ofOld(String text) {
-        return rows(text, List.of());
+        return rows(text.replace("\"RaftIndex\":I\n\"RaftTerm\":T\n", "\"RaftIndex\":I\n"), List.of());
     }
 
     static String ofNew(String text) {
