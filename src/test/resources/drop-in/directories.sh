@@ -4,7 +4,7 @@ at 2 put k moved
 at 2 snapshot save backup.db
 stop 2
 for i in 0 1; do
-  "$etcdutl" snapshot restore backup.db --name m$i --initial-cluster "m0=$(peer 0),m1=$(peer 1)" \
+  "$etcdutl" snapshot restore backup.db --name m$i --data-dir m$i.etcd --initial-cluster "m0=$(peer 0),m1=$(peer 1)" \
     --initial-advertise-peer-urls "$(peer $i)" --wal-dir wal$i
   launch $i --wal-dir wal$i
 done

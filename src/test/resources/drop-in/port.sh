@@ -6,7 +6,8 @@ logs 0 'is deprecated in 3.6'
 logs 0 'adjusting watch progress notify interval'
 logs 0 '"pre-vote":true'
 logs 0 'elected leader'
-"$etcdctl" --endpoints "$secure" --insecure-skip-tls-verify --dial-timeout 30s --command-timeout 30s put k v
+"$etcdctl" --endpoints "$secure" --insecure-transport=false --insecure-skip-tls-verify \
+  --dial-timeout 30s --command-timeout 30s put k v
 says '"health":"true"' web "$secure/health"
 says '"health":"true"' web --http1.1 "$secure/health"
 

@@ -83,14 +83,6 @@ enum ParityRule {
             (line, judge) -> line.isOf("defrag"),
             UnaryOperator.identity(),
             ours -> ours.withStdout(ours.stdout().replaceAll("\\. took \\S+", ""))),
-    TXN_JSON(
-            "names inside a transaction's answers in JSON",
-            (line, judge) -> judge.stdout().contains("{\"Response\":{"),
-            judge -> judge.withStdout(judge.stdout()
-                    .replace("ResponsePut", "response_put")
-                    .replace("ResponseRange", "response_range")
-                    .replace("ResponseDeleteRange", "response_delete_range")),
-            UnaryOperator.identity()),
     REVISION_0(
             "fields leave a revision out that is 0",
             (line, judge) -> judge.stdout().contains("\"Revision\" : 0\n"),
@@ -145,8 +137,8 @@ enum ParityRule {
     }
 
     /** Differences tolerated with etcdctl 3.5, because akkadctl follows etcdctl 3.7. */
-    static final Set<ParityRule> OF_3_5 = EnumSet.of(
-            VERSION, STATUS_COLUMNS, HASH_REVISION, DEFRAG_TIME, TXN_JSON, REVISION_0, SAVE_USAGE, DISARM_PANIC);
+    static final Set<ParityRule> OF_3_5 =
+            EnumSet.of(VERSION, STATUS_COLUMNS, HASH_REVISION, DEFRAG_TIME, REVISION_0, SAVE_USAGE, DISARM_PANIC);
 
     /** The rules that must apply with the installed judge. */
     static Set<ParityRule> needed() {
