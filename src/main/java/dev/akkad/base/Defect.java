@@ -78,6 +78,10 @@ public enum Defect {
     PUBLISHED_UNWRITTEN,
     /** A leader begins a change of the membership while another one is under way. */
     CHANGES_OVERLAP,
+    /** A connection that has fallen silent is never dialled anew. */
+    SILENT_CONNECTION_KEPT,
+    /** A peer that does not greet is dialled again and again, and gets nothing by Artery. */
+    FORMER_RELEASE_NOT_SERVED,
     /** A learner's replica counts toward the quorum. */
     LEARNER_COUNTS,
     /** The log's decoder reads fewer levels of transactions than were accepted. */

@@ -3,6 +3,7 @@ package dev.akkad.lab;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.remote.PeerTransport;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -10,7 +11,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A transport that can drop and delay messages, in either direction and on both lanes. */
+/** A transport that can drop and delay messages, in either direction and on all lanes. */
 final class LabTransport implements PeerTransport {
     private static final Logger LOG = LoggerFactory.getLogger(LabTransport.class);
 
@@ -43,7 +44,7 @@ final class LabTransport implements PeerTransport {
     @Override
     public void send(long to, Lane lane, Bytes payload) {
         try {
-            if (lane == Lane.RAFT) {
+            if (lane != Lane.BULK) {
                 points.hit(leads.getAsBoolean() ? Point.RAFT_BEFORE_LEADER_SEND : Point.RAFT_BEFORE_FOLLOWER_SEND);
             }
         } catch (IOException e) {
@@ -70,8 +71,8 @@ final class LabTransport implements PeerTransport {
     }
 
     @Override
-    public void resolve(long memberId, String peerUrl) {
-        real.resolve(memberId, peerUrl);
+    public void resolve(long memberId, List<String> peerUrls) {
+        real.resolve(memberId, peerUrls);
     }
 
     private Line line(Map<Long, Line> lines, long peer) {

@@ -11,6 +11,7 @@ import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.server.config.ClientSettings;
 import dev.akkad.server.config.ClusterIds;
+import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
@@ -78,9 +79,9 @@ public final class ActorMember implements RunningMember {
                 Certificates certificates = Certificates.open(settings.security());
                 ApiSettings api = api(settings, certificates.client(), lab.notices());
                 RemoteSettings remote = RemoteSettings.ofUrls(
-                                settings.peer().advertiseUrl().text(),
-                                settings.peer().listenUrl().text())
-                        .withTls(certificates.peer());
+                                settings.peer().advertiseUrls().get(0).text(),
+                                EtcdUrl.texts(settings.peer().listenUrls()).toArray(String[]::new))
+                        .withTls(certificates.peer(), settings.peer().addressCheck());
                 Identity identity = identity(directory, settings, remote);
                 MemberSettings memberSettings = MemberWiring.settings(settings, identity);
                 boolean joins = memberSettings.founding().isEmpty();

@@ -1,8 +1,8 @@
 package dev.akkad.server;
 
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.port.Inquiry;
 import dev.akkad.member.remote.ClusterInfo;
-import dev.akkad.member.remote.ClusterInfoQuery;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.server.config.EtcdUrl;
@@ -10,21 +10,19 @@ import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.store.Identity;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the identity of a new member by asking the running cluster that it was added to. */
 final class Joining {
     /** On a busy machine a newly started JVM can take ten seconds to send its first message. */
-    private static final long ANSWER_SECONDS_MAX = 30;
-
-    private static final long CLOSE_SECONDS_MAX = 10;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private Joining() {}
 
@@ -34,24 +32,12 @@ final class Joining {
      * @param before the identity from an earlier attempt, kept if no peer answers
      * @throws StartupException with etcd's text if this member has not been added
      */
-    static Identity join(ServerSettings settings, RemoteSettings remote, Optional<Identity> before) {
-        ClusterInfoQuery inquiry = ClusterInfoQuery.start(remote, others(settings));
-        try {
-            ClusterInfo.Answer roster = inquiry.answer()
-                    .toCompletableFuture()
-                    .orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
-                    .join();
-            return identity(settings.name(), settings.peer().initialCluster(), roster);
-        } catch (CompletionException e) {
-            return before.orElseThrow(() -> StartupException.refused(
-                    "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given"
-                            + " URLs"));
-        } finally {
-            inquiry.close()
-                    .toCompletableFuture()
-                    .orTimeout(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
-                    .join();
-        }
+    static Identity join(ServerSettings settings, RemoteSettings remote, Optional<Identity> before) throws IOException {
+        return Inquiry.ask(remote, others(settings), PATIENCE)
+                .map(roster -> identity(settings.name(), settings.peer().initialCluster(), roster))
+                .or(() -> before)
+                .orElseThrow(() -> StartupException.refused("cannot fetch cluster info from peer urls: could not"
+                        + " retrieve cluster information from the given URLs"));
     }
 
     /** Addresses of the initial cluster, without this member's own. */
@@ -59,7 +45,7 @@ final class Joining {
         List<PeerAddress> others = new ArrayList<>();
         settings.peer().initialCluster().peerUrlsByName().forEach((name, urls) -> {
             if (!name.equals(settings.name())) {
-                urls.forEach(url -> others.add(PeerAddress.ofUrl(url.text())));
+                urls.stream().filter(url -> !url.isUnix()).forEach(url -> others.add(PeerAddress.ofUrl(url.text())));
             }
         });
         return others;

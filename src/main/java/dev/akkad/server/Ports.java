@@ -32,20 +32,26 @@ final class Ports {
         try {
             // All stay open until the last is bound, so that one address given twice is found too.
             for (ServerSettings settings : members) {
-                open.add(bind(settings.peer().listenUrl(), false));
+                for (EtcdUrl url : settings.peer().listenUrls()) {
+                    claim(url, false, open);
+                }
                 ClientSettings client = settings.client();
                 for (List<EtcdUrl> urls : List.of(client.listenUrls(), client.httpUrls(), client.metricsUrls())) {
                     for (List<EtcdUrl> same : Listeners.bySocket(urls)) {
-                        if (same.get(0).isUnix()) {
-                            clear(Path.of(same.get(0).host()));
-                        } else {
-                            open.add(bind(same.get(0), client.reusePort()));
-                        }
+                        claim(same.get(0), client.reusePort(), open);
                     }
                 }
             }
         } finally {
             open.forEach(Ports::close);
+        }
+    }
+
+    private static void claim(EtcdUrl url, boolean isShared, List<ServerSocket> open) {
+        if (url.isUnix()) {
+            clear(Path.of(url.host()));
+        } else {
+            open.add(bind(url, isShared));
         }
     }
 

@@ -76,10 +76,10 @@ public final class Server {
         shown.put("akkad-version", Version.AKKAD);
         shown.put("name", settings.name());
         shown.put("data-dir", settings.dataDir().toString());
-        shown.put("listen-peer-urls", List.of(settings.peer().listenUrl()));
+        shown.put("listen-peer-urls", settings.peer().listenUrls());
         shown.put("listen-client-urls", settings.client().listenUrls());
         shown.put("advertise-client-urls", settings.client().advertiseUrls());
-        shown.put("initial-advertise-peer-urls", List.of(settings.peer().advertiseUrl()));
+        shown.put("initial-advertise-peer-urls", settings.peer().advertiseUrls());
         shown.put("initial-cluster", settings.peer().initialCluster().text());
         shown.put("heartbeat-interval", Duration.ofMillis(settings.timing().heartbeatMillis()));
         shown.put("election-timeout", Duration.ofMillis(settings.timing().electionMillis()));

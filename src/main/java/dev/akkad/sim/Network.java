@@ -4,18 +4,20 @@ import dev.akkad.base.Bytes;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.raft.Message;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.Loop;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +34,67 @@ final class Network {
 
     private record Track(Link link, PeerTransport.Lane lane) {}
 
-    /** The receiving end of a process. */
-    private record Port(Host host, PeerTransport.Receiver receiver, Set<Long> removedPeers) {}
+    /** One process. That of a former release has no links: it sends and receives as by Artery alone. */
+    final class Endpoint implements PeerTransport {
+        private final long self;
+        private final Host host;
+        private final @Nullable Links links;
+        private final Set<Long> removedPeers = new HashSet<>();
+        private @Nullable Receiver receiver;
 
+        private Endpoint(long self, Host host, boolean isFormer) {
+            this.self = self;
+            this.host = host;
+            this.links = isFormer ? null : new Links(Network.this, loop, tally, self, host, timing);
+        }
+
+        Host host() {
+            return host;
+        }
+
+        @Nullable
+        Links links() {
+            return links;
+        }
+
+        @Override
+        public void send(long to, Lane lane, Bytes payload) {
+            if (host.isAlive() && links != null) {
+                links.send(to, lane, payload);
+            } else if (host.isAlive()) {
+                Network.this.send(host, new Link(self, to), lane, payload);
+            }
+        }
+
+        @Override
+        public void receiver(Receiver next) {
+            receiver = next;
+        }
+
+        /** Member ids serve as addresses here. */
+        @Override
+        public void resolve(long memberId, List<String> peerUrls) {
+            if (links != null) {
+                links.resolve(memberId, peerUrls);
+            } else if (peerUrls.isEmpty()) {
+                removedPeers.add(memberId);
+            } else {
+                removedPeers.remove(memberId);
+            }
+        }
+
+        private void deliver(long from, Bytes payload) {
+            Receiver current = Objects.requireNonNull(receiver);
+            if (links == null ? removedPeers.contains(from) : links.isRemoved(from)) {
+                tally.count("packets turned away");
+                loop.submit(host, () -> current.turnedAway(from));
+            } else {
+                loop.submit(host, () -> current.receive(from, payload));
+            }
+        }
+    }
+
+    private static final int PERCENT = 100;
     private static final int PERMILLE = 1000;
     private static final double REPLAY_SECONDS_MAX = 30;
     private static final double REPLAY_SECONDS_MIN = 0.01;
@@ -44,9 +104,17 @@ final class Network {
     private final SplittableRandom random;
     private final Options options;
     private final Tally tally;
-    private final Map<Long, Port> ports = new HashMap<>();
+    /** For connections, apart from what is drawn for packets. */
+    private final SplittableRandom chance;
+
+    private final PeerLinks.Timing timing;
+    private final Map<Long, Endpoint> endpoints = new HashMap<>();
     private final Map<Track, Long> lastAt = new HashMap<>();
-    private final Set<Link> cut = new HashSet<>();
+    /** With the signals that wait for the link. */
+    private final Map<Link, List<Runnable>> cut = new HashMap<>();
+
+    private final Map<Link, Integer> freezes = new HashMap<>();
+    private final Map<Link, Long> frozenUntil = new HashMap<>();
     private final Map<Link, List<Runnable>> clogged = new HashMap<>();
     private boolean isCalm;
 
@@ -54,57 +122,69 @@ final class Network {
         this.loop = loop;
         this.wire = wire;
         this.random = options.stream("network");
+        this.chance = options.stream("connections");
+        this.timing = PeerLinks.Timing.of(electionMillis(options));
         this.options = options;
         this.tally = tally;
     }
 
-    /** The transport of one process. */
+    /** The transport of one process, which outlives its actor systems. */
     PeerTransport transport(long self, Host host) {
-        Set<Long> removedPeers = new HashSet<>();
-        return new PeerTransport() {
-            @Override
-            public void send(long to, Lane lane, Bytes payload) {
-                if (host.isAlive()) {
-                    Network.this.send(host, self, to, lane, payload);
-                }
-            }
+        Endpoint known = endpoints.get(self);
+        if (known != null && known.host == host) {
+            return known;
+        }
+        Endpoint started = new Endpoint(self, host, chance.nextInt(PERCENT) < options.of(Setting.FORMER_PERCENT));
+        endpoints.put(self, started);
+        return started;
+    }
 
-            @Override
-            public void receiver(Receiver receiver) {
-                if (host.isAlive()) {
-                    ports.put(self, new Port(host, receiver, removedPeers));
-                }
-            }
+    /** The process that a connection to a member would reach. */
+    @Nullable
+    Endpoint listening(long id) {
+        Endpoint endpoint = endpoints.get(id);
+        return endpoint != null && endpoint.host.isAlive() && endpoint.receiver != null ? endpoint : null;
+    }
 
-            @Override
-            public void resolve(long memberId, String peerUrl) {
-                // Member ids serve as addresses here, so only removals matter.
-                if (peerUrl.isEmpty()) {
-                    removedPeers.add(memberId);
-                } else {
-                    removedPeers.remove(memberId);
-                }
-            }
-        };
+    /**
+     * Carries a step of TCP itself: never lost, but held for as long as the link is cut or clogged, or whose frozen
+     * connections may not have been noticed yet.
+     */
+    void signal(Link link, Runnable arrival) {
+        loop.later(wire, delay(chance), () -> pass(link, arrival));
+    }
+
+    private void pass(Link link, Runnable arrival) {
+        List<Runnable> held = cut.containsKey(link) ? cut.get(link) : clogged.get(link);
+        if (held == null) {
+            arrival.run();
+        } else {
+            held.add(() -> pass(link, arrival));
+        }
+    }
+
+    /** How often a link has frozen all its connections. */
+    int freezes(Link link) {
+        return freezes.getOrDefault(link, 0);
     }
 
     private boolean happens(Setting setting) {
         return !isCalm && random.nextInt(PERMILLE) < options.of(setting);
     }
 
-    private void send(Host sender, long from, long to, PeerTransport.Lane lane, Bytes payload) {
+    void send(Host sender, Link link, PeerTransport.Lane lane, Bytes payload) {
         loop.digest().add(payload.unsafeArray());
         tally.count("packets");
-        Host target = ports.containsKey(to) ? ports.get(to).host() : null;
+        Endpoint target = listening(link.to());
         if (happens(Setting.LOSS_PERMILLE)) {
             tally.count("packets lost");
             return;
         }
-        Packet packet = new Packet(sender, target, new Track(new Link(from, to), lane), payload);
-        dispatch(packet, delay());
+        Packet packet = new Packet(sender, target, new Track(link, lane), payload);
+        dispatch(packet, delay(random));
         if (happens(Setting.DUPLICATE_PERMILLE) && !isProposal(payload)) {
             tally.count("packets doubled");
-            dispatch(packet, delay());
+            dispatch(packet, delay(random));
         }
         if (happens(Setting.REPLAY_PERMILLE) && !isProposal(payload)) {
             tally.count("packets replayed late");
@@ -133,19 +213,22 @@ final class Network {
     }
 
     /** @param target the process that the sender was connected to; null if there was none */
-    private record Packet(Host sender, @Nullable Host target, Track track, Bytes payload) {}
+    private record Packet(Host sender, @Nullable Endpoint target, Track track, Bytes payload) {}
 
-    private long delay() {
+    private long delay(SplittableRandom source) {
         long mean = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MEAN_MICROS));
         long least = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MIN_MICROS));
-        long drawn = least + (long) (-Math.log(1 - random.nextDouble()) * mean);
+        long drawn = least + (long) (-Math.log(1 - source.nextDouble()) * mean);
         return isCalm ? Math.min(drawn, calmNanosMax()) : drawn;
     }
 
     /** Raft promises a leader only if messages are much faster than elections (paper, 5.6). */
     private long calmNanosMax() {
-        long electionMillis = options.of(Setting.TICK_MILLIS) * options.of(Setting.ELECTION_TICKS);
-        return TimeUnit.MILLISECONDS.toNanos(electionMillis) / 20;
+        return TimeUnit.MILLISECONDS.toNanos(timing.electionMillis()) / 20;
+    }
+
+    private static long electionMillis(Options options) {
+        return options.of(Setting.TICK_MILLIS) * options.of(Setting.ELECTION_TICKS);
     }
 
     /** Log-uniform, so a replay is as likely to arrive at once as in a later term. */
@@ -167,7 +250,7 @@ final class Network {
 
     private void arrive(Packet packet) {
         Link link = packet.track().link();
-        if (cut.contains(link)) {
+        if (cut.containsKey(link)) {
             tally.count("packets cut off");
             return;
         }
@@ -177,48 +260,59 @@ final class Network {
             held.add(() -> arrive(packet));
             return;
         }
-        Port port = ports.get(link.to());
-        if (port == null || !port.host().isAlive()) {
+        Endpoint port = listening(link.to());
+        if (port == null) {
             return;
         }
-        boolean isOfOldConnection = !packet.sender().isAlive() || port.host() != packet.target();
+        boolean isOfOldConnection = !packet.sender().isAlive() || port != packet.target();
         if (isOfOldConnection) {
             if (options.of(Setting.GHOSTS) == 0) {
                 return;
             }
             tally.count("packets of the dead");
         }
-        if (port.removedPeers().contains(link.from())) {
-            tally.count("packets turned away");
-            loop.submit(port.host(), () -> port.receiver().turnedAway(link.from()));
-        } else {
-            loop.submit(port.host(), () -> port.receiver().receive(link.from(), packet.payload()));
+        port.deliver(link.from(), packet.payload());
+    }
+
+    /** Some cuts are a firewall's that forgets the connections: they stay silent after the link is mended. */
+    void cut(long from, long to) {
+        Link link = new Link(from, to);
+        cut.putIfAbsent(link, new ArrayList<>());
+        if (options.of(Setting.SCRIPT) == 0 && chance.nextInt(PERCENT) < options.of(Setting.FREEZE_PERCENT)) {
+            freezes.merge(link, 1, Integer::sum);
+            frozenUntil.put(link, Long.MAX_VALUE);
         }
     }
 
-    void cut(long from, long to) {
-        cut.add(new Link(from, to));
-    }
-
     void mend(long from, long to) {
-        cut.remove(new Link(from, to));
+        Link link = new Link(from, to);
+        List<Runnable> held = cut.remove(link);
+        if (held == null) {
+            return;
+        }
+        // An idle connection is pinged after dialMillis, and given up within two election time-outs of that.
+        long noticeNanos = TimeUnit.MILLISECONDS.toNanos(timing.dialMillis() + 2 * timing.electionMillis());
+        frozenUntil.replace(link, Long.MAX_VALUE, loop.nowNanos() + noticeNanos);
+        held.forEach(Runnable::run);
     }
 
-    /** The links that are cut or clogged. */
+    /** The links that are cut or clogged, or whose frozen connections may not have been noticed yet. */
     Set<Link> broken() {
-        Set<Link> broken = new HashSet<>(cut);
+        Set<Link> broken = new HashSet<>(cut.keySet());
+        frozenUntil.values().removeIf(until -> until < loop.nowNanos());
+        broken.addAll(frozenUntil.keySet());
         broken.addAll(clogged.keySet());
         return broken;
     }
 
     /** Cuts all links to a member. */
     void cutTo(long to) {
-        ports.keySet().stream().filter(other -> other != to).forEach(other -> cut(other, to));
+        endpoints.keySet().stream().filter(other -> other != to).forEach(other -> cut(other, to));
     }
 
     /** Cuts all links from a member. */
     void cutFrom(long from) {
-        ports.keySet().stream().filter(other -> other != from).forEach(other -> cut(from, other));
+        endpoints.keySet().stream().filter(other -> other != from).forEach(other -> cut(from, other));
     }
 
     void clog(long from, long to) {
@@ -240,15 +334,13 @@ final class Network {
 
     /** Restores cut and clogged links. Random loss and delay continue. */
     void mend() {
-        cut.clear();
-        for (Link link : List.copyOf(new TreeMap<>(byText()).values())) {
-            unclog(link.from(), link.to());
-        }
+        inOrder(cut.keySet()).forEach(link -> mend(link.from(), link.to()));
+        inOrder(clogged.keySet()).forEach(link -> unclog(link.from(), link.to()));
     }
 
-    private Map<String, Link> byText() {
-        Map<String, Link> links = new HashMap<>();
-        clogged.keySet().forEach(link -> links.put(link.toString(), link));
-        return links;
+    private static List<Link> inOrder(Set<Link> links) {
+        return links.stream()
+                .sorted(Comparator.comparingLong(Link::from).thenComparingLong(Link::to))
+                .toList();
     }
 }

@@ -66,11 +66,10 @@ final class ActorKillIT {
             "membership",
             "export",
             "checks",
-            "peers",
             "joiner");
 
     /** They get none for minutes, so the test sends them one. */
-    private static final List<String> IDLE = List.of("compactor", "roster", "quarantine");
+    private static final List<String> IDLE = List.of("compactor", "roster", "quarantine", "peers", "peers-bulk");
 
     private static final List<String> ACTORS =
             Stream.of(BUSY, IDLE, Chores.TRANSFER_ACTORS).flatMap(List::stream).toList();

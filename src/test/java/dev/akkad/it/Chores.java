@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
  * snapshot transfers to followers while an actor that is only active then is due to be killed.
  */
 final class Chores implements AutoCloseable {
-    static final List<String> TRANSFER_ACTORS = List.of("snapshot-sender", "snapshots", "peers-bulk", "overflow");
+    static final List<String> TRANSFER_ACTORS = List.of("snapshot-sender", "snapshots", "overflow");
     static final List<String> KINDS =
             List.of("keep-alive", "list", "hash", "compact", "defragment", "export", "add", "remove");
 

@@ -324,8 +324,8 @@ final class MortalCluster implements Members, AutoCloseable {
                 }
 
                 @Override
-                public void resolve(long id, String peerUrl) {
-                    real.resolve(id, peerUrl);
+                public void resolve(long id, List<String> peerUrls) {
+                    real.resolve(id, peerUrls);
                 }
             };
         }

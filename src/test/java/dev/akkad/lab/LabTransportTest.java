@@ -39,8 +39,8 @@ final class LabTransportTest {
         }
 
         @Override
-        public void resolve(long memberId, String peerUrl) {
-            sent.add("resolve " + memberId + " " + peerUrl);
+        public void resolve(long memberId, List<String> peerUrls) {
+            sent.add("resolve " + memberId + " " + peerUrls);
         }
     }
 
@@ -92,7 +92,7 @@ final class LabTransportTest {
 
         send(PEER, Lane.RAFT, "a");
         send(PEER, Lane.BULK, "b");
-        transport.resolve(PEER, "http://h:1");
+        transport.resolve(PEER, List.of("http://h:1"));
         wire.receiver.receive(PEER, Bytes.utf8("c"));
 
         assertThat(wire.sent).containsExactly("7 RAFT a", "7 BULK b", "resolve 7 http://h:1");

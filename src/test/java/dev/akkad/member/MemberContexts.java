@@ -140,7 +140,7 @@ public final class MemberContexts {
             public void receiver(Receiver receiver) {}
 
             @Override
-            public void resolve(long to, String peerUrl) {}
+            public void resolve(long to, List<String> peerUrls) {}
         });
         return made;
     }

@@ -199,7 +199,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         // Use the peer URLs in the store; those from the flags apply only to a new member.
         for (MemberRecord record : first.machine().members()) {
             if (record.id() != self && !record.peerUrls().isEmpty()) {
-                peerState.transport().resolve(record.id(), record.peerUrls().get(0));
+                peerState.transport().resolve(record.id(), record.peerUrls());
             }
         }
         begin(new Comparison(Kind.FIRST, first.machine(), first.keyspace(), List.of()));

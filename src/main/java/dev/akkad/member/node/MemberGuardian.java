@@ -293,7 +293,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             resolvePeers(MemberRecords.infos(machine.members()));
             if (raftState.changeConfirmed) { // until then, the others may need the removed member's vote
                 machine.removedMembers()
-                        .forEach(removed -> peerState.transport().resolve(removed, ""));
+                        .forEach(removed -> peerState.transport().resolve(removed, List.of()));
             }
             if (machine.removedMembers().contains(env.settings().memberId())) {
                 leave(raftState.changeConfirmed);
@@ -339,7 +339,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private void resolvePeers(List<MemberInfo> members) {
         for (MemberInfo peer : members) {
             if (peer.id() != env.settings().memberId() && !peer.peerUrls().isEmpty()) {
-                peerState.transport().resolve(peer.id(), peer.peerUrls().get(0));
+                peerState.transport().resolve(peer.id(), peer.peerUrls());
             }
         }
         ports.cluster().membersChanged(members);

@@ -9,6 +9,9 @@ import dev.akkad.member.Clock;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.link.Greeting;
+import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.remote.ArteryPeerTransport;
 import dev.akkad.member.remote.ClusterInfo;
@@ -83,6 +86,7 @@ public final class MemberSystem {
     private volatile @Nullable LevelStore opened;
 
     private final OwnAddress ownAddress;
+    private final PeerPort peerPort;
 
     private volatile ActorSystem<GuardianCommand> system;
     /** The system that is being replaced, whose termination is therefore not fatal. */
@@ -96,7 +100,8 @@ public final class MemberSystem {
             LevelJournal journal,
             PortDecorator portDecorator,
             SplittableRandom random,
-            BiConsumer<ExitReason, String> fatal) {
+            BiConsumer<ExitReason, String> fatal)
+            throws IOException {
         this.hosted = hosted;
         this.member = hosted.context();
         this.node = hosted.node();
@@ -108,7 +113,26 @@ public final class MemberSystem {
         this.random = random;
         this.fatal = fatal;
         directory.space().keepRoomFor(this::owedBytes);
-        this.system = boot();
+        MemberSettings settings = member.env().settings();
+        this.peerPort = PeerPort.open(
+                new Greeting(settings.clusterId(), settings.memberId()),
+                remote,
+                PeerLinks.Timing.of(settings.timing().electionTimeout().toMillis()),
+                this::portFailed);
+        PeerTraffic traffic = peerPort.traffic();
+        member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
+        try {
+            this.system = boot();
+        } catch (RuntimeException e) {
+            peerPort.close();
+            throw e;
+        }
+    }
+
+    private void portFailed(Throwable failure) {
+        LOG.error("the peer port failed", failure);
+        member.inFlight().stopping = true;
+        fatal.accept(ExitReason.INVARIANT, "the peer port failed: " + failure);
     }
 
     /**
@@ -155,7 +179,8 @@ public final class MemberSystem {
 
     private ActorSystem<GuardianCommand> boot() {
         ActorSystem<GuardianCommand> booted =
-                ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, RemoteConfig.setup(remote));
+                ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, peerPort.setup(remote));
+        peerPort.relayTo(booted);
         MemberSettings settings = member.env().settings();
         RemoteListener listener = rebuildOnce();
         // Set before the guardian, its only user, starts.
@@ -163,11 +188,9 @@ public final class MemberSystem {
         MemberPorts ports = portDecorator.ports(
                 new MemberPorts(incoming(), stores(), reclaim(), view(joiner::get, listener), fatal));
         Supervision supervision = hosted.supervision(ports);
-        ArteryPeerTransport transport = ArteryPeerTransport.start(
-                booted, supervision, settings.clusterId(), settings.memberId(), random.nextLong());
-        PeerTraffic traffic = transport.traffic();
-        member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
-        remote.greeted().forEach(transport::greet);
+        ArteryPeerTransport artery = ArteryPeerTransport.start(
+                booted, supervision, peerPort.traffic(), settings.clusterId(), settings.memberId(), random.nextLong());
+        remote.greeted().forEach(artery::greet);
         ClusterInfoResponder.start(booted, supervision, settings.clusterId(), () -> {
             Machine machine = member.machineState().machine;
             return machine == null ? List.of() : machine.members();
@@ -181,7 +204,7 @@ public final class MemberSystem {
         hosted.start(
                 booted,
                 portDecorator.journal(journal),
-                portDecorator.transport(transport),
+                portDecorator.transport(peerPort.transport(artery, remote)),
                 ports,
                 Secrets.random(),
                 supervision);
@@ -189,12 +212,13 @@ public final class MemberSystem {
         watchDatabases(booted, supervision);
         PeerAddress other = remote.otherwise();
         if (other != null) {
+            SortedMap<Long, Long> heard = peerPort.traffic().receivedBytes();
             Duration silenceMax = OwnAddress.patience(remote);
             var unusedTimer = booted.scheduler()
                     .scheduleWithFixedDelay(
                             silenceMax,
                             silenceMax,
-                            () -> moveUnlessHeard(transport, other, listener),
+                            () -> moveUnlessHeard(heard, other, listener),
                             booted.executionContext());
         }
         return booted;
@@ -213,11 +237,12 @@ public final class MemberSystem {
         var unused = actors.scheduler().scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, poll, readers);
     }
 
-    private void moveUnlessHeard(ArteryPeerTransport transport, PeerAddress other, RemoteListener listener) {
+    /** @param heard the bytes received from each peer before this actor system started */
+    private void moveUnlessHeard(SortedMap<Long, Long> heard, PeerAddress other, RemoteListener listener) {
         PeerAddress here = remote.advertise();
         boolean isAlone =
                 member.raftState().view.leader() == member.env().settings().memberId();
-        if (!isAlone && transport.traffic().receivedBytes().isEmpty()) {
+        if (!isAlone && peerPort.traffic().receivedBytes().equals(heard)) {
             remote = remote.withAdvertised(other, here);
             listener.rebuildNeeded("no peer has connected at " + here + ", trying " + other);
         }
@@ -445,6 +470,7 @@ public final class MemberSystem {
     }
 
     private void release() {
+        peerPort.close();
         try {
             journal.close();
             member.machineState().closeStore();

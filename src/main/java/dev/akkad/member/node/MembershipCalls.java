@@ -52,7 +52,8 @@ final class MembershipCalls {
         raft = raftMember;
     }
 
-    void change(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
+    void change(MemberChange.Kind kind, long memberId, List<String> urls, Reply<Outcome> reply) {
+        List<String> peerUrls = urls.stream().sorted().toList();
         boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
         Machine machine = machineState.machine;
         ActorRef<ForwarderCommand> target = forwarder;

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Adapter;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor.Children;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The peer transport over Artery. Any thread sends directly to the remote inbox of a lane, with no actor in between.
+ * The transport to members of former releases, over Artery. Any thread sends directly to the remote inbox of a lane,
+ * with no actor in between.
  *
  * <p>A peer is an address and a well-known actor path. No death-watch, gossip or look-up precedes the first byte, and
  * the same reference reaches the peer after it restarts. Every frame names the cluster and the member that it is for.
@@ -31,9 +33,7 @@ import org.slf4j.LoggerFactory;
  * only there (see {@link PeerRoute}).
  */
 public final class ArteryPeerTransport implements PeerTransport {
-    /** Larger payloads are dropped. Raft batches and snapshot chunks stay far below this. */
-    public static final int PAYLOAD_BYTES_MAX = 32 * 1024 * 1024;
-
+    static final int FRAME_BYTES_MAX = 128 * 1024;
     static final String RAFT_INBOX = "akkad-peers";
     static final String BULK_INBOX = "akkad-peers-bulk";
     /** The rest of a frame is its header. */
@@ -47,13 +47,15 @@ public final class ArteryPeerTransport implements PeerTransport {
     private final ExtendedActorSystem classic;
     private final ActorRefResolver resolver;
     private final AtomicLong nextStreamId;
-    private final PeerTraffic traffic = new PeerTraffic();
+    private final PeerTraffic traffic;
     private final PeerRejections rejections;
     private final Map<Long, PeerRoute> routes = new ConcurrentHashMap<>();
     private final Set<Long> removed = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Receiver receiver;
 
-    private ArteryPeerTransport(ActorSystem<?> system, long clusterId, long selfId, long firstStreamId) {
+    private ArteryPeerTransport(
+            ActorSystem<?> system, PeerTraffic traffic, long clusterId, long selfId, long firstStreamId) {
+        this.traffic = traffic;
         this.clusterId = clusterId;
         this.selfId = selfId;
         this.resolver = ActorRefResolver.get(system);
@@ -70,9 +72,14 @@ public final class ArteryPeerTransport implements PeerTransport {
      * @param firstStreamId random, so that two incarnations of a member do not use the same payload ids
      */
     public static ArteryPeerTransport start(
-            ActorSystem<?> system, Supervision supervision, long clusterId, long selfId, long firstStreamId) {
-        ArteryPeerTransport transport = new ArteryPeerTransport(system, clusterId, selfId, firstStreamId);
-        DispatcherSelector dispatcher = DispatcherSelector.fromConfig(RemoteDispatchers.RAFT);
+            ActorSystem<?> system,
+            Supervision supervision,
+            PeerTraffic traffic,
+            long clusterId,
+            long selfId,
+            long firstStreamId) {
+        ArteryPeerTransport transport = new ArteryPeerTransport(system, traffic, clusterId, selfId, firstStreamId);
+        DispatcherSelector dispatcher = DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER);
         system.systemActorOf(
                 supervision.permanent("peers", PeerInbox.create(transport), Children.STOP), RAFT_INBOX, dispatcher);
         system.systemActorOf(
@@ -86,7 +93,7 @@ public final class ArteryPeerTransport implements PeerTransport {
     public void send(long to, Lane lane, Bytes payload) {
         PeerRoute route = routes.get(to);
         if (route == null || payload.length() > PAYLOAD_BYTES_MAX) {
-            traffic.unsent();
+            traffic.unsent(1);
             LOG.debug("payload of {} bytes for member {} not sent", payload.length(), Long.toHexString(to));
             return;
         }
@@ -109,17 +116,17 @@ public final class ArteryPeerTransport implements PeerTransport {
     }
 
     @Override
-    public void resolve(long memberId, String peerUrl) {
+    public void resolve(long memberId, List<String> peerUrls) {
         if (memberId == selfId) {
             return;
         }
-        if (peerUrl.isEmpty()) {
+        if (peerUrls.isEmpty()) {
             removed.add(memberId);
             return;
         }
         removed.remove(memberId);
         try {
-            PeerAddress address = PeerAddress.ofUrl(peerUrl);
+            PeerAddress address = PeerAddress.ofUrl(peerUrls.get(0));
             routes.compute(memberId, (id, known) -> PeerRoute.orNone(known).registered(address, this::inboxes));
             greet(address);
         } catch (IllegalArgumentException e) {
@@ -139,7 +146,7 @@ public final class ArteryPeerTransport implements PeerTransport {
             traffic.foreign();
             if (header.clusterId() != clusterId) {
                 traffic.otherCluster();
-                rejections.onOtherCluster(header, selfId, clusterId);
+                rejections.onOtherCluster(header.fromAddress().utf8(), from, header.clusterId(), selfId, clusterId);
             }
             return false;
         }

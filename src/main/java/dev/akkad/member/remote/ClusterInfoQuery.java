@@ -10,25 +10,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Queries running members for the membership before this process is a member. Uses a temporary ActorSystem on the
- * member's future addresses, which terminates before the member's own starts.
- */
+/** Queries running members for the membership, for a process that is no member yet or has been rejected. */
 public final class ClusterInfoQuery {
     static final String NAME = "akkad-inquiry";
 
     private static final Duration REPEAT = Duration.ofMillis(300);
 
-    private final ActorSystem<Void> system;
-    private final CompletionStage<ClusterInfo.Answer> answer;
-
-    private ClusterInfoQuery(RemoteSettings settings, List<PeerAddress> members) {
-        system = ActorSystem.create(Behaviors.<Void>empty(), RemoteConfig.SYSTEM, RemoteConfig.setup(settings));
-        answer = ask(system, settings.advertise(), members);
-    }
+    private ClusterInfoQuery() {}
 
     /**
-     * Queries from an existing ActorSystem; at most once per system.
+     * Queries all of {@code members} repeatedly; the first answer counts. At most once per ActorSystem.
      *
      * @param self that system's address
      */
@@ -37,11 +28,6 @@ public final class ClusterInfoQuery {
         CompletableFuture<ClusterInfo.Answer> answer = new CompletableFuture<>();
         system.systemActorOf(asking(system, self.toString(), members, answer), NAME, Props.empty());
         return answer;
-    }
-
-    /** Queries all of {@code members} repeatedly; the first answer counts. */
-    public static ClusterInfoQuery start(RemoteSettings settings, List<PeerAddress> members) {
-        return new ClusterInfoQuery(settings, members);
     }
 
     private static Behavior<ClusterInfo> asking(
@@ -67,15 +53,5 @@ public final class ClusterInfoQuery {
                     .onAnyMessage(other -> Behaviors.same())
                     .build();
         });
-    }
-
-    public CompletionStage<ClusterInfo.Answer> answer() {
-        return answer;
-    }
-
-    /** Terminates the temporary system; completes when its port is free. */
-    public CompletionStage<?> close() {
-        system.terminate();
-        return system.getWhenTerminated();
     }
 }

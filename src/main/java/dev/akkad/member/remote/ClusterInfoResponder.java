@@ -39,7 +39,7 @@ public final class ClusterInfoResponder {
         system.systemActorOf(
                 supervision.permanent("roster", responder, Children.STOP),
                 NAME,
-                DispatcherSelector.fromConfig(RemoteDispatchers.RAFT));
+                DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER));
     }
 
     private static void answer(ActorRefResolver resolver, ClusterInfo.Question question, ClusterInfo.Answer answer) {

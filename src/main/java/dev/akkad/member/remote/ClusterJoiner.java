@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
@@ -13,6 +14,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Cluster;
+import akka.cluster.ClusterEvent.ClusterDomainEvent;
+import akka.cluster.InternalClusterAction;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import dev.akkad.member.remote.JoinerCommand.LeaderChanged;
@@ -42,14 +45,26 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     /** A node is downed after this many consecutive rounds in which it was not a Raft member. */
     private static final int ABSENT_ROUNDS_MAX = 2;
 
-    /** Members probe once a round. After this many rounds without a probe, a sender's address is forgotten. */
+    /**
+     * Members at an unregistered address probe once a round. After this many rounds without a probe, a sender's address
+     * is forgotten.
+     */
     private static final int SILENT_ROUNDS_MAX = 3;
+
+    /** A follower that knows that it is in the leader's cluster probes only once in this many rounds. */
+    private static final int RESTING_ROUNDS = 30;
+
+    /** After a change Akka's gossip and leader actions run this often in a round, and this many times in all. */
+    private static final int HURRIES_PER_ROUND = 4;
+
+    private static final int HURRIES = 12;
 
     static final String NAME = "akkad-joiner";
 
     private final Settings settings;
     private final RemoteListener listener;
     private final Retained retained;
+    private final TimerScheduler<JoinerCommand> timers;
     private final Cluster cluster;
     private final ActorRefResolver resolver;
     private final JoinPolicy policy;
@@ -57,6 +72,8 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     private SortedMap<Long, PeerAddress> members;
     private long leaderId;
     private boolean selfIsLeader;
+    private int restingRounds;
+    private int hurriesLeft;
     private Map<Address, Integer> absentRounds = Map.of();
     /** By member id, for members that sent a probe recently. */
     private final Map<Long, Heard> heard = new TreeMap<>();
@@ -66,6 +83,11 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
 
     private enum Tick implements JoinerCommand.Internal {
         INSTANCE
+    }
+
+    private enum Gossip implements JoinerCommand.Internal {
+        CHANGED,
+        HURRY
     }
 
     /** @param interval between two rounds of probes; a longer one costs less and forms the cluster later */
@@ -94,6 +116,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
             Retained retained) {
         super(context);
         this.settings = settings;
+        this.timers = timers;
         this.listener = listener;
         this.cluster = Cluster.get(Adapter.toClassic(context.getSystem()));
         this.resolver = ActorRefResolver.get(context.getSystem());
@@ -104,6 +127,9 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         this.leaderId = retained.leader.leaderId();
         this.selfIsLeader = retained.leader.selfIsLeader();
         timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.interval());
+        ActorRef<ClusterDomainEvent> changes = context.messageAdapter(ClusterDomainEvent.class, any -> Gossip.CHANGED);
+        context.getSystem().eventStream().tell(new EventStream.Subscribe<>(ClusterDomainEvent.class, changes));
+        context.getSelf().tell(Gossip.CHANGED); // an earlier incarnation may have missed a change
     }
 
     /** Starts the joiner at its well-known path; once per ActorSystem. */
@@ -115,7 +141,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         return system.systemActorOf(
                 supervision.permanent("joiner", joiner, retained::remember),
                 NAME,
-                DispatcherSelector.fromConfig(RemoteDispatchers.RAFT));
+                DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER));
     }
 
     @Override
@@ -126,7 +152,28 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
                 .onMessage(ClusterProbe.Question.class, this::onQuestion)
                 .onMessage(ClusterProbe.Answer.class, this::onAnswer)
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
+                .onMessageEquals(Gossip.CHANGED, this::onGossipChanged)
+                .onMessageEquals(Gossip.HURRY, this::onHurry)
                 .build();
+    }
+
+    private Behavior<JoinerCommand> onGossipChanged() {
+        if (hurriesLeft == 0) {
+            timers.startTimerWithFixedDelay(Gossip.HURRY, settings.interval().dividedBy(HURRIES_PER_ROUND));
+        }
+        hurriesLeft = HURRIES;
+        restingRounds = 0;
+        return this;
+    }
+
+    /** Akka has one pace for gossip, which is either too costly at rest or too slow after a change. */
+    private Behavior<JoinerCommand> onHurry() {
+        if (--hurriesLeft == 0) {
+            timers.cancel(Gossip.HURRY);
+        }
+        cluster.clusterCore().tell(InternalClusterAction.LeaderActionsTick$.MODULE$, akka.actor.ActorRef.noSender());
+        cluster.clusterCore().tell(InternalClusterAction.GossipTick$.MODULE$, akka.actor.ActorRef.noSender());
+        return this;
     }
 
     private Behavior<JoinerCommand> onLeaderChanged(LeaderChanged change) {
@@ -135,6 +182,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         selfIsLeader = change.selfIsLeader();
         policy.leaderChanged();
         islands.leaderChanged();
+        restingRounds = 0;
         absentRounds = Map.of();
         return probeIfOutside();
     }
@@ -142,6 +190,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     private Behavior<JoinerCommand> onMembersChanged(MembersChanged change) {
         retained.remember(change);
         members = addresses(change);
+        restingRounds = 0;
         absentRounds = Map.of();
         return probeIfOutside();
     }
@@ -195,7 +244,13 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
             policy.answered(answer.from(), answer.inCluster());
             join();
         } else {
-            islands.answered(answer.from(), standing(answer));
+            IslandPolicy.Standing standing = standing(answer);
+            islands.answered(answer.from(), standing);
+            // A member at an unregistered address must go on probing, or the leader downs it.
+            boolean isRegistered = PeerAddress.of(cluster.selfAddress()).equals(members.get(settings.selfId()));
+            if (answer.from() == leaderId && standing == IslandPolicy.Standing.SAME && isRegistered) {
+                restingRounds = RESTING_ROUNDS;
+            }
         }
         return this;
     }
@@ -218,6 +273,8 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
             askAll();
         } else if (selfIsLeader) {
             downRemoved();
+        } else if (restingRounds > 0) {
+            restingRounds--;
         } else {
             checkForIsland();
         }

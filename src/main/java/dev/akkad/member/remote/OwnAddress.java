@@ -76,8 +76,8 @@ public final class OwnAddress {
     public static Duration patience(RemoteSettings remote) {
         PeerAddress other = remote.otherwise();
         boolean isElsewhere = other != null
-                && other.port() == remote.bindPort()
-                && remote.advertise().port() != remote.bindPort();
+                && remote.listensOn(other.port())
+                && !remote.listensOn(remote.advertise().port());
         return isElsewhere ? SILENCE_ELSEWHERE : SILENCE;
     }
 

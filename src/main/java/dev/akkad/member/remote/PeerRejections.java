@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Logs failed peer handshakes and frames from other clusters. A repeated reason is logged once and then every
  * thousandth time, and the total rate is limited, so that no remote host can flood the log.
  */
-final class PeerRejections {
+public final class PeerRejections {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRejections.class);
     private static final int REPEATS_PER_LINE = 1_000;
     private static final int REASONS_MAX = 64;
@@ -25,11 +25,11 @@ final class PeerRejections {
     private final Map<String, Integer> repeats = new LinkedHashMap<>();
 
     /** @param seconds a monotonic clock */
-    PeerRejections(LongSupplier seconds) {
+    public PeerRejections(LongSupplier seconds) {
         this.lines = new PerSecond(LINES_PER_SECOND, seconds);
     }
 
-    void onInbound(SSLException failure) {
+    public void onInbound(SSLException failure) {
         String reason = reason(failure);
         if (shouldLog(reason)) {
             LOG.atWarn().addKeyValue("error", reason).log("rejected connection on peer endpoint");
@@ -37,7 +37,7 @@ final class PeerRejections {
     }
 
     /** @param remote {@code host:port} of the peer's advertised URL */
-    void onOutbound(String remote, SSLException failure) {
+    public void onOutbound(String remote, SSLException failure) {
         String reason = reason(failure);
         if (shouldLog(remote + reason)) {
             LOG.atWarn()
@@ -47,15 +47,22 @@ final class PeerRejections {
         }
     }
 
+    void onUncertifiedAddress(String reason) {
+        if (shouldLog(reason)) {
+            LOG.atWarn()
+                    .addKeyValue("error", reason)
+                    .log("accepted a peer whose address is not in its certificate; etcd would refuse it");
+        }
+    }
+
     /** Usually a mistake in a member's initial cluster or cluster token, from which the ids are derived. */
-    void onOtherCluster(PeerFrame.Header header, long self, long cluster) {
-        String remote = header.fromAddress().utf8();
-        if (shouldLog(remote + header.clusterId())) {
+    public void onOtherCluster(String remote, long remoteId, long remoteCluster, long self, long cluster) {
+        if (shouldLog(remote + remoteCluster)) {
             LOG.atWarn()
                     .addKeyValue("local-member-id", Long.toHexString(self))
                     .addKeyValue("local-member-cluster-id", Long.toHexString(cluster))
-                    .addKeyValue("remote-peer-id", Long.toHexString(header.from()))
-                    .addKeyValue("remote-peer-cluster-id", Long.toHexString(header.clusterId()))
+                    .addKeyValue("remote-peer-id", Long.toHexString(remoteId))
+                    .addKeyValue("remote-peer-cluster-id", Long.toHexString(remoteCluster))
                     .addKeyValue("remote-peer", remote.length() > TEXT_MAX ? remote.substring(0, TEXT_MAX) : remote)
                     .log("request cluster ID mismatch");
         }

@@ -1,7 +1,7 @@
 package dev.akkad.member.remote;
 
 import akka.remote.artery.tcp.SSLEngineProvider;
-import dev.akkad.base.PerSecond;
+import dev.akkad.base.Bytes;
 import dev.akkad.tls.TlsContext;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
@@ -10,33 +10,36 @@ import scala.Option;
 
 /** Gives Artery an engine for each connection between members; certificates are checked within the handshake. */
 final class PeerTls implements SSLEngineProvider {
-    /**
-     * A handshake costs a millisecond or more on RaftMember's thread, and members need only a few when they start.
-     * Connections that send no complete ClientHello do not count against this limit.
-     */
-    static final int HANDSHAKES_PER_SECOND = 100;
-
     private final TlsContext tls;
+    private final AddressCheck addressCheck;
+    private final RelayedOrigins origins;
     private final PeerRejections rejections;
-    private final PerSecond handshakes;
 
     /** @param seconds a monotonic clock */
-    PeerTls(TlsContext tls, LongSupplier seconds) {
+    PeerTls(TlsContext tls, AddressCheck addressCheck, RelayedOrigins origins, LongSupplier seconds) {
         this.tls = tls;
+        this.addressCheck = addressCheck;
+        this.origins = origins;
         this.rejections = new PeerRejections(seconds);
-        this.handshakes = new PerSecond(HANDSHAKES_PER_SECOND, seconds);
     }
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        return new ReportingEngine(tls.serverEngine(), rejections::onInbound, handshakes::take);
+        return new ReportingEngine(tls.serverEngine(), rejections::onInbound, this::admits);
+    }
+
+    /** The check blocks one of Artery's threads, which a line in the log is not worth. */
+    private boolean admits(Bytes firstBytes, SSLSession session) {
+        return addressCheck != AddressCheck.REFUSE || addressCheck.admits(session, origins.of(firstBytes), rejections);
     }
 
     @Override
     public SSLEngine createClientSSLEngine(String hostname, int port) {
         String host = PeerHost.ofAkka(hostname);
         return new ReportingEngine(
-                tls.clientEngine(host, port), failure -> rejections.onOutbound(host + ":" + port, failure), () -> true);
+                tls.clientEngine(host, port),
+                failure -> rejections.onOutbound(host + ":" + port, failure),
+                (firstBytes, session) -> true);
     }
 
     @Override

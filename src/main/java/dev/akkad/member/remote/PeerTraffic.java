@@ -15,9 +15,7 @@ public final class PeerTraffic {
     private final LongAdder unsentPayloads = new LongAdder();
     private final LongAdder unreceivedPayloads = new LongAdder();
 
-    PeerTraffic() {}
-
-    /** Payload bytes handed to Artery by member id; some may have been lost later. */
+    /** Payload bytes sent by member id; some may have been lost later. */
     public SortedMap<Long, Long> sentBytes() {
         return sums(sentBytes);
     }
@@ -37,7 +35,7 @@ public final class PeerTraffic {
         return otherClusters.sum();
     }
 
-    /** Payloads dropped before sending: no known address, or too large. */
+    /** Payloads dropped before sending: no known address, too large, or too much waiting. */
     public long unsentPayloads() {
         return unsentPayloads.sum();
     }
@@ -47,27 +45,27 @@ public final class PeerTraffic {
         return unreceivedPayloads.sum();
     }
 
-    void sent(long to, int bytes) {
+    public void sent(long to, int bytes) {
         sentBytes.computeIfAbsent(to, id -> new LongAdder()).add(bytes);
     }
 
-    void received(long from, int bytes) {
+    public void received(long from, int bytes) {
         receivedBytes.computeIfAbsent(from, id -> new LongAdder()).add(bytes);
     }
 
-    void foreign() {
+    public void foreign() {
         foreignFrames.increment();
     }
 
-    void otherCluster() {
+    public void otherCluster() {
         otherClusters.increment();
     }
 
-    void unsent() {
-        unsentPayloads.increment();
+    public void unsent(long payloads) {
+        unsentPayloads.add(payloads);
     }
 
-    void unreceived(long payloads) {
+    public void unreceived(long payloads) {
         unreceivedPayloads.add(payloads);
     }
 

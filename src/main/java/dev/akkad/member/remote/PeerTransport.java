@@ -1,20 +1,25 @@
 package dev.akkad.member.remote;
 
 import dev.akkad.base.Bytes;
+import java.util.List;
 
 /**
- * Carries bytes between members: Akka remoting in production, the simulated network in the simulation.
+ * Carries bytes between members: the peer port in production, the simulated network in the simulation.
  *
  * <p>Sending never blocks. It may lose a payload but never duplicates one, because a request forwarded to the leader
- * must not take effect twice. Order is kept per receiver and lane while nothing is lost, and {@link Lane#BULK} never
- * delays {@link Lane#RAFT}. The transport splits and reassembles payloads above {@link #FRAME_BYTES_MAX}, in bounded
- * memory.
+ * must not take effect twice. Order is kept per receiver and lane while nothing is lost, and no lane waits behind
+ * another.
  */
 public interface PeerTransport {
-    int FRAME_BYTES_MAX = 128 * 1024;
+    /** Larger payloads are dropped. Raft batches and snapshot chunks stay far below this. */
+    int PAYLOAD_BYTES_MAX = 32 * 1024 * 1024;
 
     enum Lane {
+        /** Heartbeats, votes, and everything else that is small. */
         RAFT,
+        /** Messages that carry entries. */
+        ENTRIES,
+        /** Snapshots. */
         BULK
     }
 
@@ -24,10 +29,10 @@ public interface PeerTransport {
     void receiver(Receiver receiver);
 
     /**
-     * Sets a member's peer URL. An empty one marks the member as removed: its payloads are dropped, but it can still be
+     * Sets a member's peer URLs. None marks the member as removed: its payloads are dropped, but it can still be
      * sent to, so that it can be told.
      */
-    void resolve(long memberId, String peerUrl);
+    void resolve(long memberId, List<String> peerUrls);
 
     @FunctionalInterface
     interface Receiver {

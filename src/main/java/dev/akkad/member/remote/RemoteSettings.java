@@ -4,15 +4,15 @@ import static dev.akkad.base.Checks.require;
 
 import dev.akkad.tls.TlsContext;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The peer port of one member.
  *
- * @param advertise host and port of the advertised peer URL: what the others connect to, and the node's name in the
- *     Akka Cluster
- * @param bindHost host of the listen peer URL; may be a wildcard
- * @param bindPort port of the listen peer URL
+ * @param advertise host and port of the first advertised peer URL: the node's name in the Akka Cluster
+ * @param listenUrls their hosts may be wildcards
  * @param tls for all connections between members; null = none
  * @param otherwise the fallback address to advertise if no peer is heard at {@code advertise}; null = none
  * @param greeted peers that a joining member contacts first, because they may have quarantined an earlier process at
@@ -20,37 +20,46 @@ import org.jspecify.annotations.Nullable;
  */
 public record RemoteSettings(
         PeerAddress advertise,
-        String bindHost,
-        int bindPort,
+        List<String> listenUrls,
         @Nullable TlsContext tls,
+        AddressCheck addressCheck,
         @Nullable PeerAddress otherwise,
         List<PeerAddress> greeted) {
     public RemoteSettings {
+        listenUrls = List.copyOf(listenUrls);
         greeted = List.copyOf(greeted);
-        require(!bindHost.isEmpty(), "bindHost: empty (expected: a name or an address)");
-        require(bindPort > 0 && bindPort <= 0xffff, "bindPort: %d (expected: 1..65535)", bindPort);
+        require(listenUrls.stream().allMatch(PeerUrls::isValid), "listenUrls: %s (expected: peer URLs)", listenUrls);
     }
 
     /** Without TLS. */
-    public RemoteSettings(PeerAddress advertise, String bindHost, int bindPort) {
-        this(advertise, bindHost, bindPort, null, null, List.of());
+    public static RemoteSettings ofUrls(String advertisePeerUrl, String... listenPeerUrls) {
+        return new RemoteSettings(
+                PeerAddress.ofUrl(advertisePeerUrl), List.of(listenPeerUrls), null, AddressCheck.SKIP, null, List.of());
     }
 
-    public static RemoteSettings ofUrls(String advertisePeerUrl, String listenPeerUrl) {
-        PeerAddress listen = PeerAddress.ofUrl(listenPeerUrl);
-        return new RemoteSettings(PeerAddress.ofUrl(advertisePeerUrl), listen.host(), listen.port());
-    }
-
-    public RemoteSettings withTls(@Nullable TlsContext changed) {
-        return new RemoteSettings(advertise, bindHost, bindPort, changed, otherwise, greeted);
+    public RemoteSettings withTls(@Nullable TlsContext changed, AddressCheck check) {
+        return new RemoteSettings(advertise, listenUrls, changed, check, otherwise, greeted);
     }
 
     public RemoteSettings withGreeted(List<PeerAddress> changed) {
-        return new RemoteSettings(advertise, bindHost, bindPort, tls, otherwise, changed);
+        return new RemoteSettings(advertise, listenUrls, tls, addressCheck, otherwise, changed);
     }
 
     /** @param other see {@link #otherwise} */
     public RemoteSettings withAdvertised(PeerAddress changed, @Nullable PeerAddress other) {
-        return new RemoteSettings(changed, bindHost, bindPort, tls, other, greeted);
+        return new RemoteSettings(changed, listenUrls, tls, addressCheck, other, greeted);
+    }
+
+    /** Where peers can try to reach this member. */
+    public List<String> ownUrls() {
+        return Stream.of(advertise, otherwise)
+                .filter(Objects::nonNull)
+                .map(address -> (tls == null ? "http://" : "https://") + address)
+                .toList();
+    }
+
+    boolean listensOn(int port) {
+        return listenUrls.stream()
+                .anyMatch(url -> PeerUrls.isTcp(url) && PeerAddress.ofUrl(url).port() == port);
     }
 }

@@ -1,9 +1,10 @@
 package dev.akkad.member.remote;
 
+import dev.akkad.base.Bytes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -16,16 +17,17 @@ import org.jspecify.annotations.Nullable;
 final class ReportingEngine extends SSLEngine {
     private final SSLEngine engine;
     private final Consumer<SSLException> failed;
-    private final BooleanSupplier mayBegin;
-    private boolean hasBegun;
+    private final BiPredicate<Bytes, SSLSession> admits;
+    private Bytes firstBytes = Bytes.EMPTY;
+    private boolean isAdmitted;
     private boolean hasFailed;
 
-    /** @param mayBegin called once, before the expensive part of the handshake; false fails the handshake */
-    ReportingEngine(SSLEngine engine, Consumer<SSLException> failed, BooleanSupplier mayBegin) {
+    /** @param admits asked, with the connection's first bytes, before any data is passed on */
+    ReportingEngine(SSLEngine engine, Consumer<SSLException> failed, BiPredicate<Bytes, SSLSession> admits) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;
         this.failed = failed;
-        this.mayBegin = mayBegin;
+        this.admits = admits;
     }
 
     private SSLException failure(SSLException failure) {
@@ -47,17 +49,21 @@ final class ReportingEngine extends SSLEngine {
 
     @Override
     public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer[] targets, int offset, int length) throws SSLException {
+        if (firstBytes.isEmpty() && source.remaining() >= RelayedOrigins.KEY_BYTES) {
+            byte[] start = new byte[RelayedOrigins.KEY_BYTES];
+            source.get(source.position(), start);
+            firstBytes = Bytes.wrap(start);
+        }
         SSLEngineResult result;
         try {
             result = engine.unwrap(source, targets, offset, length);
         } catch (SSLException e) {
             throw failure(e);
         }
-        // The first handshake message is complete; the delegated task is the expensive key computation.
-        if (!hasBegun && result.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_TASK) {
-            hasBegun = true;
-            if (!mayBegin.getAsBoolean()) {
-                throw failure(new SSLException("too many handshakes at once"));
+        if (!isAdmitted && result.bytesProduced() > 0) {
+            isAdmitted = admits.test(firstBytes, engine.getSession());
+            if (!isAdmitted) {
+                throw new SSLException("the peer's address is not in its certificate");
             }
         }
         return result;

@@ -1,5 +1,6 @@
 /**
- * The network between members: Artery as the transport, and the Akka Cluster on top of it.
+ * Artery, behind the peer port: it carries the Akka Cluster, a joining member's first question, and Raft for members of
+ * former releases.
  *
  * <pre>
  *   send(to, lane, bytes) ─► frames ≤ 128 KiB ─► Artery ordinary stream ─► /system/akkad-peers       ─► receiver

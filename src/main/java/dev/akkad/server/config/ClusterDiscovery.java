@@ -2,14 +2,13 @@ package dev.akkad.server.config;
 
 import dev.akkad.input.SrvRecords;
 import dev.akkad.member.MemberIds;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the initial cluster in DNS or at a discovery service, by etcd's rules. */
-record ClusterDiscovery(FlagValues values, DiscoveryService service, String name, EtcdUrl own) {
+record ClusterDiscovery(FlagValues values, DiscoveryService service, String name, List<EtcdUrl> own) {
     /** @throws StartupException when the flags contradict each other */
     boolean isAskedFor() {
         long ways = Stream.of("discovery", "discovery-srv", "discovery-endpoints")
@@ -39,28 +38,38 @@ record ClusterDiscovery(FlagValues values, DiscoveryService service, String name
                 throw StartupException.settings(
                         "discovery URL should not be set when joining existing initial cluster");
             }
-            long id = MemberIds.founder(List.of(own.text()), values.text("discovery-token"));
-            return service.join(flag -> values.text("discovery-" + flag), id, name + "=" + own.text());
+            long id = MemberIds.founder(EtcdUrl.texts(own), values.text("discovery-token"));
+            return service.join(flag -> values.text("discovery-" + flag), id, self());
         }
         return isGiven("discovery-srv") ? inDns() : "";
+    }
+
+    /** This member in the format of {@code --initial-cluster}. */
+    String self() {
+        return own.stream().map(url -> name + "=" + url).collect(Collectors.joining(","));
     }
 
     /** The other members are numbered until they publish their names. */
     private String inDns() {
         String suffix = isGiven("discovery-srv-name") ? "-" + values.text("discovery-srv-name") : "";
         String records =
-                "_etcd-server" + (own.isTls() ? "-ssl" : "") + suffix + "._tcp." + values.text("discovery-srv");
-        Map<String, EtcdUrl> members = new TreeMap<>();
+                "_etcd-server" + (own.get(0).isTls() ? "-ssl" : "") + suffix + "._tcp." + values.text("discovery-srv");
+        List<String> members = new ArrayList<>();
+        List<EtcdUrl> named = new ArrayList<>();
+        boolean isNamed = false;
         int number = 0;
         for (String place : SrvRecords.of(records)) {
-            EtcdUrl url = EtcdUrl.parse((own.isTls() ? "https://" : "http://") + place);
+            EtcdUrl url = EtcdUrl.parse((own.get(0).isTls() ? "https://" : "http://") + place);
             number += name.equals(Integer.toString(number)) ? 1 : 0;
-            members.put(DefaultHost.isSame(url, own) ? name : Integer.toString(number++), url);
+            boolean isOwn = own.stream().anyMatch(mine -> DefaultHost.isSame(url, mine));
+            members.add((isOwn ? name : Integer.toString(number++)) + "=" + url);
+            named.add(url);
+            isNamed |= isOwn;
         }
-        if (!members.containsKey(name)) {
-            throw StartupException.refused("cannot find local etcd member \"" + name + "\" in SRV records: " + records
-                    + " names " + members.values());
+        if (!isNamed) {
+            throw StartupException.refused(
+                    "cannot find local etcd member \"" + name + "\" in SRV records: " + records + " names " + named);
         }
-        return members.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+        return String.join(",", members);
     }
 }

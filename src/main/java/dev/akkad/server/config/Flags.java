@@ -194,7 +194,7 @@ final class Flags {
                                 "peer-skip-client-san-verification",
                                 BOOL,
                                 "false",
-                                "A connecting member's address is never compared with its certificate.")
+                                "Accept a member whose address is not in its certificate. Unset: only log it.")
                         .orExperimental(),
                 honoured("self-signed-cert-validity", UINT, "1", "Years that a self-signed certificate is valid."),
                 honoured("cipher-suites", TEXT, "", "Cipher suites of TLS 1.2, comma separated."),

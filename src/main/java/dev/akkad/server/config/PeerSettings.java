@@ -1,24 +1,34 @@
 package dev.akkad.server.config;
 
+import dev.akkad.member.remote.AddressCheck;
 import java.util.List;
 
 /**
  * Settings for peer traffic and bootstrapping.
  *
- * @param listenUrl bind address of the peer port
- * @param advertiseUrl canonical address, as written in the initial cluster
+ * @param listenUrls where the peer port listens
+ * @param advertiseUrls as written in the initial cluster; the first names the member in the Akka Cluster
  * @param initialCluster the founding members, including this one; when joining, the members to ask
  * @param existing whether a member without data joins a running cluster instead of forming one
  * @param token hashed into the ids of a new cluster
+ * @param addressCheck of peers that connect with a certificate
  */
 public record PeerSettings(
-        EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster initialCluster, boolean existing, String token) {
+        List<EtcdUrl> listenUrls,
+        List<EtcdUrl> advertiseUrls,
+        InitialCluster initialCluster,
+        boolean existing,
+        String token,
+        AddressCheck addressCheck) {
+    public PeerSettings {
+        listenUrls = List.copyOf(listenUrls);
+        advertiseUrls = List.copyOf(advertiseUrls);
+    }
 
     /** Whether the advertised peer URL differs from the default, and so was chosen by the operator. */
     public boolean isAddressNamed() {
-        return !List.of(advertiseUrl)
-                .equals(EtcdUrl.parseList(
-                        Flags.named("initial-advertise-peer-urls").fallback()));
+        return !advertiseUrls.equals(
+                EtcdUrl.parseList(Flags.named("initial-advertise-peer-urls").fallback()));
     }
 
     /** The ids of the cluster and its first members, if it is formed now. */
@@ -44,10 +54,22 @@ public record PeerSettings(
         if (distinct < initialCluster.peerUrls().size()) {
             throw StartupException.settings("initial cluster " + initialCluster.text() + " has duplicate url");
         }
-        if (!own.equals(List.of(advertiseUrl))) { // they may be the same once a name resolves
-            throw StartupException.refused("--initial-cluster has "
-                    + name + "=" + own.get(0).text() + " but missing from --initial-advertise-peer-urls="
-                    + advertiseUrl.text());
+        // Not a settings error: they may be the same once a name resolves.
+        String advertised = String.join(",", EtcdUrl.texts(advertiseUrls));
+        List<String> unadvertised = own.stream()
+                .filter(url -> !advertiseUrls.contains(url))
+                .map(url -> name + "=" + url)
+                .toList();
+        if (!unadvertised.isEmpty()) {
+            throw StartupException.refused("--initial-cluster has " + String.join(",", unadvertised)
+                    + " but missing from --initial-advertise-peer-urls=" + advertised);
+        }
+        List<EtcdUrl> unlisted =
+                advertiseUrls.stream().filter(url -> !own.contains(url)).toList();
+        if (!unlisted.isEmpty()) {
+            throw StartupException.refused(
+                    "--initial-advertise-peer-urls has " + String.join(",", EtcdUrl.texts(unlisted))
+                            + " but missing from --initial-cluster=" + initialCluster.text());
         }
     }
 }

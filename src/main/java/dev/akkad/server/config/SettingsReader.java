@@ -4,6 +4,7 @@ import dev.akkad.input.GoText;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.EtcdDirectory;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns flag values into {@link ServerSettings} with etcd's checks, in etcd's order and words. */
@@ -224,45 +224,51 @@ public final class SettingsReader {
 
     /** As in etcd, errors in the bootstrap flags are ignored once the member has data. */
     private PeerSettings peer(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
-        EtcdUrl listenUrl = onlyPeer("--listen-peer-urls", listen);
+        requirePeerUrls("--listen-peer-urls", listen);
+        requireOneScheme(listen.get(0), listen);
         try {
-            return founding(name, listenUrl, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));
+            return founding(name, listen, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));
         } catch (StartupException | IllegalArgumentException e) {
             if (!hasData(name) || hasDiscovered) {
                 throw e;
             }
             warnings.add("ignored because the member already has data: " + e.getMessage());
-            EtcdUrl defaultUrl =
-                    EtcdUrl.parse(Flags.named("initial-advertise-peer-urls").fallback());
-            return peer(listenUrl, defaultUrl, InitialCluster.parse(""));
+            List<EtcdUrl> defaults =
+                    EtcdUrl.parseList(Flags.named("initial-advertise-peer-urls").fallback());
+            return peer(listen, defaults, InitialCluster.parse(""));
         }
     }
 
-    private PeerSettings founding(String name, EtcdUrl listenUrl, List<EtcdUrl> reachable) {
-        EtcdUrl advertiseUrl = onlyPeer("--initial-advertise-peer-urls", reachable);
-        InitialCluster cluster = initialCluster(name, advertiseUrl);
-        cluster.peerUrlsByName().forEach((member, urls) -> {
-            if (isExisting() && member.equals(InitialCluster.UNNAMED)) {
-                urls.forEach(url -> onlyPeer("--initial-cluster", List.of(url)));
-            } else {
-                onlyPeer("--initial-cluster " + member, urls);
-            }
-        });
-        requireOneScheme(listenUrl, advertiseUrl, cluster);
-        // Peers know this member by its URL in the initial cluster, so that spelling of the address wins.
+    private PeerSettings founding(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
+        requirePeerUrls("--initial-advertise-peer-urls", advertise);
+        InitialCluster cluster = initialCluster(name, advertise);
+        cluster.peerUrlsByName().forEach((member, urls) -> requirePeerUrls("--initial-cluster " + member, urls));
+        requireOneScheme(listen.get(0), advertise);
+        requireOneScheme(listen.get(0), cluster.peerUrls());
+        // Peers know this member by its URLs in the initial cluster, so that spelling of an address wins.
         List<EtcdUrl> own = cluster.peerUrlsByName().getOrDefault(name, List.of());
-        boolean same = own.size() == 1 && DefaultHost.isSame(own.get(0), advertiseUrl);
-        return peer(listenUrl, same ? own.get(0) : advertiseUrl, cluster);
+        List<EtcdUrl> spelled = advertise.stream()
+                .map(url -> own.contains(url)
+                        ? url
+                        : own.stream()
+                                .filter(other -> DefaultHost.isSame(other, url))
+                                .findFirst()
+                                .orElse(url))
+                .sorted()
+                .toList();
+        return peer(listen, spelled, cluster);
     }
 
-    private PeerSettings peer(EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster cluster) {
+    private PeerSettings peer(List<EtcdUrl> listen, List<EtcdUrl> advertise, InitialCluster cluster) {
+        String skip = "peer-skip-client-san-verification";
+        AddressCheck unlessSkipped = values.isSet(skip) ? AddressCheck.REFUSE : AddressCheck.LOG;
         return new PeerSettings(
-                listenUrl,
-                advertiseUrl,
+                listen,
+                advertise,
                 cluster,
                 isExisting(),
-                values.text(
-                        values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"));
+                values.text(values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"),
+                values.bool(skip) ? AddressCheck.SKIP : unlessSkipped);
     }
 
     private boolean hasData(String name) {
@@ -274,9 +280,8 @@ public final class SettingsReader {
     }
 
     /** Akka remoting uses TLS with all peers or with none. */
-    private static void requireOneScheme(EtcdUrl listenUrl, EtcdUrl advertiseUrl, InitialCluster cluster) {
-        for (EtcdUrl url : Stream.concat(Stream.of(advertiseUrl), cluster.peerUrls().stream())
-                .toList()) {
+    private static void requireOneScheme(EtcdUrl listenUrl, List<EtcdUrl> urls) {
+        for (EtcdUrl url : urls) {
             if (url.isTls() != listenUrl.isTls()) {
                 throw StartupException.settings("peer URLs " + listenUrl + " and " + url
                         + ": http and https between members of one cluster are not supported");
@@ -284,28 +289,23 @@ public final class SettingsReader {
         }
     }
 
-    private InitialCluster initialCluster(String name, EtcdUrl advertiseUrl) {
-        ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertiseUrl);
+    private InitialCluster initialCluster(String name, List<EtcdUrl> advertise) {
+        ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertise);
         if (discovery.isAskedFor()) {
             hasDiscovered = !(hasData(name) && DataDir.hasLog(dataDir(name)));
             return InitialCluster.parse(hasDiscovered ? discovery.members() : "");
         }
         boolean onlyNamed = !values.isSet("initial-cluster") && !name.equals(DEFAULT_NAME);
-        return InitialCluster.parse(onlyNamed ? name + "=" + advertiseUrl : values.text("initial-cluster"));
+        return InitialCluster.parse(onlyNamed ? discovery.self() : values.text("initial-cluster"));
     }
 
-    /** Requires exactly one usable TCP URL, because Akka identifies a node by a single address. */
-    private static EtcdUrl onlyPeer(String where, List<EtcdUrl> urls) {
-        String text = where + "=" + String.join(",", EtcdUrl.texts(urls));
-        if (urls.size() != 1) {
-            throw StartupException.settings(text + ": exactly one peer URL is supported per member");
+    /** Requires a TCP URL among them, because the Akka Cluster identifies a node by host and port. */
+    private static void requirePeerUrls(String where, List<EtcdUrl> urls) {
+        if (urls.stream().allMatch(EtcdUrl::isUnix)) {
+            throw StartupException.settings(where + "=" + String.join(",", EtcdUrl.texts(urls))
+                    + ": a member needs at least one http or https peer URL");
         }
-        EtcdUrl url = urls.get(0);
-        if (url.isUnix()) {
-            throw StartupException.settings(text + ": unix sockets are not supported between members");
-        }
-        PeerAddress.ofUrl(url.text());
-        return url;
+        urls.stream().filter(url -> !url.isUnix()).forEach(url -> PeerAddress.ofUrl(url.text()));
     }
 
     private ClientSettings client(List<EtcdUrl> listenUrls, List<EtcdUrl> advertiseUrls) {

@@ -17,7 +17,7 @@ public final class Systems {
 
     private static final List<String> OURS = List.of(
             "akkad.raft-dispatcher",
-            "akkad.selector-dispatcher",
+            "akkad.remote-dispatcher",
             "akkad.keyspace-dispatcher",
             "akkad.point-dispatcher",
             "akkad.read-dispatcher",

@@ -185,7 +185,7 @@ final class OutboxTest {
         }
 
         @Override
-        public void resolve(long memberId, String peerUrl) {
+        public void resolve(long memberId, List<String> peerUrls) {
             throw new UnsupportedOperationException();
         }
     }

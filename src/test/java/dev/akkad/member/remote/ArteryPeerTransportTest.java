@@ -34,8 +34,8 @@ class ArteryPeerTransportTest {
 
     @BeforeEach
     void meet() {
-        one.transport.resolve(2, two.peerUrl);
-        two.transport.resolve(1, one.peerUrl);
+        one.transport.resolve(2, List.of(two.peerUrl));
+        two.transport.resolve(1, List.of(one.peerUrl));
     }
 
     @AfterEach
@@ -117,8 +117,8 @@ class ArteryPeerTransportTest {
     @Test
     void framesOfAnotherClusterAreDroppedAndCounted() throws Exception {
         try (Node stranger = new Node(Node.CLUSTER + 1, 9, ports.get(2))) {
-            stranger.transport.resolve(2, two.peerUrl);
-            two.transport.resolve(9, stranger.peerUrl);
+            stranger.transport.resolve(2, List.of(two.peerUrl));
+            two.transport.resolve(9, List.of(stranger.peerUrl));
 
             Eventually.holds("a foreign frame is counted", () -> {
                 stranger.transport.send(2, Lane.RAFT, Bytes.utf8("foreign"));
@@ -132,14 +132,14 @@ class ArteryPeerTransportTest {
     @Test
     void framesForAnotherMemberAndFramesOfAGoneOneAreDropped() throws Exception {
         connect();
-        one.transport.resolve(5, two.peerUrl);
+        one.transport.resolve(5, List.of(two.peerUrl));
 
         one.transport.send(5, Lane.RAFT, Bytes.utf8("for five"));
         one.transport.send(2, Lane.RAFT, Bytes.utf8("for two"));
         assertThat(next(two).payload()).isEqualTo(Bytes.utf8("for two"));
         assertThat(two.transport.traffic().foreignFrames()).isEqualTo(1);
 
-        two.transport.resolve(1, "");
+        two.transport.resolve(1, List.of());
         one.transport.send(2, Lane.RAFT, Bytes.utf8("gone"));
         Eventually.holds(
                 "both foreign frames are counted", () -> two.transport.traffic().foreignFrames() == 2);
@@ -150,7 +150,7 @@ class ArteryPeerTransportTest {
     @Test
     void aMemberNotKnownYetIsHeardAndAnswered() throws Exception {
         try (Node newcomer = new Node(3, ports.get(2))) {
-            newcomer.transport.resolve(2, two.peerUrl);
+            newcomer.transport.resolve(2, List.of(two.peerUrl));
 
             assertThat(Node.sendUntilReceived(newcomer, two, Lane.RAFT, Bytes.utf8("hello"))
                             .from())
@@ -166,14 +166,14 @@ class ArteryPeerTransportTest {
         connect();
         Node.sendUntilReceived(two, one, Lane.RAFT, Bytes.utf8("I am here"));
 
-        one.transport.resolve(2, Node.peerUrl(ports.get(2)));
+        one.transport.resolve(2, List.of(Node.peerUrl(ports.get(2))));
 
         assertThat(Node.sendUntilReceived(one, two, Lane.RAFT, Bytes.utf8("you move"))
                         .from())
                 .isEqualTo(1);
         two.close();
         two = new Node(2, ports.get(2));
-        two.transport.resolve(1, one.peerUrl);
+        two.transport.resolve(1, List.of(one.peerUrl));
         Node.sendUntilReceived(two, one, Lane.RAFT, Bytes.utf8("here I am"));
         Node.sendUntilReceived(one, two, Lane.RAFT, Bytes.utf8("seen"));
         for (int i = 0; i < 40; i++) {
@@ -193,7 +193,7 @@ class ArteryPeerTransportTest {
 
         two.close();
         two = new Node(2, ports.get(2));
-        two.transport.resolve(1, one.peerUrl);
+        two.transport.resolve(1, List.of(one.peerUrl));
 
         Node.sendUntilReceived(two, one, Lane.RAFT, Bytes.utf8("here I am"));
         assertThat(Node.sendUntilReceived(one, two, Lane.RAFT, Bytes.utf8("answer"))
@@ -230,7 +230,7 @@ class ArteryPeerTransportTest {
         two.close();
         Config config = ConfigFactory.parseString(
                         "akka.remote.artery.advanced.compression.actor-refs.advertisement-interval = 100 ms")
-                .withFallback(RemoteConfig.of(RemoteSettings.ofUrls(two.peerUrl, two.peerUrl)));
+                .withFallback(Node.config(ports.get(1)));
         ActorSystem<Void> early = ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, config);
         try {
             AtomicLong lost = new AtomicLong();
@@ -253,6 +253,7 @@ class ArteryPeerTransportTest {
             ArteryPeerTransport transport = ArteryPeerTransport.start(
                     early,
                     new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {}),
+                    new PeerTraffic(),
                     Node.CLUSTER,
                     2,
                     1L << 50);

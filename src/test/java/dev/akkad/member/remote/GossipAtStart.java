@@ -59,7 +59,7 @@ final class GossipAtStart {
             byte[] gossip =
                     new ClusterMessageSerializer(system).toBinary(GossipEnvelope.apply(self, self, Gossip.empty()));
             CountDownLatch arrived = new CountDownLatch(1);
-            system.dispatchers().lookup(RemoteDispatchers.RAFT).execute(() -> {
+            system.dispatchers().lookup(RemoteConfig.DISPATCHER).execute(() -> {
                 arrived.countDown();
                 Try<Object> read = SerializationExtension.get(system).deserialize(gossip, 5, "GE");
                 if (read.isSuccess()) {

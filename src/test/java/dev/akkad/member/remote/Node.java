@@ -3,11 +3,15 @@ package dev.akkad.member.remote;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.Deaths;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.member.supervision.Supervision;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -15,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The remoting of one member on loopback, with everything it received. */
+/** The remoting of one member of a former release on loopback, with everything it received. */
 final class Node implements AutoCloseable {
     static final long CLUSTER = 0x7ea1;
     private static final AtomicLong NEXT_STREAM = new AtomicLong(1L << 40);
@@ -36,9 +40,9 @@ final class Node implements AutoCloseable {
     Node(long clusterId, long id, int port) {
         this.id = id;
         this.peerUrl = peerUrl(port);
-        system = ActorSystem.create(
-                Behaviors.empty(), RemoteConfig.SYSTEM, RemoteConfig.of(RemoteSettings.ofUrls(peerUrl, peerUrl)));
-        transport = ArteryPeerTransport.start(system, supervision, clusterId, id, NEXT_STREAM.getAndAdd(1L << 20));
+        system = ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, config(port));
+        transport = ArteryPeerTransport.start(
+                system, supervision, new PeerTraffic(), clusterId, id, NEXT_STREAM.getAndAdd(1L << 20));
         transport.receiver((from, payload) -> received.add(new Received(from, payload)));
         RemoteListener listener = new RemoteListener() {
             @Override
@@ -58,6 +62,12 @@ final class Node implements AutoCloseable {
 
     Node(long id, int port) {
         this(CLUSTER, id, port);
+    }
+
+    /** Artery itself listens at the port. */
+    static Config config(int port) {
+        return ConfigFactory.parseMap(Map.of("akka.remote.artery.bind.port", port))
+                .withFallback(RemoteConfig.of(RemoteSettings.ofUrls(peerUrl(port), peerUrl(port))));
     }
 
     static String peerUrl(int port) {
@@ -81,7 +91,7 @@ final class Node implements AutoCloseable {
     }
 
     void membersAre(SortedMap<Long, String> peerUrls) {
-        peerUrls.forEach(transport::resolve);
+        peerUrls.forEach((member, url) -> transport.resolve(member, List.of(url)));
         joiner.tell(new JoinerCommand.MembersChanged(peerUrls));
     }
 

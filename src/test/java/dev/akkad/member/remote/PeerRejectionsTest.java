@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.akkad.base.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ final class PeerRejectionsTest {
     }
 
     private void heard(long cluster, String address) {
-        rejections.onOtherCluster(new PeerFrame.Header(cluster, 0xb, 0xa, Bytes.utf8(address), 1, 1, 0), 0xa, 0xc1);
+        rejections.onOtherCluster(address, 0xb, cluster, 0xa, 0xc1);
     }
 
     @Test

@@ -50,8 +50,12 @@ class PeerUrlsTest {
     }
 
     @Test
-    void eachMemberHasOne() {
+    void aMemberHasSeveralOfWhichTheFirstIsTcp() {
         assertThat(PeerUrls.areValid(List.of())).isFalse();
-        assertThat(PeerUrls.areValid(List.of("http://m1:1", "http://m1:2"))).isFalse();
+        assertThat(PeerUrls.areValid(List.of("http://m1:1", "http://m1:2", "unix://m1.sock")))
+                .isTrue();
+        assertThat(PeerUrls.areValid(List.of("unix://m1.sock", "http://m1:1"))).isFalse();
+        assertThat(PeerUrls.areValid(List.of("http://m1:1", "http://m1"))).isFalse();
+        assertThat(PeerUrls.areValid(List.of("http://m1:1", "unix://"))).isFalse();
     }
 }

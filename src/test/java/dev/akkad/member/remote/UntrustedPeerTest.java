@@ -30,7 +30,7 @@ final class UntrustedPeerTest {
         List<Integer> ports = Ports.free(2);
         try (Node peer = new Node(1, ports.get(0));
                 Node member = new Node(2, ports.get(1))) {
-            peer.transport.resolve(member.id, member.peerUrl);
+            peer.transport.resolve(member.id, List.of(member.peerUrl));
             Node.sendUntilReceived(peer, member, PeerTransport.Lane.RAFT, Bytes.utf8("before"));
             ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(peer.system);
             String inbox = PeerAddress.ofUrl(member.peerUrl).actor(ArteryPeerTransport.RAFT_INBOX);
@@ -53,7 +53,7 @@ final class UntrustedPeerTest {
         List<Integer> ports = Ports.free(2);
         try (Node peer = new Node(1, ports.get(0));
                 Node member = new Node(2, ports.get(1))) {
-            peer.transport.resolve(member.id, member.peerUrl);
+            peer.transport.resolve(member.id, List.of(member.peerUrl));
             Node.sendUntilReceived(peer, member, PeerTransport.Lane.RAFT, Bytes.utf8("before"));
             ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(peer.system);
             String daemon = PeerAddress.ofUrl(member.peerUrl)

@@ -80,7 +80,7 @@ class DeployTest {
                 .isTrue();
         for (ServerSettings member : pods()) {
             String host = member.name() + "." + names.at("/metadata/name").asText();
-            assertThat(member.peer().advertiseUrl().host()).isEqualTo(host);
+            assertThat(member.peer().advertiseUrls().get(0).host()).isEqualTo(host);
             assertThat(member.client().advertiseUrls())
                     .extracting(EtcdUrl::host)
                     .containsExactly(host + "." + NAMESPACE + ".svc");
@@ -112,7 +112,7 @@ class DeployTest {
 
         assertThat(ports)
                 .containsEntry("client", member.client().listenUrls().get(0).port())
-                .containsEntry("peer", member.peer().listenUrl().port())
+                .containsEntry("peer", member.peer().listenUrls().get(0).port())
                 .containsEntry("metrics", member.client().metricsUrls().get(0).port())
                 .hasSize(3);
         for (String service : List.of("akkad", "akkad-client")) {
@@ -234,7 +234,7 @@ class DeployTest {
             volumes.add(service.getValue().at("/volumes/0").asText());
             assertThat(member.warnings()).isEmpty();
             assertThat(member.name()).isEqualTo(service.getKey());
-            assertThat(member.peer().advertiseUrl().host()).isEqualTo(service.getKey());
+            assertThat(member.peer().advertiseUrls().get(0).host()).isEqualTo(service.getKey());
             assertThat(service.getValue().at("/ports/0").asText()).endsWith(":2379");
         });
 

@@ -135,19 +135,18 @@ class FlagsTest {
                 "--listen-peer-urls http://host:1 | expected IP in URL for binding (http://host:1)",
                 "--listen-peer-urls http://1.2.3.400:1 | expected IP in URL for binding (http://1.2.3.400:1)",
                 "--listen-peer-urls unix://x | --listen-peer-urls=unix://x: "
-                        + "unix sockets are not supported between members",
-                "--listen-peer-urls http://127.0.0.1:1,http://127.0.0.1:2 | --listen-peer-urls="
-                        + "http://127.0.0.1:1,http://127.0.0.1:2: exactly one peer URL is supported per member",
+                        + "a member needs at least one http or https peer URL",
+                "--listen-peer-urls http://127.0.0.1:1,unixs://x | peer URLs http://127.0.0.1:1 and unixs://x: "
+                        + "http and https between members of one cluster are not supported",
                 "--initial-advertise-peer-urls unix://x | --initial-advertise-peer-urls=unix://x: "
-                        + "unix sockets are not supported between members",
+                        + "a member needs at least one http or https peer URL",
                 "--initial-advertise-peer-urls http://[::::]:1 | host of a peer URL: [::::] "
                         + "(expected: a name or an address)",
                 "--initial-advertise-peer-urls http://a_b:0 | port of a peer URL: 0 (expected: 1..65535)",
                 "--initial-advertise-peer-urls https://h:1 | peer URLs http://localhost:2380 and https://h:1: "
                         + "http and https between members of one cluster are not supported",
-                "--initial-cluster default=http://a:1,"
-                        + "default=http://a:2 | --initial-cluster default=http://a:1,http://a:2: "
-                        + "exactly one peer URL is supported per member",
+                "--initial-cluster default=unix://x | --initial-cluster default=unix://x: "
+                        + "a member needs at least one http or https peer URL",
                 "--initial-cluster http://a:1 | empty URL given for \"http://a:1\"",
                 "--advertise-client-urls http://:1 | --advertise-client-urls \"http://:1\" must be \"host:port\" "
                         + "(unexpected empty host (http://:1))",
@@ -238,7 +237,7 @@ class FlagsTest {
                         + "--initial-cluster n1=http://localhost:2380,n2=http://10.0.0.2:2380")
                 .peer();
 
-        assertThat(peer.advertiseUrl().text()).isEqualTo("http://localhost:2380");
+        assertThat(peer.advertiseUrls().get(0).text()).isEqualTo("http://localhost:2380");
         peer.verifyBootstrap("n1");
     }
 

@@ -1,0 +1,52 @@
+package dev.akkad.member.link;
+
+import dev.akkad.base.Bytes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/** Payloads that wait for a connection, oldest first. */
+final class Backlog {
+    /** Counted for each payload, so that the bound in bytes also holds for very small ones. */
+    static final int OVERHEAD_BYTES = 64;
+
+    private record Waiting(Bytes payload, long sinceMillis) {}
+
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private long bytes;
+
+    void add(Bytes payload, long nowMillis) {
+        waiting.add(new Waiting(payload, nowMillis));
+        bytes += payload.length() + OVERHEAD_BYTES;
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /**
+     * Drops the oldest payloads until at most {@code bytesMax} wait, and none since before {@code oldestMillis}.
+     *
+     * @return how many were dropped
+     */
+    int trim(long bytesMax, long oldestMillis) {
+        int dropped = 0;
+        while (!waiting.isEmpty() && (bytes > bytesMax || waiting.element().sinceMillis() < oldestMillis)) {
+            take();
+            dropped++;
+        }
+        return dropped;
+    }
+
+    void drainTo(Consumer<Bytes> target) {
+        while (!waiting.isEmpty()) {
+            target.accept(take());
+        }
+    }
+
+    private Bytes take() {
+        Bytes payload = waiting.remove().payload();
+        bytes -= payload.length() + OVERHEAD_BYTES;
+        return payload;
+    }
+}

@@ -1,0 +1,20 @@
+package dev.akkad.member.link;
+
+import dev.akkad.member.remote.PeerTransport.Lane;
+
+/**
+ * One outgoing connection, from the attempt to open it until it is closed.
+ *
+ * @param number distinguishes it from every other connection of this process
+ */
+public record Connection(long number, long peer, Lane lane, String url) {
+    /** Why a connection ended. */
+    public enum Ending {
+        /** Nothing listens there, the name is unknown, or an open connection broke. */
+        LOST,
+        /** The TLS handshake failed, or something other than a member answered. */
+        REFUSED,
+        /** Closed without a greeting, or TLS without our protocol name: a release that only has Artery. */
+        NO_GREETING
+    }
+}

@@ -1,0 +1,366 @@
+package dev.akkad.member.link;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
+import dev.akkad.member.remote.PeerTransport.Lane;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which way each payload takes, and when a connection is opened or given up. One thread drives it.
+ *
+ * <ul>
+ *   <li>A lane is dialled when it has something to send. The peer's URLs are tried in turn: those in the log, then
+ *       those that it named itself. A member that was down while all others were replaced can learn of them in no other
+ *       way (thesis 4.1).
+ *   <li>A peer that does not greet is of a former release. Artery serves it, and it is asked again from time to time.
+ *   <li>Payloads carry a ping now and then. A connection that leaves one unanswered for an election time-out is dialled
+ *       anew. It stays in use until its successor is greeted, so that a peer that only paused loses nothing.
+ *   <li>A payload takes one way, once: it may be lost, but never arrives twice.
+ * </ul>
+ */
+public final class PeerLinks {
+    /** What may wait in one lane of a peer that answers: two payloads of the largest size. */
+    static final long QUEUED_BYTES_MAX = 64 * 1024 * 1024;
+
+    /** What may wait in one lane of a peer whose last dial failed. */
+    static final long ABSENT_BYTES_MAX = 1024 * 1024;
+
+    /** Peers that are known only because they connected. */
+    static final int STRANGERS_MAX = 64;
+
+    private static final long NO_PING = Long.MAX_VALUE;
+
+    /**
+     * @param dialMillis how long a dial may take until the greeting, and how long a payload waits for one
+     * @param askAgainMillis the pause before a peer of a former release is dialled again
+     */
+    public record Timing(long electionMillis, long dialMillis, long askAgainMillis) {
+        /** A young JVM on a busy machine needs seconds for its first TLS handshake. */
+        public static Timing of(long electionMillis) {
+            return new Timing(electionMillis, Math.max(5_000, 2 * electionMillis), 10_000);
+        }
+
+        /** The interval of {@link PeerLinks#tick}. */
+        public long tickMillis() {
+            return Math.max(1, electionMillis / 2);
+        }
+
+        long retryMillis(Connection.Ending ending) {
+            return ending == Connection.Ending.REFUSED ? electionMillis : electionMillis / 10;
+        }
+    }
+
+    /** What becomes of an incoming connection. */
+    public enum Admission {
+        ADMITTED,
+        OTHER_CLUSTER,
+        OTHER_MEMBER
+    }
+
+    private static final class Peer {
+        private final long id;
+        private final Map<Lane, Link> links = new EnumMap<>(Lane.class);
+        private List<String> registered = List.of();
+        private List<String> named = List.of();
+        private List<String> urls = List.of();
+        /** The place in {@link #urls} of the one to dial. */
+        private int turn;
+
+        private long dialAtMillis = Long.MIN_VALUE;
+        private boolean isAbsent;
+        private boolean isFormer;
+        private boolean isRemoved;
+
+        Peer(long id) {
+            this.id = id;
+            for (Lane lane : Lane.values()) {
+                links.put(lane, new Link(lane));
+            }
+        }
+
+        Link link(Lane lane) {
+            return Objects.requireNonNull(links.get(lane));
+        }
+
+        void updateUrls() {
+            List<String> all = Stream.concat(registered.stream(), named.stream())
+                    .distinct()
+                    .toList();
+            turn = all.equals(urls) ? turn : 0;
+            urls = all;
+        }
+
+        boolean isStranger() {
+            return registered.isEmpty() && !isRemoved;
+        }
+    }
+
+    private static final class Link {
+        private final Lane lane;
+        private final Backlog backlog = new Backlog();
+        private @Nullable Connection open;
+        private @Nullable Connection dialling;
+        private long dialledMillis;
+        private long receiptMillis;
+        /** When the unanswered ping was sent. */
+        private long pingMillis = NO_PING;
+
+        Link(Lane lane) {
+            this.lane = lane;
+        }
+    }
+
+    private final Greeting self;
+    private final Timing timing;
+    private final Wire wire;
+    private final Map<Long, Peer> peers = new LinkedHashMap<>();
+    private List<String> ownUrls = List.of();
+    private long connections;
+
+    public PeerLinks(Greeting self, Timing timing, Wire wire) {
+        this.self = self;
+        this.timing = timing;
+        this.wire = wire;
+    }
+
+    /** Sets the URLs that this member names in its introductions. */
+    public void advertise(List<String> urls) {
+        ownUrls = List.copyOf(urls);
+    }
+
+    /** Sets a member's registered URLs. None marks it as removed; it can still be sent to, so that it can be told. */
+    public void resolve(long memberId, List<String> urls) {
+        Peer peer = peers.computeIfAbsent(memberId, Peer::new);
+        peer.isRemoved = urls.isEmpty();
+        if (!peer.isRemoved) {
+            peer.registered = List.copyOf(urls);
+            peer.updateUrls();
+        }
+    }
+
+    /** Whether a member's payloads are to be turned away. */
+    public boolean isRemoved(long memberId) {
+        Peer peer = peers.get(memberId);
+        return peer != null && peer.isRemoved;
+    }
+
+    public void send(long to, Lane lane, Bytes payload, long nowMillis) {
+        Peer peer = peers.get(to);
+        if (peer == null || peer.urls.isEmpty()) {
+            wire.sendByArtery(to, lane, payload); // it may have been heard there
+            return;
+        }
+        Link link = peer.link(lane);
+        if (link.open != null) {
+            write(link, link.open, payload, nowMillis);
+        } else if (peer.isFormer) {
+            wire.sendByArtery(to, lane, payload);
+        } else {
+            link.backlog.add(payload, nowMillis);
+            trim(peer, link, nowMillis);
+        }
+        dialIfNeeded(peer, link, nowMillis);
+    }
+
+    private void write(Link link, Connection open, Bytes payload, long nowMillis) {
+        if (wire.queuedBytes(open) + payload.length() > QUEUED_BYTES_MAX) {
+            wire.dropped(1);
+        } else {
+            wire.write(open, payload, startsPing(link, timing.electionMillis() / 2, nowMillis));
+        }
+    }
+
+    private static boolean startsPing(Link link, long quietMillis, long nowMillis) {
+        boolean isDue = link.pingMillis == NO_PING && nowMillis - link.receiptMillis >= quietMillis;
+        if (isDue) {
+            link.pingMillis = nowMillis;
+        }
+        return isDue;
+    }
+
+    private void trim(Peer peer, Link link, long nowMillis) {
+        int dropped =
+                link.backlog.trim(peer.isAbsent ? ABSENT_BYTES_MAX : QUEUED_BYTES_MAX, nowMillis - timing.dialMillis());
+        if (dropped > 0) {
+            wire.dropped(dropped);
+        }
+    }
+
+    private boolean isSilent(Link link, long nowMillis) {
+        return link.open != null
+                && link.pingMillis <= nowMillis - timing.electionMillis()
+                && !Defect.SILENT_CONNECTION_KEPT.isOn();
+    }
+
+    private void dialIfNeeded(Peer peer, Link link, long nowMillis) {
+        boolean asksAgain = peer.isFormer && link.lane == Lane.RAFT && link.open == null && !peer.isRemoved;
+        boolean isNeeded = !link.backlog.isEmpty() || isSilent(link, nowMillis) || asksAgain;
+        if (isNeeded && link.dialling == null && nowMillis >= peer.dialAtMillis) {
+            link.dialling = new Connection(++connections, peer.id, link.lane, peer.urls.get(peer.turn));
+            link.dialledMillis = nowMillis;
+            wire.dial(link.dialling);
+        }
+    }
+
+    /** Must be called every {@link Timing#tickMillis}. */
+    public void tick(long nowMillis) {
+        for (Peer peer : peers.values()) {
+            for (Link link : peer.links.values()) {
+                if (link.dialling != null && nowMillis - link.dialledMillis >= timing.dialMillis()) {
+                    wire.close(link.dialling);
+                    dialFailed(peer, link, link.dialling, Connection.Ending.LOST, nowMillis);
+                }
+                // Otherwise a firewall forgets an idle connection, and its next payload is lost.
+                if (link.open != null && startsPing(link, timing.dialMillis(), nowMillis)) {
+                    wire.ping(link.open);
+                }
+                trim(peer, link, nowMillis);
+                dialIfNeeded(peer, link, nowMillis);
+            }
+        }
+    }
+
+    public void onGreeting(Connection connection, Greeting greeting, long nowMillis) {
+        Peer peer = peers.get(connection.peer());
+        if (peer == null || !connection.equals(peer.link(connection.lane()).dialling)) {
+            return;
+        }
+        Link link = peer.link(connection.lane());
+        if (greeting.memberId() != 0) {
+            // To the wrong member too: its operator must see who knocks.
+            wire.introduce(connection, new Introduction(self, peer.id, ownUrls));
+        }
+        if (greeting.clusterId() != self.clusterId() || greeting.memberId() != peer.id) {
+            wire.close(connection);
+            peer.isFormer = false;
+            Connection.Ending ending = greeting.memberId() == 0 ? Connection.Ending.LOST : Connection.Ending.REFUSED;
+            dialFailed(peer, link, connection, ending, nowMillis);
+            return;
+        }
+        if (link.open != null) {
+            closeQuietSince(peer, link.pingMillis);
+        }
+        link.dialling = null;
+        link.open = connection;
+        link.receiptMillis = nowMillis;
+        link.backlog.drainTo(payload -> write(link, connection, payload, nowMillis));
+        found(peer, nowMillis);
+    }
+
+    /** The peer runs and speaks this protocol: whatever waits for it need not sit out a pause. */
+    private void found(Peer peer, long nowMillis) {
+        peer.isAbsent = false;
+        peer.isFormer = false;
+        peer.dialAtMillis = nowMillis;
+        if (!peer.urls.isEmpty()) {
+            peer.links.values().forEach(link -> dialIfNeeded(peer, link, nowMillis));
+        }
+    }
+
+    /** Whatever silenced one connection has probably silenced the peer's others, and an idle one would not notice. */
+    private void closeQuietSince(Peer peer, long millis) {
+        for (Link link : peer.links.values()) {
+            if (link.receiptMillis <= millis) {
+                closeOpen(link);
+            }
+        }
+    }
+
+    private void closeOpen(Link link) {
+        if (link.open != null) {
+            wire.close(link.open);
+        }
+        link.open = null;
+        link.pingMillis = NO_PING;
+    }
+
+    /** The acceptor sends one for each ping, and for every so many bytes, so that a slow link is not a silent one. */
+    public void onReceipt(Connection connection, long nowMillis) {
+        Peer peer = peers.get(connection.peer());
+        if (peer == null || !connection.equals(peer.link(connection.lane()).open)) {
+            return;
+        }
+        Link link = peer.link(connection.lane());
+        link.receiptMillis = nowMillis;
+        link.pingMillis = NO_PING;
+        if (link.dialling != null) {
+            wire.close(link.dialling);
+            link.dialling = null;
+        }
+    }
+
+    public void onEnded(Connection connection, Connection.Ending ending, long nowMillis) {
+        Peer peer = peers.get(connection.peer());
+        if (peer == null) {
+            return;
+        }
+        Link link = peer.link(connection.lane());
+        if (connection.equals(link.open)) {
+            link.open = null;
+            link.pingMillis = NO_PING;
+        } else if (connection.equals(link.dialling)) {
+            dialFailed(peer, link, connection, ending, nowMillis);
+        }
+    }
+
+    private void dialFailed(Peer peer, Link link, Connection failed, Connection.Ending ending, long nowMillis) {
+        link.dialling = null;
+        closeOpen(link); // it is silent, or there had been no dial
+        if (failed.url().equals(peer.urls.get(peer.turn))) {
+            peer.turn = (peer.turn + 1) % peer.urls.size();
+        }
+        peer.isAbsent = true;
+        peer.isFormer |= ending == Connection.Ending.NO_GREETING && !Defect.FORMER_RELEASE_NOT_SERVED.isOn();
+        peer.dialAtMillis = nowMillis + (peer.isFormer ? timing.askAgainMillis() : timing.retryMillis(ending));
+        if (peer.isFormer) {
+            peer.links
+                    .values()
+                    .forEach(each -> each.backlog.drainTo(payload -> wire.sendByArtery(peer.id, each.lane, payload)));
+        }
+        trim(peer, link, nowMillis);
+    }
+
+    /** Judges an incoming connection. A removed member is admitted, so that each of its payloads can be answered. */
+    public Admission onIntroduction(Introduction introduction, long nowMillis) {
+        if (introduction.from().clusterId() != self.clusterId()) {
+            return Admission.OTHER_CLUSTER;
+        }
+        long from = introduction.from().memberId();
+        if (introduction.to() != self.memberId() || from == self.memberId()) {
+            return Admission.OTHER_MEMBER;
+        }
+        if (!peers.containsKey(from)) {
+            makeRoomForStranger();
+        }
+        Peer peer = peers.computeIfAbsent(from, Peer::new);
+        if (!introduction.urls().isEmpty()) {
+            peer.named = introduction.urls();
+            peer.updateUrls();
+        }
+        found(peer, nowMillis);
+        return Admission.ADMITTED;
+    }
+
+    private void makeRoomForStranger() {
+        List<Peer> strangers = new ArrayList<>(peers.values());
+        strangers.removeIf(peer -> !peer.isStranger());
+        if (strangers.size() < STRANGERS_MAX) {
+            return;
+        }
+        Peer eldest = strangers.get(0);
+        peers.remove(eldest.id);
+        for (Link link : eldest.links.values()) {
+            closeOpen(link);
+            if (link.dialling != null) {
+                wire.close(link.dialling);
+            }
+        }
+    }
+}

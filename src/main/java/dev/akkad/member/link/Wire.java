@@ -1,0 +1,28 @@
+package dev.akkad.member.link;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.remote.PeerTransport.Lane;
+
+/** The network as {@link PeerLinks} uses it. No method blocks, or calls {@code PeerLinks} before it returns. */
+public interface Wire {
+    /** Looks the name up, connects and sends the mark. A greeting or the connection's end is reported later. */
+    void dial(Connection connection);
+
+    void introduce(Connection connection, Introduction introduction);
+
+    /** @param withPing whether a ping goes before the payload */
+    void write(Connection connection, Bytes payload, boolean withPing);
+
+    /** Asks the acceptor for a receipt. */
+    void ping(Connection connection);
+
+    /** Bytes that were written and that the socket has not taken yet. */
+    long queuedBytes(Connection connection);
+
+    void close(Connection connection);
+
+    void sendByArtery(long to, Lane lane, Bytes payload);
+
+    /** Payloads were dropped because too much was waiting, or for too long. */
+    void dropped(int payloads);
+}

@@ -1,0 +1,203 @@
+package dev.akkad.member.port;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.link.Connection;
+import dev.akkad.member.link.Introduction;
+import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.link.Wire;
+import dev.akkad.member.remote.PeerTraffic;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.remote.PeerUrls;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The peer transport over our own connections, with Artery for members of former releases. */
+final class DirectTransport implements PeerTransport {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectTransport.class);
+
+    /** Beyond the election time-out, as in etcd. */
+    private static final long CONNECT_MILLIS = 1000;
+
+    private final PortContext port;
+    private final PeerTraffic traffic;
+    private final Runnable whenReceiving;
+    private final PeerLinks links;
+    private final int connectMillis;
+    private final Map<Connection, Outgoing> outgoing = new HashMap<>();
+    private volatile @Nullable PeerTransport artery;
+    private volatile @Nullable Receiver receiver;
+
+    /** @param whenReceiving called whenever a receiver is set */
+    DirectTransport(PortContext port, PeerLinks.Timing timing, PeerTraffic traffic, Runnable whenReceiving) {
+        this.port = port;
+        this.traffic = traffic;
+        this.whenReceiving = whenReceiving;
+        this.links = new PeerLinks(port.self(), timing, new NettyWire());
+        this.connectMillis = Math.toIntExact(CONNECT_MILLIS + timing.electionMillis());
+        var unused = port.loop()
+                .scheduleWithFixedDelay(
+                        () -> guarded(() -> links.tick(now())),
+                        timing.tickMillis(),
+                        timing.tickMillis(),
+                        TimeUnit.MILLISECONDS);
+    }
+
+    /** Sets the Artery of the current actor system, and the URLs that this member names to its peers. */
+    void attach(PeerTransport next, List<String> ownUrls) {
+        artery = next;
+        onLoop(() -> links.advertise(ownUrls));
+    }
+
+    @Override
+    public void send(long to, Lane lane, Bytes payload) {
+        if (payload.length() > PAYLOAD_BYTES_MAX) {
+            traffic.unsent(1);
+        } else if (port.loop().inEventLoop()) {
+            links.send(to, lane, payload, now());
+        } else {
+            onLoop(() -> links.send(to, lane, payload, now()));
+        }
+    }
+
+    @Override
+    public void receiver(Receiver next) {
+        receiver = next;
+        PeerTransport current = artery;
+        if (current != null) {
+            current.receiver(next);
+        }
+        whenReceiving.run();
+    }
+
+    @Override
+    public void resolve(long memberId, List<String> peerUrls) {
+        PeerTransport current = artery;
+        if (current != null) {
+            current.resolve(memberId, peerUrls);
+        }
+        List<String> usable = peerUrls.stream().filter(PeerUrls::isValid).toList();
+        // Artery has logged a URL that cannot be used; such a member is reached where it says that it is.
+        if (memberId != port.self().memberId() && usable.isEmpty() == peerUrls.isEmpty()) {
+            onLoop(() -> links.resolve(memberId, usable));
+        }
+    }
+
+    /** Whether an incoming connection may go on. */
+    boolean admits(Introduction introduction, String origin) {
+        PeerLinks.Admission admission = links.onIntroduction(introduction, now());
+        if (admission != PeerLinks.Admission.ADMITTED) {
+            traffic.foreign();
+        }
+        if (admission == PeerLinks.Admission.OTHER_CLUSTER) {
+            traffic.otherCluster();
+            port.rejections()
+                    .onOtherCluster(
+                            introduction.urls().stream()
+                                    .findFirst()
+                                    .map(PeerUrls::path)
+                                    .orElse(origin),
+                            introduction.from().memberId(),
+                            introduction.from().clusterId(),
+                            port.self().memberId(),
+                            port.self().clusterId());
+        }
+        return admission == PeerLinks.Admission.ADMITTED;
+    }
+
+    void deliver(long from, Bytes payload) {
+        Receiver current = receiver;
+        try {
+            if (current == null) {
+                traffic.unreceived(1);
+            } else if (links.isRemoved(from)) {
+                traffic.foreign();
+                current.turnedAway(from);
+            } else {
+                traffic.received(from, payload.length());
+                current.receive(from, payload);
+            }
+        } catch (RuntimeException e) {
+            LOG.error("dropped a payload from member {}", Long.toHexString(from), e);
+        }
+    }
+
+    private long now() {
+        return port.clock().monotonicMillis();
+    }
+
+    private void onLoop(Runnable work) {
+        PeerPort.unlessClosed(port.loop(), () -> guarded(work));
+    }
+
+    /** Netty would only log a failure, and never run a periodic task again. */
+    private void guarded(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) {
+            port.broken().accept(e);
+        }
+    }
+
+    private final class NettyWire implements Wire {
+        @Override
+        public void dial(Connection connection) {
+            Outgoing dialled = new Outgoing(port, links, connection, () -> outgoing.remove(connection));
+            outgoing.put(connection, dialled);
+            dialled.dial(connectMillis);
+        }
+
+        private Outgoing of(Connection connection) {
+            Outgoing known = outgoing.get(connection);
+            if (known == null) {
+                throw new IllegalStateException("used after its end: " + connection);
+            }
+            return known;
+        }
+
+        @Override
+        public void introduce(Connection connection, Introduction introduction) {
+            of(connection).introduce(introduction);
+        }
+
+        @Override
+        public void write(Connection connection, Bytes payload, boolean withPing) {
+            traffic.sent(connection.peer(), payload.length());
+            of(connection).write(payload, withPing);
+        }
+
+        @Override
+        public void ping(Connection connection) {
+            of(connection).write(null, true);
+        }
+
+        @Override
+        public long queuedBytes(Connection connection) {
+            return of(connection).queuedBytes();
+        }
+
+        @Override
+        public void close(Connection connection) {
+            of(connection).close();
+        }
+
+        @Override
+        public void sendByArtery(long to, Lane lane, Bytes payload) {
+            PeerTransport current = artery;
+            if (current == null) {
+                traffic.unsent(1);
+            } else {
+                current.send(to, lane, payload);
+            }
+        }
+
+        @Override
+        public void dropped(int payloads) {
+            traffic.unsent(payloads);
+        }
+    }
+}

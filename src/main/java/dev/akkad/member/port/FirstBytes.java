@@ -1,0 +1,130 @@
+package dev.akkad.member.port;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.remote.RelayedOrigins;
+import dev.akkad.tls.TlsContext;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Tells our connections from Artery's by their first bytes, and hands each on with those bytes unread. */
+final class FirstBytes extends ByteToMessageDecoder {
+    /** Both marks, and the head of a TLS record, have this length. */
+    private static final int HEAD_BYTES = 5;
+
+    private static final int ARTERY_MAGIC = 0x414b4b41; // AKKA
+    private static final int ARTERY_STREAM_MAX = 3;
+    private static final int TLS_HANDSHAKE = 22;
+    private static final int TLS_RECORD_BYTES_MAX = 16 * 1024;
+
+    /** Our name as it stands in a ClientHello's list of protocols. No other field of a member's hello can hold it. */
+    private static final byte[] OFFER = ((char) Format.PROTOCOL.length() + Format.PROTOCOL).getBytes(US_ASCII);
+
+    private final PortContext port;
+    private final DirectTransport transport;
+    private final IncomingLimits limits;
+    private final Supplier<@Nullable InetSocketAddress> artery;
+
+    FirstBytes(
+            PortContext port,
+            DirectTransport transport,
+            IncomingLimits limits,
+            Supplier<@Nullable InetSocketAddress> artery) {
+        this.port = port;
+        this.transport = transport;
+        this.limits = limits;
+        this.artery = artery;
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        if (in.readableBytes() < HEAD_BYTES) {
+            return;
+        }
+        TlsContext tls = port.settings().tls();
+        int start = in.readerIndex();
+        int last = in.getUnsignedByte(start + HEAD_BYTES - 1);
+        if (tls != null) {
+            decodeHello(context, in, tls);
+        } else if (in.getInt(start) == ARTERY_MAGIC && last >= 1 && last <= ARTERY_STREAM_MAX) {
+            relay(context, in);
+        } else {
+            context.pipeline().addLast(new Incoming(port, transport, limits)).remove(this);
+        }
+    }
+
+    private void decodeHello(ChannelHandlerContext context, ByteBuf in, TlsContext tls) {
+        int start = in.readerIndex();
+        int length = HEAD_BYTES + in.getUnsignedShort(start + HEAD_BYTES - Short.BYTES);
+        if (in.getUnsignedByte(start) != TLS_HANDSHAKE
+                || length < RelayedOrigins.KEY_BYTES
+                || length > HEAD_BYTES + TLS_RECORD_BYTES_MAX) {
+            refuse(context, in, "tls: first record does not look like a TLS handshake");
+        } else if (in.readableBytes() < length) {
+            return;
+        } else if (!limits.mayShakeHands(origin(context.channel()))) {
+            refuse(context, in, "too many handshakes at once");
+        } else if (ByteBufUtil.indexOf(Unpooled.wrappedBuffer(OFFER), in.slice(start, length)) >= 0) {
+            context.pipeline()
+                    .addLast(port.secure(tls.serverEngine()), new Incoming(port, transport, limits))
+                    .remove(this);
+        } else {
+            Bytes key = Bytes.wrap(ByteBufUtil.getBytes(in, start, RelayedOrigins.KEY_BYTES));
+            if (port.origins().add(key, origin(context.channel()))) {
+                context.channel()
+                        .closeFuture()
+                        .addListener(closed -> port.origins().remove(key));
+                relay(context, in);
+            } else {
+                refuse(context, in, "tls: repeated ClientHello");
+            }
+        }
+    }
+
+    private static InetAddress origin(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                ? remote.getAddress()
+                : InetAddress.getLoopbackAddress();
+    }
+
+    private void relay(ChannelHandlerContext context, ByteBuf in) {
+        InetSocketAddress target = artery.get();
+        if (target == null) {
+            close(context, in);
+            return;
+        }
+        limits.identified(context.channel()); // Artery has limits of its own
+        Relay.start(port, context.channel(), target);
+        context.pipeline().remove(this);
+    }
+
+    private void refuse(ChannelHandlerContext context, ByteBuf in, String reason) {
+        port.rejections().onInbound(new SSLException(reason));
+        close(context, in);
+    }
+
+    private static void close(ChannelHandlerContext context, ByteBuf in) {
+        in.skipBytes(in.readableBytes());
+        var unused = context.close();
+    }
+
+    /** What is left when a connection ends undecided is not worth a decision. */
+    @Override
+    protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {}
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        port.fail(context.channel(), failure);
+    }
+}

@@ -1,0 +1,258 @@
+package dev.akkad.member.port;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.link.Connection;
+import dev.akkad.member.link.Introduction;
+import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.remote.PeerAddress;
+import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.tls.TlsContext;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.net.SocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** The dialler's end of one connection. Reports to {@link PeerLinks}, which decides everything. */
+final class Outgoing extends ChannelInboundHandlerAdapter {
+    /** Payloads reach Netty in pieces, so that neither its native buffers nor one call of TLS grow with them. */
+    private static final int PIECE_BYTES = 64 * 1024;
+
+    private static final int HEAD_BYTES_MAX = 2 * Integer.BYTES;
+
+    /** A payload, or a ping alone, of which {@code sent} bytes are with Netty. */
+    private static final class Frame {
+        private final @Nullable Bytes payload;
+        private final boolean withPing;
+        private int sent;
+
+        Frame(@Nullable Bytes payload, boolean withPing) {
+            this.payload = payload;
+            this.withPing = withPing;
+        }
+
+        int length() {
+            return payload == null ? 0 : payload.length();
+        }
+    }
+
+    private final PortContext port;
+    private final PeerLinks links;
+    private final Connection connection;
+    private final Runnable whenEnded;
+    private final ByteBuf greeting = Unpooled.buffer(Format.GREETING_BYTES, Format.GREETING_BYTES);
+    private final Deque<Frame> queue = new ArrayDeque<>();
+    private @Nullable Channel channel;
+    private Connection.Ending ending = Connection.Ending.LOST;
+    private long queuedBytes;
+    private boolean isClosed;
+
+    Outgoing(PortContext port, PeerLinks links, Connection connection, Runnable whenEnded) {
+        this.port = port;
+        this.links = links;
+        this.connection = connection;
+        this.whenEnded = whenEnded;
+    }
+
+    /** @param connectMillis how long each of the name's addresses is tried */
+    void dial(int connectMillis) {
+        try {
+            port.lookups().execute(() -> {
+                List<SocketAddress> targets = lookUp();
+                PeerPort.unlessClosed(port.loop(), () -> connect(targets, connectMillis));
+            });
+        } catch (RejectedExecutionException e) {
+            port.loop().execute(this::end);
+        }
+    }
+
+    private List<SocketAddress> lookUp() {
+        try {
+            return Sockets.lookUp(connection.url());
+        } catch (UnknownHostException | InvalidPathException e) {
+            return List.of();
+        }
+    }
+
+    private void connect(List<SocketAddress> targets, int connectMillis) {
+        if (isClosed || targets.isEmpty()) {
+            end();
+            return;
+        }
+        ChannelFuture attempt = Sockets.client(port.loop(), targets.get(0))
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis)
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(targets.get(0));
+        channel = attempt.channel();
+        port.channels().add(channel);
+        attempt.addListener(done -> {
+            if (done.isSuccess()) {
+                connected(attempt.channel());
+            } else {
+                connect(targets.subList(1, targets.size()), connectMillis);
+            }
+        });
+    }
+
+    private void connected(Channel opened) {
+        opened.closeFuture().addListener(closed -> PeerPort.unlessClosed(port.loop(), this::end));
+        opened.pipeline().addLast(this);
+        TlsContext tls = port.settings().tls();
+        if (tls == null) {
+            ending = Connection.Ending.NO_GREETING;
+            sendMark(opened);
+        } else {
+            opened.pipeline().addFirst(port.secure(engine(tls)));
+        }
+    }
+
+    private SSLEngine engine(TlsContext tls) {
+        if (PeerUrls.isUnix(connection.url())) {
+            return tls.clientEngine("localhost", 0);
+        }
+        PeerAddress address = PeerAddress.ofUrl(connection.url());
+        return tls.clientEngine(address.host(), address.port());
+    }
+
+    private static void sendMark(Channel opened) {
+        var unused = opened.writeAndFlush(Unpooled.wrappedBuffer(Format.MARK));
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event != SslHandshakeCompletionEvent.SUCCESS) {
+            return;
+        }
+        if (Format.PROTOCOL.equals(
+                context.pipeline().get(SslHandler.class).engine().getApplicationProtocol())) {
+            ending = Connection.Ending.REFUSED;
+            sendMark(context.channel());
+        } else {
+            ending = Connection.Ending.NO_GREETING;
+            var unused = context.close();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf in = (ByteBuf) message;
+        try {
+            if (greeting.isWritable() && in.isReadable()) {
+                ending = Connection.Ending.REFUSED;
+                greeting.writeBytes(in, Math.min(in.readableBytes(), greeting.writableBytes()));
+                if (!greeting.isWritable()) {
+                    links.onGreeting(connection, Format.greeting(greeting), now());
+                }
+            }
+            if (in.isReadable()) {
+                links.onReceipt(connection, now());
+            }
+        } finally {
+            in.release();
+        }
+    }
+
+    private long now() {
+        return port.clock().monotonicMillis();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        SSLException refusal = PortContext.tlsFailure(failure);
+        if (refusal != null && greeting.isWritable() && !isClosed && ending != Connection.Ending.NO_GREETING) {
+            ending = Connection.Ending.REFUSED;
+            port.rejections().onOutbound(PeerUrls.path(connection.url()), refusal);
+        }
+        port.fail(context.channel(), failure);
+    }
+
+    private void end() {
+        isClosed = true;
+        queue.clear();
+        whenEnded.run();
+        links.onEnded(connection, ending, now());
+    }
+
+    void introduce(Introduction introduction) {
+        if (channel != null) {
+            var unused = channel.writeAndFlush(Format.encode(introduction));
+        }
+    }
+
+    /** @param payload null for a ping alone */
+    void write(@Nullable Bytes payload, boolean withPing) {
+        Frame frame = new Frame(payload, withPing);
+        queue.add(frame);
+        queuedBytes += frame.length() + HEAD_BYTES_MAX;
+        pump();
+    }
+
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (context.channel().isWritable()) {
+            // Not at once: a peer that keeps up would hold the loop for a whole backlog.
+            PeerPort.unlessClosed(port.loop(), this::pump);
+        }
+    }
+
+    private void pump() {
+        if (channel == null || queue.isEmpty()) {
+            return;
+        }
+        while (!queue.isEmpty() && channel.isWritable()) {
+            var unused = channel.write(nextPiece(channel), channel.voidPromise());
+        }
+        channel.flush();
+    }
+
+    private ByteBuf nextPiece(Channel target) {
+        Frame frame = queue.element();
+        int length = Math.min(PIECE_BYTES, frame.length() - frame.sent);
+        ByteBuf piece = target.alloc().ioBuffer(HEAD_BYTES_MAX + length);
+        if (frame.sent == 0 && frame.withPing) {
+            piece.writeInt(Format.PING);
+        }
+        if (frame.payload != null) {
+            if (frame.sent == 0) {
+                piece.writeInt(frame.length());
+            }
+            piece.writeBytes(frame.payload.unsafeArray(), frame.sent, length);
+        }
+        frame.sent += length;
+        queuedBytes -= length;
+        if (frame.sent == frame.length()) {
+            queue.remove();
+            queuedBytes -= HEAD_BYTES_MAX;
+        }
+        return piece;
+    }
+
+    /** Later, because closing may report the connection's end, and {@link PeerLinks} is not reentrant. */
+    void close() {
+        isClosed = true;
+        Channel open = channel;
+        if (open != null) {
+            PeerPort.unlessClosed(port.loop(), () -> {
+                var unused = open.close();
+            });
+        }
+    }
+}

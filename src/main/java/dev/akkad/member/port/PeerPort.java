@@ -1,0 +1,178 @@
+package dev.akkad.member.port;
+
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.typed.ActorSystem;
+import dev.akkad.member.Clock;
+import dev.akkad.member.link.Greeting;
+import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.remote.PeerRejections;
+import dev.akkad.member.remote.PeerTraffic;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.member.remote.RelayedOrigins;
+import dev.akkad.member.remote.RemoteConfig;
+import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.system.SpareThreads;
+import dev.akkad.member.system.SystemClock;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The sockets at which a member listens for its peers, its connections to them, and the thread that Raft runs on. */
+public final class PeerPort implements AutoCloseable {
+    /** How long Raft's work may keep the loop from its sockets. */
+    private static final long TASKS_MILLIS_MAX = 1;
+
+    private static final int LOOKUP_THREADS = 16;
+    private static final int LOOKUPS_WAITING_MAX = 256;
+    private static final long CLOSE_SECONDS_MAX = 2;
+
+    private final ExecutorService lookups = SpareThreads.of("akkad-lookup", LOOKUP_THREADS, LOOKUPS_WAITING_MAX);
+    /** Its queue is bounded by the unidentified connections, each of which waits for one task. */
+    private final ExecutorService handshakes = SpareThreads.of("akkad-handshake", 1, Integer.MAX_VALUE);
+
+    private final PeerTraffic traffic = new PeerTraffic();
+    private final List<Channel> listeners = new CopyOnWriteArrayList<>();
+    private final PortContext context;
+    private final DirectTransport transport;
+    private final IncomingLimits limits;
+    private volatile @Nullable InetSocketAddress artery;
+
+    private PeerPort(Greeting self, RemoteSettings settings, PeerLinks.Timing timing, Consumer<Throwable> broken) {
+        Clock clock = new SystemClock();
+        EventLoop loop = new SingleThreadIoEventLoop(
+                null,
+                new DefaultThreadFactory("akkad-raft"),
+                Sockets.handlers(),
+                Integer.MAX_VALUE,
+                RejectedExecutionHandlers.reject(),
+                TASKS_MILLIS_MAX);
+        context = new PortContext(
+                self,
+                settings,
+                loop,
+                new DefaultChannelGroup(loop, true),
+                lookups,
+                handshakes,
+                clock,
+                new PeerRejections(() -> TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos())),
+                new RelayedOrigins(),
+                broken);
+        transport = new DirectTransport(context, timing, traffic, this::accept);
+        limits = new IncomingLimits(clock);
+    }
+
+    /**
+     * Binds every listen URL. Peers wait in the system's backlog until there is a receiver, or until {@link #accept}.
+     *
+     * @param broken called with a failure on the port's thread, after which the member must not go on
+     */
+    public static PeerPort open(
+            Greeting self, RemoteSettings settings, PeerLinks.Timing timing, Consumer<Throwable> broken)
+            throws IOException {
+        PeerPort port = new PeerPort(self, settings, timing, broken);
+        try {
+            for (String url : settings.listenUrls()) {
+                port.listen(url);
+            }
+            return port;
+        } catch (IOException | RuntimeException e) {
+            port.close();
+            throw e;
+        }
+    }
+
+    private void listen(String url) throws IOException {
+        SocketAddress address = Sockets.lookUp(url).get(0);
+        ChannelFuture bound = Sockets.server(context.loop(), address)
+                .option(ChannelOption.AUTO_READ, false)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        context.channels().add(channel);
+                        channel.pipeline().addLast(new FirstBytes(context, transport, limits, () -> artery));
+                        limits.accepted(channel);
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException(
+                    "cannot listen for peers at " + PeerUrls.path(url) + ": "
+                            + bound.cause().getMessage(),
+                    bound.cause());
+        }
+        listeners.add(bound.channel());
+        context.channels().add(bound.channel());
+    }
+
+    /** Begins to accept connections. */
+    public void accept() {
+        unlessClosed(
+                context.loop(),
+                () -> listeners.forEach(listener -> listener.config().setAutoRead(true)));
+    }
+
+    /** What an actor system behind this port is created from; its {@code raft-dispatcher} is the port's thread. */
+    public ActorSystemSetup setup(RemoteSettings settings) {
+        return RemoteConfig.setup(settings, context.origins(), context.loop());
+    }
+
+    /** From now on, connections that are not ours go to the Artery of this actor system. */
+    public void relayTo(ActorSystem<?> system) {
+        artery = RemoteConfig.boundAddress(system);
+    }
+
+    /**
+     * The transport for one actor system.
+     *
+     * @param former reaches the members of former releases
+     */
+    public PeerTransport transport(PeerTransport former, RemoteSettings settings) {
+        transport.attach(former, settings.ownUrls());
+        return transport;
+    }
+
+    /** The counters of both ways. */
+    public PeerTraffic traffic() {
+        return traffic;
+    }
+
+    /** Runs a task on the loop; after {@link #close} there is nothing left for it to do. */
+    static void unlessClosed(EventLoop loop, Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException e) {
+            if (!loop.isShuttingDown()) {
+                throw e;
+            }
+        }
+    }
+
+    /** Returns when the addresses are free. Not for the port's own thread. */
+    @Override
+    public void close() {
+        var unused = context.channels().close();
+        context.loop()
+                .shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        lookups.shutdownNow();
+        handshakes.shutdownNow();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.akkad.member.port;
+
+import dev.akkad.member.Clock;
+import dev.akkad.member.link.Greeting;
+import dev.akkad.member.remote.PeerRejections;
+import dev.akkad.member.remote.RelayedOrigins;
+import dev.akkad.member.remote.RemoteSettings;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.handler.ssl.SslHandler;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What all connections of one peer port share.
+ *
+ * @param channels every open socket, to close them with the port
+ * @param lookups for blocking lookups of names; rejects a task when too many wait
+ * @param handshakes for the computation of TLS handshakes
+ * @param broken called with an {@link Error} on the event loop, after which the member must not go on
+ */
+record PortContext(
+        Greeting self,
+        RemoteSettings settings,
+        EventLoop loop,
+        ChannelGroup channels,
+        Executor lookups,
+        Executor handshakes,
+        Clock clock,
+        PeerRejections rejections,
+        RelayedOrigins origins,
+        Consumer<Throwable> broken) {
+
+    /** A handler that offers, or accepts, our protocol name. The connection's own deadline limits its handshake. */
+    SslHandler secure(SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {Format.PROTOCOL});
+        engine.setSSLParameters(parameters);
+        SslHandler handler = new SslHandler(engine, handshakes);
+        handler.setHandshakeTimeoutMillis(0);
+        return handler;
+    }
+
+    /** Closes a channel on which something was thrown. Netty catches errors too, which must end the member. */
+    void fail(Channel channel, Throwable failure) {
+        var unused = channel.close();
+        if (failure instanceof Error) {
+            broken.accept(failure);
+        }
+    }
+
+    /** Netty wraps the exceptions of TLS. */
+    static @Nullable SSLException tlsFailure(Throwable failure) {
+        if (failure instanceof SSLException direct) {
+            return direct;
+        }
+        return failure.getCause() instanceof SSLException cause ? cause : null;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.akkad.member.port;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.net.InetSocketAddress;
+
+/** Copies one direction of a connection between a peer and Artery, no faster than the other side reads. */
+final class Relay extends ChannelInboundHandlerAdapter {
+    private final PortContext port;
+    private final Channel other;
+
+    private Relay(PortContext port, Channel other) {
+        this.port = port;
+        this.other = other;
+    }
+
+    static void start(PortContext port, Channel peer, InetSocketAddress target) {
+        peer.config().setAutoRead(false);
+        ChannelFuture attempt = Sockets.client(port.loop(), target)
+                .handler(new Relay(port, peer))
+                .connect(target);
+        Channel artery = attempt.channel();
+        port.channels().add(artery);
+        peer.pipeline().addLast(new Relay(port, artery));
+        attempt.addListener(done -> {
+            if (done.isSuccess() && peer.isActive()) {
+                artery.flush();
+                peer.config().setAutoRead(true);
+            } else {
+                var unused = peer.close();
+                unused = artery.close();
+            }
+        });
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+        var unused = other.write(bytes, other.voidPromise());
+        if (!other.isWritable()) {
+            context.channel().config().setAutoRead(false);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (other.isActive()) { // a flush before the connection stands would fail what was written
+            other.flush();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (context.channel().isWritable()) {
+            other.config().setAutoRead(true);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (other.isActive()) {
+            other.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        port.fail(context.channel(), failure);
+    }
+}

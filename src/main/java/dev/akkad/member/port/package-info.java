@@ -1,0 +1,20 @@
+/**
+ * The peer port, on Netty. One listener owns it and outlives the member's actor systems. It reads the first bytes of
+ * each connection: Raft's own connections are served here, and all others are passed on, unread, to Artery, which
+ * listens on loopback for the Akka Cluster and for members of former releases.
+ *
+ * <pre>
+ *   peer ─► FirstBytes ─┬─► [TLS] ─► Incoming ─► receiver
+ *                       └─► Relay ─► Artery
+ *   send ─► PeerLinks ──┬─► Outgoing ─► [TLS] ─► peer
+ *                       └─► Artery
+ * </pre>
+ *
+ * <p>Start with {@link dev.akkad.member.port.PeerPort}. Everything runs on one event loop, and so does {@code
+ * RaftMember}: a message goes from the socket through the core and its answer back to the socket without waking another
+ * thread. Nothing may block that loop; name lookups and the computation of TLS handshakes have threads of their own.
+ */
+@NullMarked
+package dev.akkad.member.port;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+package dev.akkad.member.remote;
+
+import dev.akkad.tls.Origins;
+import java.net.InetAddress;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+
+/** What becomes of a peer that connects from an address that its certificate does not name. */
+public enum AddressCheck {
+    SKIP,
+    /** The default: former releases did not check, so a refusal could cost an upgraded cluster its majority. */
+    LOG,
+    REFUSE;
+
+    /** Whether the connection may go on. Blocks while the certificate's names are looked up. */
+    public boolean admits(SSLSession session, InetAddress origin, PeerRejections log) {
+        Optional<String> flaw = this == SKIP ? Optional.empty() : Origins.flaw(session, origin);
+        if (flaw.isPresent() && this == REFUSE) {
+            log.onInbound(new SSLException(flaw.get()));
+            return false;
+        }
+        flaw.ifPresent(log::onUncertifiedAddress);
+        return true;
+    }
+}

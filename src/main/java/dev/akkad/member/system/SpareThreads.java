@@ -1,0 +1,26 @@
+package dev.akkad.member.system;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Threads for occasional blocking work, which exist only while there is some. */
+public final class SpareThreads {
+    private static final long IDLE_SECONDS_MAX = 5;
+
+    private SpareThreads() {}
+
+    /** @param waitingMax further tasks are rejected */
+    public static ExecutorService of(String name, int threadsMax, int waitingMax) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threadsMax, threadsMax, IDLE_SECONDS_MAX, TimeUnit.SECONDS, new LinkedBlockingQueue<>(waitingMax));
+        pool.allowCoreThreadTimeOut(true);
+        pool.setThreadFactory(work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        });
+        return pool;
+    }
+}

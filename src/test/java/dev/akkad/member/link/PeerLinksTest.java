@@ -1,0 +1,279 @@
+package dev.akkad.member.link;
+
+import static dev.akkad.member.link.Connection.Ending.LOST;
+import static dev.akkad.member.link.Connection.Ending.NO_GREETING;
+import static dev.akkad.member.remote.PeerTransport.Lane.ENTRIES;
+import static dev.akkad.member.remote.PeerTransport.Lane.RAFT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.link.PeerLinks.Admission;
+import dev.akkad.member.remote.PeerTransport.Lane;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class PeerLinksTest {
+    private static final long CLUSTER = 7;
+    private static final long SELF = 1;
+    private static final long PEER = 2;
+    private static final PeerLinks.Timing TIMING = PeerLinks.Timing.of(1000);
+
+    private final List<String> done = new ArrayList<>();
+    private final List<Connection> dialled = new ArrayList<>();
+    private final PeerLinks links = new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, new Recorder());
+    private long now;
+    private long queued;
+    private int dropped;
+
+    @BeforeEach
+    void meet() {
+        links.resolve(PEER, List.of("http://a:1"));
+    }
+
+    private void send(Lane lane, String text) {
+        links.send(PEER, lane, Bytes.utf8(text), now);
+    }
+
+    private Connection last() {
+        return dialled.get(dialled.size() - 1);
+    }
+
+    private Connection connect(Lane lane) {
+        send(lane, "first");
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+        done.clear();
+        return last();
+    }
+
+    private void pass(long millis) {
+        for (long end = now + millis; now < end; ) {
+            if (++now % TIMING.tickMillis() == 0) {
+                links.tick(now);
+            }
+        }
+    }
+
+    private Admission introduce(long from, String... urls) {
+        return links.onIntroduction(new Introduction(new Greeting(CLUSTER, from), SELF, List.of(urls)), now);
+    }
+
+    @Test
+    void nothingGoesBeforeTheGreeting() {
+        send(RAFT, "a");
+        send(RAFT, "b");
+        assertThat(done).containsExactly("dial 1 http://a:1");
+
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+
+        assertThat(done).containsExactly("dial 1 http://a:1", "introduce 1", "write 1 a", "write 1 b");
+    }
+
+    @Test
+    void anotherMemberAtTheAddressGetsNoPayloadAndTheNextUrlIsTried() {
+        links.resolve(PEER, List.of("http://a:1", "http://b:1"));
+        send(RAFT, "a");
+
+        links.onGreeting(last(), new Greeting(CLUSTER, 9), now);
+        pass(1000);
+
+        assertThat(done).containsExactly("dial 1 http://a:1", "introduce 1", "close 1", "dial 2 http://b:1");
+    }
+
+    @Test
+    void aPeerThatDoesNotGreetIsServedByArteryAndAskedAgain() {
+        send(RAFT, "a");
+        links.onEnded(last(), NO_GREETING, now);
+        send(ENTRIES, "b");
+        pass(9_999);
+        assertThat(done).containsExactly("dial 1 http://a:1", "artery a", "artery b");
+
+        done.clear();
+        pass(1);
+        send(RAFT, "c");
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+        send(RAFT, "d");
+
+        assertThat(done).containsExactly("dial 2 http://a:1", "artery c", "introduce 2", "write 2 d");
+    }
+
+    @Test
+    void aPeerThatDialsUsIsDialledWithoutAPause() {
+        send(RAFT, "a");
+        links.onEnded(last(), NO_GREETING, now);
+        done.clear();
+
+        assertThat(introduce(PEER)).isEqualTo(Admission.ADMITTED);
+        send(RAFT, "b");
+
+        assertThat(done).containsExactly("dial 2 http://a:1");
+    }
+
+    @Test
+    void aSilentConnectionIsDialledAnewWithinTwoElectionTimeOuts() {
+        connect(RAFT);
+
+        while (dialled.size() == 1) {
+            pass(100);
+            send(RAFT, "beat");
+            assertThat(now).isLessThanOrEqualTo(2 * TIMING.electionMillis());
+        }
+    }
+
+    @Test
+    void aSilentConnectionIsReplacedTogetherWithItsIdleSiblings() {
+        connect(RAFT);
+        connect(ENTRIES);
+        pass(500);
+        send(RAFT, "unanswered");
+        pass(1000);
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+        send(ENTRIES, "waits");
+
+        assertThat(done).endsWith("dial 3 http://a:1", "introduce 3", "close 1", "close 2", "dial 4 http://a:1");
+    }
+
+    @Test
+    void aPeerThatOnlyPausedKeepsItsConnection() {
+        Connection open = connect(RAFT);
+        pass(500);
+        send(RAFT, "a");
+        pass(1500);
+        send(RAFT, "b");
+
+        links.onReceipt(open, now);
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+        send(RAFT, "c");
+
+        assertThat(done)
+                .containsExactly("ping 1", "write 1 a", "dial 2 http://a:1", "write 1 b", "close 2", "write 1 c");
+    }
+
+    @Test
+    void anIdleConnectionIsPinged() {
+        connect(ENTRIES);
+
+        pass(TIMING.dialMillis());
+
+        assertThat(done).containsExactly("ping 1");
+    }
+
+    @Test
+    void aDialWithoutAnAnswerIsGivenUp() {
+        send(RAFT, "a");
+
+        pass(TIMING.dialMillis() + TIMING.tickMillis());
+
+        assertThat(done).containsExactly("dial 1 http://a:1", "close 1");
+        assertThat(dropped).as("nothing waits for longer than a dial").isEqualTo(1);
+    }
+
+    @Test
+    void whatWaitsForAnAbsentPeerIsBoundedAndTheNewestIsKept() {
+        send(RAFT, "first");
+        links.onEnded(last(), LOST, now);
+        for (int i = 0; i < 100_000; i++) {
+            send(RAFT, "");
+        }
+        send(RAFT, "last");
+        assertThat(dialled).as("it is not dialled for each payload").hasSize(1);
+
+        pass(500);
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+
+        assertThat(100_002L - dropped).isLessThanOrEqualTo(PeerLinks.ABSENT_BYTES_MAX / Backlog.OVERHEAD_BYTES);
+        assertThat(done).endsWith("write 2 last");
+    }
+
+    @Test
+    void whatWaitsForASlowPeerIsBounded() {
+        connect(ENTRIES);
+        queued = PeerLinks.QUEUED_BYTES_MAX;
+
+        send(ENTRIES, "a");
+
+        assertThat(done).isEmpty();
+        assertThat(dropped).isEqualTo(1);
+    }
+
+    @Test
+    void onlyItsOwnClusterAndIdAreAdmitted() {
+        Greeting foreign = new Greeting(CLUSTER + 1, PEER);
+        Greeting ours = new Greeting(CLUSTER, PEER);
+
+        assertThat(links.onIntroduction(new Introduction(foreign, SELF, List.of()), now))
+                .isEqualTo(Admission.OTHER_CLUSTER);
+        assertThat(links.onIntroduction(new Introduction(ours, 9, List.of()), now))
+                .isEqualTo(Admission.OTHER_MEMBER);
+    }
+
+    @Test
+    void aRemovedMemberCanStillBeTold() {
+        links.resolve(PEER, List.of());
+
+        send(RAFT, "you are removed");
+
+        assertThat(links.isRemoved(PEER)).isTrue();
+        assertThat(done).containsExactly("dial 1 http://a:1");
+    }
+
+    @Test
+    void strangersAreAnsweredWhereTheySayAndTheEldestIsForgotten() {
+        for (int i = 0; i <= PeerLinks.STRANGERS_MAX; i++) {
+            introduce(100 + i, "http://s:" + (100 + i));
+        }
+
+        links.send(100, RAFT, Bytes.utf8("forgotten"), now);
+        links.send(101, RAFT, Bytes.utf8("known"), now);
+        send(RAFT, "a member");
+
+        assertThat(done).containsExactly("artery forgotten", "dial 1 http://s:101", "dial 2 http://a:1");
+    }
+
+    private final class Recorder implements Wire {
+        @Override
+        public void dial(Connection connection) {
+            dialled.add(connection);
+            done.add("dial " + connection.number() + " " + connection.url());
+        }
+
+        @Override
+        public void introduce(Connection connection, Introduction introduction) {
+            done.add("introduce " + connection.number());
+        }
+
+        @Override
+        public void write(Connection connection, Bytes payload, boolean withPing) {
+            if (withPing) {
+                ping(connection);
+            }
+            done.add("write " + connection.number() + " " + payload.utf8());
+        }
+
+        @Override
+        public void ping(Connection connection) {
+            done.add("ping " + connection.number());
+        }
+
+        @Override
+        public long queuedBytes(Connection connection) {
+            return queued;
+        }
+
+        @Override
+        public void close(Connection connection) {
+            done.add("close " + connection.number());
+        }
+
+        @Override
+        public void sendByArtery(long to, Lane lane, Bytes payload) {
+            done.add("artery " + payload.utf8());
+        }
+
+        @Override
+        public void dropped(int payloads) {
+            dropped += payloads;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.akkad.member.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.link.Greeting;
+import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.remote.RemoteSettings;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** A peer port without an actor system behind it, with everything that it received or left to Artery. */
+final class Peer implements AutoCloseable {
+    static final long CLUSTER = 0x7ea1;
+
+    final BlockingQueue<Bytes> received = new LinkedBlockingQueue<>();
+    final BlockingQueue<Bytes> leftToArtery = new LinkedBlockingQueue<>();
+    final BlockingQueue<Long> turnedAway = new LinkedBlockingQueue<>();
+    final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
+    final PeerPort port;
+    final PeerTransport transport;
+
+    Peer(long clusterId, long id, RemoteSettings settings) throws IOException {
+        port = PeerPort.open(
+                new Greeting(clusterId, id), settings, new PeerLinks.Timing(200, 60_000, 500), failures::add);
+        transport = port.transport(new Artery(), settings);
+        transport.receiver(new PeerTransport.Receiver() {
+            @Override
+            public void receive(long from, Bytes payload) {
+                received.add(payload);
+            }
+
+            @Override
+            public void turnedAway(long from) {
+                turnedAway.add(from);
+            }
+        });
+    }
+
+    static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+        T next = queue.poll(30, TimeUnit.SECONDS);
+        assertThat(next).as("what arrives").isNotNull();
+        return next;
+    }
+
+    @Override
+    public void close() {
+        port.close();
+        assertThat(failures).isEmpty();
+    }
+
+    private final class Artery implements PeerTransport {
+        @Override
+        public void send(long to, Lane lane, Bytes payload) {
+            leftToArtery.add(payload);
+        }
+
+        @Override
+        public void receiver(Receiver receiver) {}
+
+        @Override
+        public void resolve(long memberId, List<String> peerUrls) {}
+    }
+}

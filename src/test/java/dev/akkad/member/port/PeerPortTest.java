@@ -1,0 +1,332 @@
+package dev.akkad.member.port;
+
+import static dev.akkad.member.port.Peer.CLUSTER;
+import static dev.akkad.member.port.Peer.next;
+import static dev.akkad.member.remote.PeerTransport.Lane.BULK;
+import static dev.akkad.member.remote.PeerTransport.Lane.ENTRIES;
+import static dev.akkad.member.remote.PeerTransport.Lane.RAFT;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.Eventually;
+import dev.akkad.LoggedLines;
+import dev.akkad.Pki;
+import dev.akkad.Ports;
+import dev.akkad.Slow;
+import dev.akkad.base.Bytes;
+import dev.akkad.member.link.Greeting;
+import dev.akkad.member.link.Introduction;
+import dev.akkad.member.remote.AddressCheck;
+import dev.akkad.member.remote.ArteryPeerTransport;
+import dev.akkad.member.remote.PeerRejections;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.remote.RemoteConfig;
+import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.supervision.BehaviorDecorator;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.tls.Protocols;
+import dev.akkad.tls.TlsContext;
+import dev.akkad.tls.TlsFiles;
+import dev.akkad.tls.TlsSettings;
+import io.netty.buffer.ByteBufUtil;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Slow
+@Timeout(120)
+final class PeerPortTest {
+    private static final Bytes HELLO = Bytes.utf8("hello");
+
+    @RegisterExtension
+    final LoggedLines rejections = new LoggedLines(PeerRejections.class);
+
+    private final List<Integer> ports = Ports.free(3);
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    @TempDir
+    private Path directory;
+
+    private Pki authority;
+    private ActorSystem<Void> lastSystem;
+
+    @AfterEach
+    void close() throws Exception {
+        while (!opened.isEmpty()) {
+            opened.pop().close();
+        }
+    }
+
+    private <T extends AutoCloseable> T keep(T closeable) {
+        opened.push(closeable);
+        return closeable;
+    }
+
+    private List<String> url(int id) {
+        return List.of((authority == null ? "http" : "https") + "://127.0.0.1:" + ports.get(id));
+    }
+
+    private RemoteSettings settings(int id) throws Exception {
+        return settings(id, "IP:127.0.0.1", AddressCheck.REFUSE);
+    }
+
+    /** @param names those in the certificate that it dials with */
+    private RemoteSettings settings(int id, String names, AddressCheck check) throws Exception {
+        RemoteSettings plain = RemoteSettings.ofUrls(url(id).get(0), url(id).get(0));
+        if (authority == null) {
+            return plain;
+        }
+        Pki.Pair server = authority.issue("server" + id);
+        Pki.Pair client = authority.issue("client" + id, names, "clientAuth");
+        TlsFiles files = new TlsFiles(
+                server.certificate(), server.key(), client.certificate(), client.key(), authority.certificate(), null);
+        TlsSettings tls = new TlsSettings(files, true, false, TlsSettings.Allowed.ANY, Protocols.DEFAULT, false);
+        return plain.withTls(TlsContext.openForPeers(tls), check);
+    }
+
+    private Peer peer(int id) throws Exception {
+        return keep(new Peer(CLUSTER, id, settings(id)));
+    }
+
+    private Peer dialler() throws Exception {
+        Peer one = peer(1);
+        one.transport.resolve(2, url(2));
+        return one;
+    }
+
+    private void useTls(boolean isOn) {
+        authority = isOn ? new Pki(directory, "peers") : null;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void payloadsOfEverySizeArriveOnceAndInOrder(boolean tls) throws Exception {
+        useTls(tls);
+        Peer one = dialler();
+        Peer two = peer(2);
+        Random random = new Random(1);
+        List<Bytes> payloads = Stream.of(0, 1, 3, 65_535, 65_536, 65_537, 0, 5_000_000, 2)
+                .map(length -> {
+                    byte[] bytes = new byte[length];
+                    random.nextBytes(bytes);
+                    return Bytes.wrap(bytes);
+                })
+                .toList();
+
+        payloads.forEach(payload -> one.transport.send(2, ENTRIES, payload));
+
+        for (Bytes payload : payloads) {
+            assertThat(next(two.received).equals(payload))
+                    .as("%d bytes", payload.length())
+                    .isTrue();
+        }
+        two.transport.send(1, RAFT, HELLO);
+        assertThat(next(one.received)).as("answered where it said that it is").isEqualTo(HELLO);
+        assertThat(one.leftToArtery).isEmpty();
+    }
+
+    @Test
+    void aLaneThatIsNotReadDelaysNoOther() throws Exception {
+        ServerSocket listener = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));
+        Peer one = dialler();
+        one.transport.send(2, BULK, Bytes.wrap(new byte[PeerTransport.PAYLOAD_BYTES_MAX]));
+        greet(keep(listener.accept()));
+        listener.close();
+
+        Peer two = peer(2);
+        one.transport.send(2, RAFT, HELLO);
+
+        assertThat(next(two.received)).isEqualTo(HELLO);
+    }
+
+    @Test
+    void aFrozenConnectionIsDialledAnew() throws Exception {
+        ServerSocket listener = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));
+        Peer one = dialler();
+        one.transport.send(2, RAFT, HELLO);
+        greet(keep(listener.accept()));
+        listener.close();
+
+        Peer two = peer(2);
+
+        Eventually.holds("a payload arrives", () -> {
+            one.transport.send(2, RAFT, HELLO);
+            return !two.received.isEmpty();
+        });
+    }
+
+    private static void greet(Socket accepted) throws IOException {
+        assertThat(accepted.getInputStream().readNBytes(Format.MARK.length)).isEqualTo(Format.MARK);
+        accepted.getOutputStream().write(ByteBufUtil.getBytes(Format.encode(new Greeting(CLUSTER, 2))));
+    }
+
+    @Test
+    void aMemberListensOnSeveralUrlsAndIsTriedAtEach() throws Exception {
+        String socket = "unix://" + directory.resolve("peer.sock");
+        Peer two = keep(new Peer(CLUSTER, 2, RemoteSettings.ofUrls(url(2).get(0), url(2).get(0), socket)));
+        Peer one = peer(1);
+        one.transport.resolve(2, List.of(url(0).get(0), socket));
+
+        one.transport.send(2, RAFT, HELLO);
+
+        assertThat(next(two.received)).isEqualTo(HELLO);
+    }
+
+    @Test
+    void anotherClusterIsLoggedAndARemovedMemberTurnedAway() throws Exception {
+        Peer two = peer(2);
+        Peer foreign = keep(new Peer(CLUSTER + 1, 1, settings(0)));
+        foreign.transport.resolve(2, url(2));
+        foreign.transport.send(2, RAFT, HELLO);
+        Eventually.holds("it is logged", () -> rejections.all().toString().contains("request cluster ID mismatch"));
+
+        two.transport.resolve(1, List.of());
+        dialler().transport.send(2, RAFT, HELLO);
+
+        assertThat(next(two.turnedAway)).isEqualTo(1);
+        assertThat(two.received).isEmpty();
+    }
+
+    @Test
+    void malformedConnectionsAreClosed() throws Exception {
+        Peer two = peer(2);
+        for (String start : List.of("GET / HTTP/1.1\r\n\r\n", "AKKA\0", "AKKAD\177\0\0\0", "AKKAD\0\0\0\1x")) {
+            Socket socket = keep(new Socket(InetAddress.getLoopbackAddress(), ports.get(2)));
+            socket.getOutputStream().write(start.getBytes(US_ASCII));
+            awaitClose(socket);
+        }
+        for (int length : List.of(-2, PeerTransport.PAYLOAD_BYTES_MAX + 1)) {
+            Socket socket = introduced();
+            new DataOutputStream(socket.getOutputStream()).writeInt(length);
+            awaitClose(socket);
+        }
+
+        dialler().transport.send(2, RAFT, HELLO);
+        assertThat(next(two.received)).isEqualTo(HELLO);
+    }
+
+    @Test
+    void payloadsThatNeverEndCannotFillTheHeap() throws Exception {
+        peer(2);
+        Socket first = introduced();
+        new DataOutputStream(first.getOutputStream()).writeInt(PeerTransport.PAYLOAD_BYTES_MAX);
+        first.getOutputStream().write(new byte[64 * 1024]);
+        assertThat(first.getInputStream().read()).as("a receipt").isZero();
+
+        for (long sum = 0; sum < IncomingLimits.PARTIAL_BYTES_MAX; sum += PeerTransport.PAYLOAD_BYTES_MAX) {
+            new DataOutputStream(introduced().getOutputStream()).writeInt(PeerTransport.PAYLOAD_BYTES_MAX);
+        }
+
+        awaitClose(first);
+    }
+
+    private Socket introduced() throws IOException {
+        Socket socket = keep(new Socket(InetAddress.getLoopbackAddress(), ports.get(2)));
+        socket.getOutputStream().write(Format.MARK);
+        assertThat(socket.getInputStream().readNBytes(Format.GREETING_BYTES)).hasSize(Format.GREETING_BYTES);
+        socket.getOutputStream()
+                .write(ByteBufUtil.getBytes(Format.encode(new Introduction(new Greeting(CLUSTER, 1), 2, List.of()))));
+        return socket;
+    }
+
+    /** Sooner than a connection that says nothing would be closed. */
+    private static void awaitClose(Socket socket) throws IOException {
+        socket.setSoTimeout((int) IncomingLimits.PATIENCE.minusSeconds(1).toMillis());
+        try {
+            socket.getInputStream().readAllBytes();
+        } catch (SocketException reset) {
+            assertThat(reset).hasMessageContaining("reset");
+        }
+    }
+
+    @Test
+    void anAddressThatIsNotInTheCertificateIsLoggedByDefault() throws Exception {
+        useTls(true);
+        Peer two = keep(new Peer(CLUSTER, 2, settings(2, "IP:127.0.0.1", AddressCheck.LOG)));
+        Peer one = keep(new Peer(CLUSTER, 1, settings(1, "IP:127.0.0.9", AddressCheck.LOG)));
+        one.transport.resolve(2, url(2));
+
+        one.transport.send(2, RAFT, HELLO);
+
+        assertThat(next(two.received)).isEqualTo(HELLO);
+        Eventually.holds("it is logged", () -> rejections.all().toString().contains("not in its certificate"));
+    }
+
+    @Test
+    void anAddressThatIsNotInTheCertificateIsRefusedOnBothWays() throws Exception {
+        useTls(true);
+        Peer two = peer(2);
+        artery(two, 2, settings(2));
+        RemoteSettings elsewhere = settings(1, "IP:127.0.0.9", AddressCheck.SKIP);
+        Peer one = keep(new Peer(CLUSTER, 1, elsewhere));
+        one.transport.resolve(2, url(2));
+
+        one.transport.send(2, RAFT, HELLO);
+        Eventually.holds("ours is refused", () -> refusals() == 1);
+        PeerTransport former = artery(one, 1, elsewhere);
+        former.resolve(2, url(2));
+        former.send(2, RAFT, HELLO);
+        Eventually.holds("Artery's is refused", () -> refusals() >= 2);
+
+        assertThat(two.received).isEmpty();
+    }
+
+    private long refusals() {
+        return rejections.all().stream()
+                .filter(line -> line.contains("rejected connection on peer endpoint"))
+                .count();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void arteryIsReachedThroughThePortAndAloneCountsAsAFormerRelease(boolean tls) throws Exception {
+        useTls(tls);
+        Peer one = peer(1);
+        Peer two = peer(2);
+        PeerTransport former = artery(one, 1, settings(1));
+        artery(two, 2, settings(2));
+        Bytes large = Bytes.wrap(new byte[3_000_000]);
+
+        former.resolve(2, url(2));
+        former.send(2, BULK, large);
+        assertThat(next(two.received).length()).isEqualTo(large.length());
+
+        int bound = RemoteConfig.boundAddress(lastSystem).getPort();
+        one.transport.resolve(2, List.of((tls ? "https" : "http") + "://127.0.0.1:" + bound));
+        one.transport.send(2, RAFT, HELLO);
+        assertThat(next(one.leftToArtery)).isEqualTo(HELLO);
+    }
+
+    private PeerTransport artery(Peer peer, long id, RemoteSettings settings) {
+        ActorSystem<Void> system =
+                ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, peer.port.setup(settings));
+        opened.push(() -> {
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
+        });
+        lastSystem = system;
+        peer.port.relayTo(system);
+        Supervision supervision = new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {});
+        PeerTransport artery = ArteryPeerTransport.start(system, supervision, peer.port.traffic(), CLUSTER, id, 0);
+        artery.receiver((from, payload) -> peer.received.add(payload));
+        return artery;
+    }
+}
