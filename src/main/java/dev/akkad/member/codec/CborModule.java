@@ -1,17 +1,9 @@
 package dev.akkad.member.codec;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.machine.AuthChange;
@@ -24,15 +16,12 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * The one Jackson mapper for all serialized records: strict when reading, positional fields, explicit type names.
+ * Teaches Jackson all serialized records: positional fields, explicit type names.
  *
  * <p>The names below are part of the disk and wire format. Add to them, but never rename one.
  */
 final class CborModule extends SimpleModule {
     private static final long serialVersionUID = 1L;
-
-    /** Far above any frame or record; only damaged input exceeds it. */
-    private static final int STRING_BYTES_MAX = 512 * 1024 * 1024;
 
     private static final Map<Class<?>, String> EVENTS = Map.of(
             RaftEvent.Bootstrapped.class, "boot",
@@ -75,9 +64,6 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.SnapshotChunk.class, "chunk"),
             Map.entry(PeerMessage.SnapshotAck.class, "chunkAck"));
 
-    /** Cached readers and writers derive from this mapper, so it must never be reconfigured. */
-    static final ObjectMapper MAPPER = mapper();
-
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     private interface Kinds {}
@@ -85,7 +71,7 @@ final class CborModule extends SimpleModule {
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     private interface Positional {}
 
-    private CborModule() {
+    CborModule() {
         super("akkad");
         kinds(RaftEvent.class, EVENTS);
         kinds(Message.class, MESSAGES);
@@ -109,26 +95,5 @@ final class CborModule extends SimpleModule {
             Checks.check(name != null, "no name for %s", kind);
             registerSubtypes(new NamedType(kind, name));
         }
-    }
-
-    private static ObjectMapper mapper() {
-        CBORFactory factory = CBORFactory.builder()
-                .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxStringLength(STRING_BYTES_MAX)
-                        .build())
-                .build();
-        return CBORMapper.builder(factory)
-                // Without the second, a record's method such as isEmpty() would become a field.
-                .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS, MapperFeature.AUTO_DETECT_IS_GETTERS)
-                .enable(
-                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-                        DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
-                        DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
-                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
-                .annotationIntrospector(new LaterFields.Introspector())
-                .injectableValues(new LaterFields())
-                .addModule(new CborModule())
-                .build();
     }
 }

@@ -12,13 +12,10 @@ import dev.akkad.raft.Entry;
 import java.io.IOException;
 
 /**
- * Custom codecs for the values on the hot path. An entry is {@code [index, term, kind, data]}, with a number for the
+ * Jackson's codecs for bytes and entries. An entry is {@code [index, term, kind, data]}, with a number for the
  * kind and a byte string for the data, which is copied only once on each side.
  */
 final class ValueCodecs {
-    private static final int COMMAND = 0;
-    private static final int CONFIG = 1;
-
     private ValueCodecs() {}
 
     static final class BytesWriter extends StdSerializer<Bytes> {
@@ -59,7 +56,7 @@ final class ValueCodecs {
             out.writeStartArray(entry, 4);
             out.writeNumber(entry.index());
             out.writeNumber(entry.term());
-            out.writeNumber(code(entry.kind()));
+            out.writeNumber(RaftValues.code(entry.kind()));
             out.writeBinary(entry.data().unsafeArray());
             out.writeEndArray();
         }
@@ -100,7 +97,7 @@ final class ValueCodecs {
 
         @Override
         public void serialize(Entry.Kind kind, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeNumber(code(kind));
+            out.writeNumber(RaftValues.code(kind));
         }
     }
 
@@ -117,18 +114,11 @@ final class ValueCodecs {
         }
     }
 
-    private static int code(Entry.Kind kind) {
-        return switch (kind) {
-            case COMMAND -> COMMAND;
-            case CONFIG -> CONFIG;
-        };
-    }
-
     private static Entry.Kind kind(JsonParser in, DeserializationContext context) throws IOException {
         int code = in.getIntValue();
         return switch (code) {
-            case COMMAND -> Entry.Kind.COMMAND;
-            case CONFIG -> Entry.Kind.CONFIG;
+            case RaftValues.COMMAND -> Entry.Kind.COMMAND;
+            case RaftValues.CONFIG -> Entry.Kind.CONFIG;
             default -> context.reportInputMismatch(Entry.Kind.class, "kind: %d (expected: 0 or 1)", code);
         };
     }

@@ -42,6 +42,7 @@ import dev.akkad.member.protocol.GuardianCommand.MembersChanged;
 import dev.akkad.member.protocol.GuardianCommand.OpenSnapshotStream;
 import dev.akkad.member.protocol.GuardianCommand.RaftStarted;
 import dev.akkad.member.protocol.GuardianCommand.Retire;
+import dev.akkad.member.protocol.GuardianCommand.Undecoded;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.RaftCommand;
@@ -113,6 +114,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<ReclaimCommand> reclaimer;
     private final ActorRef<CheckCommand> checks;
     private final ActorRef<ForwarderCommand> forwarder;
+    private final PeerRouter router;
     private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
     private Optional<Long> adopting = Optional.empty();
@@ -191,7 +193,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 DEFAULT);
         node.connect(raft, readers);
         node.membership().connect(forwarder, raft);
-        PeerRouter router = new PeerRouter(
+        this.router = new PeerRouter(
                 env,
                 peerState,
                 raft,
@@ -249,6 +251,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessage(DiscardSnapshots.class, this::onDiscardSnapshots)
                 .onMessage(Fatal.class, this::onFatal)
                 .onMessage(FromPeer.class, this::onFromPeer)
+                .onMessage(Undecoded.class, this::onUndecoded)
                 .onMessage(Leave.class, this::onLeave)
                 .onMessageEquals(Retire.INSTANCE, this::onRetire)
                 .onMessage(Defragment.class, this::onDefragment)
@@ -385,6 +388,11 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private Behavior<GuardianCommand> onFatal(Fatal fatal) {
         supervision.end(fatal.ending(), fatal.reason(), fatal.cause());
         return this;
+    }
+
+    private Behavior<GuardianCommand> onUndecoded(Undecoded rare) {
+        PeerMessage message = router.decode(rare.from(), rare.payload());
+        return message == null ? this : onFromPeer(new FromPeer(rare.from(), message));
     }
 
     private Behavior<GuardianCommand> onFromPeer(FromPeer peer) {

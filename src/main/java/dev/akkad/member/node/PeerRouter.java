@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,19 +62,14 @@ final class PeerRouter implements PeerTransport.Receiver {
 
     @Override
     public void receive(long from, Bytes payload) {
-        PeerMessage message;
-        try {
-            message = PeerCodec.decode(payload);
-        } catch (CodecException e) {
-            env.meters().peers().receiveFailures.of(Long.toHexString(from)).increment();
-            LOG.warn(
-                    "dropped {} undecodable bytes from {}: {}",
-                    payload.length(),
-                    Long.toHexString(from),
-                    e.getMessage());
+        if (PeerCodec.isRare(payload)) {
+            guardian.tell(new GuardianCommand.Undecoded(from, payload));
             return;
         }
-        peerState.connections.met(from, env.clock());
+        PeerMessage message = decode(from, payload);
+        if (message == null) {
+            return;
+        }
         if (message instanceof PeerMessage.RaftBatch batch) {
             List<Message> genuine = batch.messages().stream()
                     .filter(m -> m.from() == from && m.to() == self)
@@ -86,6 +82,25 @@ final class PeerRouter implements PeerTransport.Receiver {
         } else {
             guardian.tell(new GuardianCommand.FromPeer(from, message));
         }
+    }
+
+    /** Null if the payload is dropped. Thread-safe. */
+    @Nullable
+    PeerMessage decode(long from, Bytes payload) {
+        PeerMessage message;
+        try {
+            message = PeerCodec.decode(payload);
+        } catch (CodecException e) {
+            env.meters().peers().receiveFailures.of(Long.toHexString(from)).increment();
+            LOG.warn(
+                    "dropped {} undecodable bytes from {}: {}",
+                    payload.length(),
+                    Long.toHexString(from),
+                    e.getMessage());
+            return null;
+        }
+        peerState.connections.met(from, env.clock());
+        return message;
     }
 
     /** A member that was removed while it was down learns this from any peer that it contacts. */

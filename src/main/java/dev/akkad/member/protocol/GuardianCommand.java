@@ -1,6 +1,7 @@
 package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.base.Bytes;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.supervision.ActorKind;
@@ -33,6 +34,9 @@ public sealed interface GuardianCommand {
     record Fatal(ExitReason ending, String reason, @Nullable Throwable cause) implements GuardianCommand {}
 
     record FromPeer(long from, PeerMessage message) implements GuardianCommand {}
+
+    /** A rare peer message, whose decoding could hold up the transport's thread. */
+    record Undecoded(long from, Bytes payload) implements GuardianCommand {}
 
     /** This actor system is about to be replaced. */
     enum Retire implements GuardianCommand {

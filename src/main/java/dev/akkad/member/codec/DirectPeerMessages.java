@@ -1,0 +1,83 @@
+package dev.akkad.member.codec;
+
+import dev.akkad.member.codec.PeerMessage.AmIKnown;
+import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
+import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;
+import dev.akkad.member.codec.PeerMessage.RaftBatch;
+import dev.akkad.member.codec.PeerMessage.RoundTrip;
+import dev.akkad.member.codec.PeerMessage.YouAreKnown;
+import dev.akkad.member.codec.PeerMessage.YouAreRemoved;
+import java.util.Map;
+
+/** The messages that members exchange to start, to idle and to serve, without Jackson. */
+final class DirectPeerMessages {
+    private static final Map<Class<?>, String> KINDS = Map.of(
+            RaftBatch.class, "raft",
+            RoundTrip.class, "roundTrip",
+            KeepAliveRequest.class, "keepAlive",
+            KeepAliveResponse.class, "keptAlive",
+            AmIKnown.class, "amIKnown",
+            YouAreKnown.class, "youAreKnown",
+            YouAreRemoved.class, "removed");
+
+    private DirectPeerMessages() {}
+
+    static boolean writes(PeerMessage message) {
+        return KINDS.containsKey(message.getClass());
+    }
+
+    static boolean reads(String kind) {
+        return KINDS.containsValue(kind);
+    }
+
+    static void write(CborWriter out, PeerMessage message) {
+        if (message instanceof RaftBatch m) {
+            out.kind("raft").list(m.messages(), DirectRaftMessages::write);
+        } else if (message instanceof RoundTrip m) {
+            out.kind("roundTrip").number(m.sentNanos()).bool(m.echo());
+            out.number(m.protocol()).number(m.source()).number(m.wallMillis());
+        } else if (message instanceof KeepAliveRequest m) {
+            out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
+        } else if (message instanceof KeepAliveResponse m) {
+            out.kind("keptAlive").number(m.correlation()).number(m.ttlSeconds());
+        } else if (message instanceof AmIKnown) {
+            out.kind("amIKnown");
+        } else if (message instanceof YouAreKnown m) {
+            out.kind("youAreKnown").bool(m.started());
+        } else if (message instanceof YouAreRemoved) {
+            out.kind("removed");
+        } else {
+            throw new AssertionError("no encoding for " + message.getClass());
+        }
+        out.endKind();
+    }
+
+    static PeerMessage read(CborReader in) {
+        PeerMessage message = switch (in.kind()) {
+            case "raft" -> new RaftBatch(in.list(DirectRaftMessages::read));
+            case "roundTrip" ->
+                new RoundTrip(
+                        in.number(),
+                        in.bool(),
+                        in.hasField() ? in.smallNumber() : 0,
+                        in.hasField() ? in.number() : 0,
+                        in.hasField() ? in.number() : 0);
+            case "keepAlive" -> new KeepAliveRequest(in.number(), in.number());
+            case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
+            case "amIKnown" -> empty(in, new AmIKnown());
+            case "youAreKnown" -> new YouAreKnown(in.bool());
+            case "removed" -> empty(in, new YouAreRemoved());
+            default -> throw CborReader.giveUp();
+        };
+        in.endKind();
+        return message;
+    }
+
+    /** Jackson skips later fields only in a record that has fields. */
+    private static PeerMessage empty(CborReader in, PeerMessage message) {
+        if (in.hasField()) {
+            throw CborReader.giveUp();
+        }
+        return message;
+    }
+}
