@@ -44,8 +44,13 @@ public interface ReadBudget {
 
     /** The approximate heap size of a response's key-values. */
     static long bytes(List<KeyValue> kvs) {
-        return kvs instanceof StoredKeyValues stored
-                ? stored.heldBytes()
-                : kvs.stream().mapToLong(ReadBudget::bytes).sum();
+        if (kvs instanceof StoredKeyValues stored) {
+            return stored.heldBytes();
+        }
+        long sum = 0;
+        for (KeyValue kv : kvs) {
+            sum += bytes(kv);
+        }
+        return sum;
     }
 }

@@ -188,6 +188,26 @@ final class GrpcCallsTest {
         assertThat(status.getHeader().getRevision()).isEqualTo(FakeMember.REVISION);
     }
 
+    /** Around the sizes at which an answer needs a second HTTP/2 frame, and a second piece. */
+    @Test
+    void rangesOfAnySizeArriveWhole() {
+        RangeRequest request = RangeRequest.newBuilder().setKey(KEY).build();
+        for (int edge : List.of(100, 16 * 1024, 64 * 1024)) {
+            for (int size = edge - 100; size <= edge; size++) {
+                KeyValue first = new KeyValue(Bytes.utf8("a"), 2, 2, 1, Bytes.wrap(new byte[size]), 0);
+                KeyValue second = new KeyValue(Bytes.utf8("b"), 3, 3, 1, Bytes.utf8("v"), 0);
+                Response.Range range = new Response.Range(42, List.of(first, second), true, 3);
+                fixture.member.machine = any -> FakeMember.done(range);
+
+                RangeResponse response = client.unary(RANGE, request, RangeResponse.getDefaultInstance());
+
+                assertThat(response.getKvs(0).getValue().size()).isEqualTo(size);
+                assertThat(response.getKvs(1).getValue().toStringUtf8()).isEqualTo("v");
+                assertThat(response.getCount()).isEqualTo(3);
+            }
+        }
+    }
+
     @Test
     void aLargeRangeArrivesWhole() {
         List<KeyValue> kvs = new ArrayList<>();

@@ -441,6 +441,13 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         method.metrics().onSent();
     }
 
+    /** Ends the call with OK; the transport is about to send its whole answer. */
+    void onOnlyPiece(int bytes) {
+        method.metrics().onSent();
+        loop.metrics().onSentBytes(bytes);
+        finish(GrpcCode.OK);
+    }
+
     public void complete() {
         if (!ended) {
             finish(GrpcCode.OK);

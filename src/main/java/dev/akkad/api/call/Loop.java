@@ -15,6 +15,7 @@ public final class Loop {
     private final EventProtos events = new EventProtos();
     private final LeaderGuard leaderGuard;
     private final TurnClock clock;
+    private final PieceQueue pieces;
     private final Drain drain = new Drain();
 
     public Loop(Vertx vertx, Context context, Member member, ApiSettings settings, Metrics metrics) {
@@ -23,6 +24,7 @@ public final class Loop {
         this.settings = settings;
         this.metrics = metrics;
         this.inbox = new Inbox(context);
+        this.pieces = new PieceQueue(context, inbox, System::nanoTime);
         this.leaderGuard = new LeaderGuard(member);
         this.clock = new TurnClock(this::atEndOfTurn);
         // Vert.x swallows the end of a connection's first read, so each drain also refreshes the clock.
@@ -59,6 +61,10 @@ public final class Loop {
 
     public TurnClock clock() {
         return clock;
+    }
+
+    PieceQueue pieces() {
+        return pieces;
     }
 
     public Drain drain() {

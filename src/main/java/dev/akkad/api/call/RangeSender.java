@@ -7,13 +7,15 @@ import dev.akkad.wire.Origin;
 import dev.akkad.wire.RangeWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.function.Consumer;
 
 /**
  * Sends a range response in pieces, as fast as the client reads. Memory holds the key-values once, plus the encoded
  * pieces in flight.
  */
 public final class RangeSender {
-    public static final int PIECE_BYTES_MAX = 256 * 1024;
+    /** Other calls of the loop wait while a piece is encrypted, which takes a young JVM milliseconds. */
+    public static final int PIECE_BYTES_MAX = 64 * 1024;
 
     private final GrpcCall call;
     private final Pieces pieces;
@@ -30,16 +32,25 @@ public final class RangeSender {
         this.pieces = pieces;
     }
 
-    /** Sends the range as one length-prefixed gRPC message. */
-    public static void sendFrame(GrpcCall call, Origin origin, Response.Range range) {
+    /**
+     * Sends the range as one length-prefixed gRPC message.
+     *
+     * @param answer sends a message that is one piece, and ends the stream
+     */
+    public static void sendFrame(GrpcCall call, Origin origin, Response.Range range, Consumer<byte[]> answer) {
         RangeWriter writer = new RangeWriter(origin, range);
         if (refuseTooLong(call, writer.size())) {
             return;
         }
         byte[] first = writer.next(Frames.PREFIX_BYTES, PIECE_BYTES_MAX);
         Frames.prefix(first, (int) writer.size());
+        if (writer.isFinished()) {
+            call.onOnlyPiece(first.length);
+            answer.accept(first);
+            return;
+        }
         call.write(Unpooled.wrappedBuffer(first));
-        send(call, new Pieces() {
+        Pieces rest = new Pieces() {
             @Override
             public boolean isFinished() {
                 return writer.isFinished();
@@ -49,7 +60,8 @@ public final class RangeSender {
             public ByteBuf next() {
                 return Unpooled.wrappedBuffer(writer.next(0, PIECE_BYTES_MAX));
             }
-        });
+        };
+        new RangeSender(call, rest).awaitTurn();
     }
 
     /** @return whether the call was failed because the message exceeds gRPC's maximum size */
@@ -64,18 +76,27 @@ public final class RangeSender {
     }
 
     public static void send(GrpcCall call, Pieces pieces) {
-        new RangeSender(call, pieces).sendRest();
+        new RangeSender(call, pieces).sendPiece();
     }
 
-    private void sendRest() {
-        while (!pieces.isFinished()) {
-            if (!call.isWritable()) {
-                call.onWritable(this::sendRest);
-                return;
-            }
-            call.write(pieces.next());
+    private void awaitTurn() {
+        call.loop().pieces().add(this::sendPiece);
+    }
+
+    private void sendPiece() {
+        if (call.isEnded()) {
+            return;
         }
-        call.onPiecesSent();
-        call.complete();
+        if (!call.isWritable()) {
+            call.onWritable(this::awaitTurn);
+            return;
+        }
+        call.write(pieces.next());
+        if (pieces.isFinished()) {
+            call.onPiecesSent();
+            call.complete();
+        } else {
+            awaitTurn();
+        }
     }
 }

@@ -7,6 +7,7 @@
  *
  * <p>A call ends exactly once. Its state is confined to its event loop; other threads reach it only through the
  * {@link Inbox}. A range is never encoded as a whole: {@link RangeSender} writes it in pieces as the client reads.
+ * {@link PieceQueue} keeps those pieces from holding up other calls.
  * Other large responses (transactions, deletes with previous values, a watch batch) are one message.
  */
 @NullMarked

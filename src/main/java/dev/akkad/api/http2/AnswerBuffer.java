@@ -86,10 +86,26 @@ final class AnswerBuffer {
 
     void addAnswer(int streamId, MessageLite message) {
         int size = message.getSerializedSize();
-        ByteBuf buffer = room(3 * FRAME_HEAD_BYTES + HEAD.length + Frames.PREFIX_BYTES + size + TAIL.length);
-        frameHead(buffer, HEAD.length, HEADERS, END_HEADERS, streamId);
-        buffer.writeBytes(HEAD);
+        ByteBuf buffer = beginAnswer(streamId, Frames.PREFIX_BYTES + size);
         data(buffer, streamId, message, size);
+        endAnswer(buffer, streamId);
+    }
+
+    /** @param frame an encoded message with its prefix */
+    void addAnswer(int streamId, byte[] frame) {
+        ByteBuf buffer = beginAnswer(streamId, frame.length);
+        frameHead(buffer, frame.length, DATA, (byte) 0, streamId);
+        buffer.writeBytes(frame);
+        endAnswer(buffer, streamId);
+    }
+
+    private ByteBuf beginAnswer(int streamId, int dataBytes) {
+        ByteBuf buffer = room(3 * FRAME_HEAD_BYTES + HEAD.length + dataBytes + TAIL.length);
+        frameHead(buffer, HEAD.length, HEADERS, END_HEADERS, streamId);
+        return buffer.writeBytes(HEAD);
+    }
+
+    private static void endAnswer(ByteBuf buffer, int streamId) {
         frameHead(buffer, TAIL.length, HEADERS, (byte) (END_HEADERS | END_STREAM), streamId);
         buffer.writeBytes(TAIL);
     }

@@ -341,8 +341,26 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
      * @return false: nothing was done, send it frame by frame
      */
     boolean answerAtOnce(Http2Stream stream, MessageLite message) {
+        if (!reserveAnswer(stream, Frames.PREFIX_BYTES + message.getSerializedSize())) {
+            return false;
+        }
+        answers.addAnswer(stream.id(), message);
+        onAnswered(stream);
+        return true;
+    }
+
+    /** The same for a message that is encoded, with its prefix. */
+    boolean answerAtOnce(Http2Stream stream, byte[] frame) {
+        if (!reserveAnswer(stream, frame.length)) {
+            return false;
+        }
+        answers.addAnswer(stream.id(), frame);
+        onAnswered(stream);
+        return true;
+    }
+
+    private boolean reserveAnswer(Http2Stream stream, int size) {
         Http2Connection connection = handler.connection();
-        int size = Frames.PREFIX_BYTES + message.getSerializedSize();
         Http2RemoteFlowController windows = handler.encoder().flowController();
         if (!answers.takes(size)
                 || stream.state() != Http2Stream.State.HALF_CLOSED_REMOTE
@@ -354,12 +372,14 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
             return false;
         }
         shrink(windows, connection.connectionStream(), size);
+        return true;
+    }
+
+    private void onAnswered(Http2Stream stream) {
         pings.onSent();
-        answers.addAnswer(stream.id(), message);
         stream.headersSent(false);
         handler.closeStreamLocal(stream, context.newSucceededFuture());
         flushSoon();
-        return true;
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.akkad.machine.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -206,7 +207,14 @@ final class GrpcExchange implements Transport {
 
     @Override
     public void answer(GrpcCall call, Origin origin, Response.Range range) {
-        RangeSender.sendFrame(call, origin, range);
+        RangeSender.sendFrame(call, origin, range, this::answerFramed);
+    }
+
+    private void answerFramed(byte[] frame) {
+        if (!isGone() && (isHeadSent || !connection.answerAtOnce(stream, frame))) {
+            send(Unpooled.wrappedBuffer(frame));
+            end();
+        }
     }
 
     @Override
