@@ -8,12 +8,12 @@
  * explicit and fields are positional, so renaming a class or field changes no byte. Reordering fields does, and the
  * golden bytes in the tests catch it. Any undecodable input is a {@link dev.akkad.member.codec.CodecException}.
  *
- * <p>Jackson defines the format and carries the rare messages. The {@code Direct…} classes write and read the same bytes
- * for the journal and the frequent messages, so that a member starts, idles and serves without loading Jackson.
+ * <p>Jackson defines the format and carries the rare messages. The {@code Direct…} classes write and read the same
+ * bytes for the journal and the frequent messages, so that a member starts, idles and serves without loading Jackson.
  *
  * <p>Members of two releases run together during an upgrade. A new field goes last and is marked {@code LaterField}:
- * older members skip it, and it reads as 0, false or empty when they omit it. A record without fields cannot gain one. A new message needs a new {@link
- * dev.akkad.machine.Protocol}, and may be sent only to members that have reported it.
+ * older members skip it, and it reads as 0, false or empty when they omit it. A record without fields cannot gain one.
+ * A new message needs a new {@link dev.akkad.machine.Protocol}, and may be sent only to members that have reported it.
  */
 @NullMarked
 package dev.akkad.member.codec;
