@@ -17,7 +17,7 @@ public final class BenchProgram {
 
     static final Command<Invocation> COMMAND = Command.group(
             "bench",
-            "A closed-loop load for any endpoint of etcd v3; see docs/BENCHMARKS.md",
+            "Loads for any endpoint of etcd v3; see docs/BENCHMARKS.md",
             Stream.concat(LoadCommands.ALL.stream(), Stream.of(CompareCommand.COMMAND))
                     .toList());
 

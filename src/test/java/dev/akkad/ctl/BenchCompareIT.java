@@ -48,6 +48,28 @@ class BenchCompareIT {
         assertThat(second.out()).isEqualTo(first.out());
     }
 
+    @Test
+    void theOverviewPrintsTheRowsAskedForAndLeavesNothingBehind() {
+        Ran ran = Ran.bench(List.of(
+                "compare",
+                "--rows=idle,steady,lists",
+                "--servers=etcd",
+                "--rounds=1",
+                "--age=0",
+                "--idle-seconds=0.2",
+                "--steady-seconds=0.2",
+                "--young-seconds=0.2",
+                "--dir=" + directory,
+                "--etcd=" + Judges.etcd()));
+
+        assertThat(ran.exitCode()).as(ran.err()).isZero();
+        assertThat(ran.out())
+                .containsPattern("`idle` . idle, from 0 s: processor time, ms/s . - . [0-9]")
+                .containsPattern("`steady` . 20 puts/s, from 0 s: median, ms . - . [0-9]")
+                .containsPattern("`lists` . latest watch event .*, ms . - . [0-9]");
+        assertThat(directory).isEmptyDirectory();
+    }
+
     private Ran compare(Path kept) {
         return Ran.bench(List.of(
                 "compare",

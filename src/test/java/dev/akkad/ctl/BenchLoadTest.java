@@ -172,6 +172,39 @@ class BenchLoadTest {
     }
 
     @Test
+    void anEvenStreamSendsEveryRequestThatIsDue() throws Exception {
+        long before = revision();
+
+        JsonNode report = report("put --rate 200 --seconds 0.25 --threads 2");
+
+        assertThat(report.get("count").asLong()).isEqualTo(50);
+        assertThat(revision() - before).isEqualTo(50);
+    }
+
+    @Test
+    void watchesAndKeepAlivesKeepARateToo() throws Exception {
+        assertThat(report("watch --rate 500 --total 20 --watchers 3")
+                        .get("count")
+                        .asLong())
+                .isEqualTo(60);
+        assertThat(report("lease --rate 500 --total 20 --clients 3")
+                        .get("count")
+                        .asLong())
+                .isEqualTo(20);
+    }
+
+    @Test
+    void anApiServersCallsSucceedAndCompact() throws Exception {
+        long before = revision();
+
+        // More than a page of each resource.
+        JsonNode report = report("apiserver --objects 1600 --value-size 20 --total 500 --clients 4");
+
+        assertThat(report.get("count").asLong()).isEqualTo(500);
+        assertThat(member.system().node().status().store().compactRevision()).isGreaterThanOrEqualTo(before + 1600);
+    }
+
+    @Test
     void theLeaderIsFound() throws Exception {
         assertThat(report("put --leader --total 10").get("count").asLong()).isEqualTo(10);
     }

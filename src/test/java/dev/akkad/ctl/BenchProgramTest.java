@@ -32,7 +32,16 @@ class BenchProgramTest {
                 "range --limit -1 | --limit: -1 (expected: at least 0)",
                 "put --endpoints here | endpoint: here (expected: host:port or http://host:port)",
                 "compare --rows swim7 | --rows: swim7 (expected: one of [put, putlist, range, srange, txn, lease,"
-                        + " watch, watchkeys, restart, h2load] and a number, such as put1000)",
+                        + " watch, watchkeys, restart, h2load] and a number, such as put1000; or overview)",
+                "put --rate -1 | --rate: -1.0 (expected: 0.01 to 10000000)",
+                "apiserver --objects 0 | --objects: 0 (expected: 1 to 1000000)",
+                "apiserver --keys 5 | apiserver names its keys itself: use --objects",
+                "compare --rows idle,put1 | --rows: put1 (expected beside rows of the overview: one of idle, idle-old,"
+                        + " steady, apiserver, young, warm, warm-single, lists, start, start-tls)",
+                "compare --rows idle --members 1 | --members is only for rows with a number",
+                "compare --rows put1 --age 1 | --age is only for rows of the overview",
+                "compare --rows idle --idle-seconds 0 | --idle-seconds: 0.0 (expected: 0.1 to 86400)",
+                "compare --rows steady --rate 0 | --rate: 0.0 (expected: 0.01 to 10000000)",
                 "compare --members 0 | --members: 0 (expected: 1 to 9)",
                 "compare --servers zetcd | --servers: zetcd (expected: etcd or akkad)",
             })
@@ -90,7 +99,7 @@ class BenchProgramTest {
     void helpNamesEveryCommand() {
         Ran ran = Ran.bench(List.of("--help"));
 
-        assertThat(ran.out()).contains("put", "range", "txn", "watch", "lease", "compare");
+        assertThat(ran.out()).contains("put", "range", "txn", "watch", "lease", "apiserver", "compare");
         assertThat(ran.exitCode()).isZero();
     }
 }

@@ -1,30 +1,38 @@
 package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
-import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.Exchange;
 import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /**
- * Runs a load while one extra client repeatedly lists the whole key space, on its own connection and event loop. The
- * lists are not measured, but their errors are counted.
+ * Runs a load while extra clients repeatedly list the whole key space, each on its own connection, all on one event
+ * loop of their own. The lists are not timed, but their errors are counted.
  */
 public final class BesideLists implements Workload {
     private static final long TIMEOUT_SECONDS = 10;
 
     private final Workload load;
-    private final Endpoint endpoint;
+    private final Target endpoint;
     private final byte[] list;
+    private final int readers;
+    private final AtomicLong listed = new AtomicLong();
 
     /** @param space must be filled before the load begins */
-    public BesideLists(Workload load, Endpoint endpoint, KeySpace space) {
+    public BesideLists(Workload load, Target endpoint, KeySpace space) {
+        this(load, endpoint, space, 1);
+    }
+
+    public BesideLists(Workload load, Target endpoint, KeySpace space, int readers) {
+        this.readers = readers;
         this.load = load;
         this.endpoint = endpoint;
         this.list = RangeRequest.newBuilder()
@@ -48,18 +56,33 @@ public final class BesideLists implements Workload {
     public void prepare(List<Connection> connections, List<Lane> lanes) throws BenchException, InterruptedException {
         load.prepare(connections, lanes);
         Loops loops = new Loops(1);
-        Connection connection =
-                Patience.await(loops.connect(endpoint, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint);
         // The first connection belongs to the first lane.
-        Lister lister = new Lister(
-                connection,
-                (status, text) ->
-                        connections.get(0).loop().execute(() -> lanes.get(0).failed(status, text)));
-        connection.loop().execute(lister::next);
+        BiConsumer<Integer, String> failed = (status, text) ->
+                connections.get(0).loop().execute(() -> lanes.get(0).failed(status, text));
+        List<Lister> listers = new ArrayList<>();
+        try {
+            for (int i = 0; i < readers; i++) {
+                listers.add(new Lister(
+                        Patience.await(
+                                endpoint.connect(loops, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint),
+                        failed));
+            }
+        } catch (BenchException | InterruptedException e) {
+            loops.close();
+            throw e;
+        }
+        loops.next().execute(() -> listers.forEach(Lister::next));
         CompletableFuture<?> idle =
                 CompletableFuture.allOf(lanes.stream().map(Lane::idle).toArray(CompletableFuture<?>[]::new));
-        var unused = idle.whenComplete((nothing, failure) -> connection.loop().execute(lister::stop));
-        var unusedClose = lister.stopped.whenCompleteAsync((nothing, failure) -> loops.close());
+        var unused = idle.whenComplete((nothing, failure) -> loops.next().execute(() -> listers.forEach(Lister::stop)));
+        var unusedClose = CompletableFuture.allOf(
+                        listers.stream().map(lister -> lister.stopped).toArray(CompletableFuture<?>[]::new))
+                .whenCompleteAsync((nothing, failure) -> loops.close());
+    }
+
+    /** The lists that have been read to their end. */
+    public long listed() {
+        return listed.get();
     }
 
     @Override
@@ -111,12 +134,20 @@ public final class BesideLists implements Workload {
             out.writeBytes(list);
         }
 
+        /** Gathering megabytes would make the collector stop the load that is timed. */
+        @Override
+        protected boolean readsMessages() {
+            return false;
+        }
+
         @Override
         protected void message(ByteBuf buffer, int length) {}
 
         @Override
         protected void ended(int status, String text) {
-            if (status != GrpcStatus.OK && !stopping) {
+            if (status == GrpcStatus.OK) {
+                listed.incrementAndGet();
+            } else if (!stopping) {
                 failed.accept(status, "list: " + text);
             }
             next();

@@ -1,7 +1,14 @@
 package dev.akkad.ctl.bench;
 
-/** One closed-loop client: at most one request in flight. */
+/** One client: at most one request in flight. Its {@link Lane} calls it, on the event loop of its connection. */
 public interface Client {
-    /** Sends the first request; called on the event loop of the client's connection. */
-    void begin();
+    /** False once its connection or stream is gone. */
+    boolean canSend();
+
+    /**
+     * Sends one request, and calls {@link Lane#next} when that has ended.
+     *
+     * @param startNanos when the request was due; its latency counts from then
+     */
+    void send(long startNanos);
 }

@@ -38,19 +38,16 @@ final class KeepAliveStream extends Exchange {
         }
 
         @Override
-        public void begin() {
-            next(System.nanoTime());
+        public boolean canSend() {
+            return leases.containsKey(id) && connection.isOpen();
         }
 
-        private void next(long nowNanos) {
-            if (leases.containsKey(id) && connection.isOpen() && lane.mayBegin(nowNanos)) {
-                startNanos = nowNanos;
-                waiting = true;
-                unsent.add(this);
-                connection.send(KeepAliveStream.this);
-            } else {
-                lane.stopped();
-            }
+        @Override
+        public void send(long dueNanos) {
+            startNanos = dueNanos;
+            waiting = true;
+            unsent.add(this);
+            connection.send(KeepAliveStream.this);
         }
 
         private void answered(long ttlSeconds) {
@@ -59,7 +56,7 @@ final class KeepAliveStream extends Exchange {
             boolean alive = ttlSeconds > 0;
             lane.ended(
                     startNanos, nowNanos, alive ? GrpcStatus.OK : GrpcStatus.NOT_FOUND, alive ? "" : "no such lease");
-            next(nowNanos);
+            lane.next(this, nowNanos);
         }
     }
 
@@ -125,7 +122,7 @@ final class KeepAliveStream extends Exchange {
         unsent.clear();
         for (Lease orphan : orphans) {
             lane.failed(status, text.isEmpty() ? "a stream of keep-alives has ended" : text);
-            orphan.next(System.nanoTime());
+            lane.next(orphan, System.nanoTime());
         }
     }
 }

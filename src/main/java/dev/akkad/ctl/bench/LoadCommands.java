@@ -28,7 +28,9 @@ public final class LoadCommands {
                             "bench put --clients 1000",
                             "with a thousand requests in flight, for ten seconds",
                             "bench put --endpoints 10.0.0.1:2379,10.0.0.2:2379 --leader --total 100000",
-                            "a fixed number")
+                            "a fixed number",
+                            "bench put --rate 20 --seconds 60",
+                            "the latency on a quiet cluster")
                     .with(LoadOptions.FLAGS),
             Command.<Invocation>of(
                             "range",
@@ -73,6 +75,17 @@ public final class LoadCommands {
                             "Keep leases alive: each client has one, and each connection one stream",
                             call -> new LoadCommands(call).lease())
                     .examples("bench lease --clients 1000", "a thousand leases, always kept alive")
+                    .with(LoadOptions.FLAGS),
+            Command.<Invocation>of(
+                            "apiserver",
+                            "",
+                            "Make the calls of a Kubernetes API server; this compacts the whole store every 5 seconds",
+                            call -> new LoadCommands(call).apiServer(),
+                            Flag.integer(
+                                    "objects",
+                                    MixLoad.OBJECTS,
+                                    "objects under bench-registry/, of 2048 bytes unless --value-size is given"))
+                    .examples("bench apiserver --rate 200 --seconds 60", "a busy small cluster")
                     .with(LoadOptions.FLAGS));
 
     private final Invocation call;
@@ -116,6 +129,14 @@ public final class LoadCommands {
 
     private void lease() throws Failure, IOException, InterruptedException {
         run(new LeaseLoad(load.clients()), load.clients(), false);
+    }
+
+    private void apiServer() throws Failure, IOException, InterruptedException {
+        if (flags.isGiven("keys") || flags.isGiven("key-size")) {
+            throw new IllegalArgumentException("apiserver names its keys itself: use --objects");
+        }
+        int valueLength = flags.isGiven("value-size") ? load.valueLength(0) : MixLoad.OBJECT_BYTES;
+        run(new MixLoad(flags.count("objects"), valueLength), load.clients(), false);
     }
 
     /**

@@ -2,17 +2,23 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
-import dev.akkad.ctl.client.Endpoint;
 import java.util.List;
 
 /** The options that every load has. */
 public final class LoadOptions {
     private static final int VALUE_BYTES_MAX = 60_000;
+    /** Enough that a request which is due seldom waits for a client. */
+    private static final int CLIENTS_OF_A_STREAM = 100;
 
     static final List<Flag> FLAGS = List.of(
             Flag.text("endpoints", "127.0.0.1:2379", "comma-separated members; connections are spread over them"),
             Flag.bool("leader", "all connections to the leader among the endpoints"),
-            Flag.integer("clients", 1, "clients, each with one request in flight"),
+            Flag.integer("clients", 1, "clients, each with one request in flight; with --rate, 100 unless given"),
+            Flag.fraction(
+                    "rate",
+                    "0",
+                    "requests a second in an even stream, each timed from when it was due;"
+                            + " without it, a client sends when its last request is answered"),
             Flag.integer(
                     "connections",
                     0,
@@ -34,6 +40,7 @@ public final class LoadOptions {
     private final long total;
     private final double seconds;
     private final double warmupSeconds;
+    private final double rate;
     private final int keys;
     private final int keySize;
     private final int valueSize;
@@ -41,7 +48,8 @@ public final class LoadOptions {
     LoadOptions(Values flags) {
         this.endpoints = flags.text("endpoints");
         this.leader = flags.isSet("leader");
-        this.clients = flags.count("clients");
+        this.rate = flags.fraction("rate");
+        this.clients = rate > 0 && !flags.isGiven("clients") ? CLIENTS_OF_A_STREAM : flags.count("clients");
         this.connections = flags.count("connections");
         this.threads = flags.count("threads");
         this.total = flags.number("total");
@@ -69,7 +77,7 @@ public final class LoadOptions {
     }
 
     LoadSettings settings(int connectionsByDefault) throws BenchException, InterruptedException {
-        List<Endpoint> all = Endpoint.parseAll(endpoints);
+        List<Target> all = Target.parseAll(endpoints);
         LoadSettings settings = new LoadSettings(
                 all,
                 clients,
@@ -77,13 +85,14 @@ public final class LoadOptions {
                 threads,
                 total,
                 warmupSeconds,
-                seconds);
+                seconds,
+                rate);
         return leader ? settings.to(List.of(Members.leader(all))) : settings;
     }
 
     /** The endpoint for requests that go to a single member. */
-    Endpoint endpoint() throws BenchException, InterruptedException {
-        List<Endpoint> all = Endpoint.parseAll(endpoints);
+    Target endpoint() throws BenchException, InterruptedException {
+        List<Target> all = Target.parseAll(endpoints);
         return leader ? Members.leader(all) : all.get(0);
     }
 

@@ -1,7 +1,6 @@
 package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
-import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.Loops;
 import io.netty.channel.EventLoop;
 import java.lang.management.ManagementFactory;
@@ -30,7 +29,11 @@ public final class LoadRun implements AutoCloseable {
     private record Worker(EventLoop loop, Lane lane, List<Client> clients) {
         private void begin(long fromNanos, long toNanos, long total) {
             lane.begin(clients.size(), fromNanos, toNanos, total);
-            clients.forEach(Client::begin);
+            clients.forEach(client -> lane.next(client, System.nanoTime()));
+        }
+
+        private void wake(long delayNanos, Pace.Task task) {
+            var unused = loop.schedule(() -> task.run(System.nanoTime()), delayNanos, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -54,11 +57,11 @@ public final class LoadRun implements AutoCloseable {
     }
 
     private void connectAll() throws BenchException, InterruptedException {
-        List<Endpoint> endpoints = settings.endpoints();
+        List<Target> endpoints = settings.endpoints();
         for (int i = 0; i < settings.connections(); i++) {
-            Endpoint endpoint = endpoints.get(i % endpoints.size());
+            Target endpoint = endpoints.get(i % endpoints.size());
             connections.add(Patience.await(
-                    loops.connect(endpoint, threads.get(i % threads.size())),
+                    endpoint.connect(loops, threads.get(i % threads.size())),
                     TIMEOUT_SECONDS,
                     "connect to " + endpoint));
         }
@@ -73,7 +76,7 @@ public final class LoadRun implements AutoCloseable {
 
     /** Puts every key once. */
     public void fill(KeySpace space, int valueLength) throws BenchException, InterruptedException {
-        Report report = run(UnaryLoad.fill(space, valueLength), 0, 0, space.keys(), Probe.NONE);
+        Report report = run(UnaryLoad.fill(space, valueLength), 0, 0, space.keys(), 0, Probe.NONE);
         if (report.errorCount() > 0) {
             throw new BenchException("filling the key space failed: " + ReportText.plain(report));
         }
@@ -81,10 +84,10 @@ public final class LoadRun implements AutoCloseable {
 
     /** Warms up and measures as the settings say. */
     public Report run(Workload workload, Probe probe) throws BenchException, InterruptedException {
-        return run(workload, settings.warmupSeconds(), settings.seconds(), settings.total(), probe);
+        return run(workload, settings.warmupSeconds(), settings.seconds(), settings.total(), settings.rate(), probe);
     }
 
-    private Report run(Workload workload, double warmupSeconds, double seconds, long total, Probe probe)
+    private Report run(Workload workload, double warmupSeconds, double seconds, long total, double rate, Probe probe)
             throws BenchException, InterruptedException {
         List<Worker> workers = new ArrayList<>();
         for (EventLoop thread : threads) {
@@ -96,7 +99,16 @@ public final class LoadRun implements AutoCloseable {
             Worker worker = workers.get(connection % workers.size());
             worker.clients().add(workload.client(i, connections.get(connection), worker.lane()));
         }
-        long from = System.nanoTime() + (long) (warmupSeconds * NANOS_PER_SECOND);
+        long start = System.nanoTime();
+        if (rate > 0) {
+            List<Worker> busy = workers.stream()
+                    .filter(worker -> !worker.clients().isEmpty())
+                    .toList();
+            for (int i = 0; i < busy.size(); i++) {
+                busy.get(i).lane().pace(new Pace(start, rate, i, busy.size(), busy.get(i)::wake));
+            }
+        }
+        long from = start + (long) (warmupSeconds * NANOS_PER_SECOND);
         long to = from + (long) (seconds * NANOS_PER_SECOND);
         int before = 0;
         for (Worker worker : workers) {
@@ -104,7 +116,7 @@ public final class LoadRun implements AutoCloseable {
             before += worker.clients().size();
             worker.loop().execute(() -> worker.begin(from, to, share));
         }
-        return measure(workload, workers, from, to, total > 0, probe);
+        return measure(workload, workers, from, to, total > 0, rate, probe);
     }
 
     /** The share of {@code total} for the clients after the first {@code before}. The shares add up exactly. */
@@ -112,7 +124,8 @@ public final class LoadRun implements AutoCloseable {
         return total * (before + clients) / settings.clients() - total * before / settings.clients();
     }
 
-    private Report measure(Workload workload, List<Worker> workers, long from, long to, boolean bounded, Probe probe)
+    private Report measure(
+            Workload workload, List<Worker> workers, long from, long to, boolean bounded, double rate, Probe probe)
             throws BenchException, InterruptedException {
         CompletableFuture<Void> idle = CompletableFuture.allOf(
                 workers.stream().map(worker -> worker.lane().idle()).toArray(CompletableFuture<?>[]::new));
@@ -120,40 +133,46 @@ public final class LoadRun implements AutoCloseable {
         long processorFrom = processorNanos();
         probe.windowBegins();
         if (bounded) {
-            awaitProgress(idle, workers);
+            awaitProgress(idle, workers, TIMEOUT_SECONDS + (rate > 0 ? (long) (workers.size() / rate) : 0));
         } else {
             awaitUntil(idle, to);
         }
         probe.windowEnds();
         long processorNanos = processorNanos() - processorFrom;
         awaitUntil(idle, System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
-        return report(workload, tallies(workers), from, bounded ? 0 : to - from, processorNanos);
+        List<Lane.Tally> tallies = tallies(workers);
+        long untilLast = tallies.stream()
+                .mapToLong(tally -> tally.lastNanos() - from)
+                .max()
+                .orElse(0);
+        // A server that falls behind an even stream answers after the window, and must not seem to have kept up.
+        return report(workload, tallies, bounded ? untilLast : Math.max(to - from, untilLast), processorNanos);
     }
 
-    private Report report(
-            Workload workload, List<Lane.Tally> tallies, long from, long windowNanos, long processorNanos) {
+    private Report report(Workload workload, List<Lane.Tally> tallies, long windowNanos, long processorNanos) {
         Histogram latencies = tallies.get(0).latencies();
         Map<Integer, ErrorCount> errors = new HashMap<>(tallies.get(0).errors());
         for (Lane.Tally tally : tallies.subList(1, tallies.size())) {
             latencies.add(tally.latencies());
             tally.errors().forEach((status, error) -> errors.merge(status, error, ErrorCount::and));
         }
-        long last = tallies.stream().mapToLong(Lane.Tally::lastNanos).max().orElse(from);
         return new Report(
                 workload.name(),
                 workload.unit(),
                 settings.clients(),
                 settings.connections(),
                 latencies.getTotalCount(),
-                (windowNanos > 0 ? windowNanos : last - from) / NANOS_PER_SECOND,
+                windowNanos / NANOS_PER_SECOND,
                 Report.Latency.of(latencies),
                 errors,
-                tallies.stream().mapToLong(Lane.Tally::active).sum(),
+                tallies.stream()
+                        .mapToLong(tally -> tally.active() + tally.unsent())
+                        .sum(),
                 processorNanos / NANOS_PER_SECOND);
     }
 
     /** Waits for all clients, but gives up when no request has completed for a while. */
-    private static void awaitProgress(CompletableFuture<Void> idle, List<Worker> workers)
+    private static void awaitProgress(CompletableFuture<Void> idle, List<Worker> workers, long seconds)
             throws BenchException, InterruptedException {
         long seen = -1;
         while (!idle.isDone()) {
@@ -162,7 +181,7 @@ public final class LoadRun implements AutoCloseable {
                 return;
             }
             seen = ended;
-            awaitUntil(idle, System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
+            awaitUntil(idle, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
         }
     }
 

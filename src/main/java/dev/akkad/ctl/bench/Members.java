@@ -2,11 +2,11 @@ package dev.akkad.ctl.bench;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.ctl.client.Connection;
-import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.OneCall;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
@@ -15,13 +15,14 @@ import java.util.List;
 /** Queries to single members, outside the measured window. */
 public final class Members {
     private static final long TIMEOUT_SECONDS = 10;
+    private static final long COMPACTION_SECONDS_MAX = 120;
 
     private Members() {}
 
     /** The endpoint of the member that leads. */
-    public static Endpoint leader(List<Endpoint> endpoints) throws BenchException, InterruptedException {
+    public static Target leader(List<Target> endpoints) throws BenchException, InterruptedException {
         try (Loops loops = new Loops(1)) {
-            for (Endpoint endpoint : endpoints) {
+            for (Target endpoint : endpoints) {
                 StatusResponse status = status(loops, endpoint);
                 if (status.getLeader() != 0
                         && status.getLeader() == status.getHeader().getMemberId()) {
@@ -33,13 +34,27 @@ public final class Members {
     }
 
     /** The member's revision. */
-    public static long revision(Endpoint endpoint) throws BenchException, InterruptedException {
+    public static long revision(Target endpoint) throws BenchException, InterruptedException {
         try (Loops loops = new Loops(1)) {
             return status(loops, endpoint).getHeader().getRevision();
         }
     }
 
-    private static StatusResponse status(Loops loops, Endpoint endpoint) throws BenchException, InterruptedException {
+    /** Drops all history, and waits until the member has removed it. */
+    public static void compact(Target endpoint) throws BenchException, InterruptedException {
+        try (Loops loops = new Loops(1)) {
+            CompactionRequest request = CompactionRequest.newBuilder()
+                    .setRevision(status(loops, endpoint).getHeader().getRevision())
+                    .setPhysical(true)
+                    .build();
+            Patience.await(
+                    OneCall.make(connect(loops, endpoint), KvCalls.COMPACT, request),
+                    COMPACTION_SECONDS_MAX,
+                    "compact " + endpoint);
+        }
+    }
+
+    private static StatusResponse status(Loops loops, Target endpoint) throws BenchException, InterruptedException {
         Connection connection = connect(loops, endpoint);
         try {
             return Patience.await(
@@ -51,15 +66,15 @@ public final class Members {
         }
     }
 
-    private static Connection connect(Loops loops, Endpoint endpoint) throws BenchException, InterruptedException {
-        return Patience.await(loops.connect(endpoint, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint);
+    private static Connection connect(Loops loops, Target endpoint) throws BenchException, InterruptedException {
+        return Patience.await(endpoint.connect(loops, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint);
     }
 
     /** Whether the endpoint answers a linearizable read within {@code secondsMax}. */
-    public static boolean serves(Loops loops, Endpoint endpoint, long secondsMax) throws InterruptedException {
+    public static boolean serves(Loops loops, Target endpoint, long secondsMax) throws InterruptedException {
         try {
             Connection connection =
-                    Patience.await(loops.connect(endpoint, loops.next()), secondsMax, "connect to " + endpoint);
+                    Patience.await(endpoint.connect(loops, loops.next()), secondsMax, "connect to " + endpoint);
             try {
                 RangeRequest range = RangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("ready?"))

@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
  * @param unit what was counted, in the plural
  * @param seconds length of the measured window
  * @param errors by gRPC's status, from the first request of the run to the last
- * @param unanswered requests given up at the end of the run; not among the errors
+ * @param unanswered requests given up at the end of the run, or due and never sent; not among the errors
  * @param generatorSeconds CPU time of the load generator in the measured window
  */
 public record Report(

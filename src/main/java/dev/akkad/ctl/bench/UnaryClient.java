@@ -5,7 +5,7 @@ import dev.akkad.ctl.client.Exchange;
 import dev.akkad.ctl.client.GrpcStatus;
 import io.netty.buffer.ByteBuf;
 
-/** A closed-loop client of unary calls. */
+/** A client of unary calls. */
 final class UnaryClient extends Exchange implements Client {
     private final Connection connection;
     private final Lane lane;
@@ -32,18 +32,15 @@ final class UnaryClient extends Exchange implements Client {
     }
 
     @Override
-    public void begin() {
-        next(System.nanoTime());
+    public boolean canSend() {
+        return connection.isOpen();
     }
 
-    private void next(long nowNanos) {
-        if (connection.isOpen() && lane.mayBegin(nowNanos)) {
-            startNanos = nowNanos;
-            empty = true;
-            connection.open(this);
-        } else {
-            lane.stopped();
-        }
+    @Override
+    public void send(long dueNanos) {
+        startNanos = dueNanos;
+        empty = true;
+        connection.open(this);
     }
 
     @Override
@@ -79,6 +76,6 @@ final class UnaryClient extends Exchange implements Client {
         } else {
             lane.ended(startNanos, nowNanos, status, text);
         }
-        next(nowNanos);
+        lane.next(this, nowNanos);
     }
 }

@@ -29,19 +29,16 @@ final class WatchClient extends Exchange implements Client {
     }
 
     @Override
-    public void begin() {
-        next(System.nanoTime());
+    public boolean canSend() {
+        return connection.isOpen();
     }
 
-    private void next(long nowNanos) {
-        if (connection.isOpen() && lane.mayBegin(nowNanos)) {
-            startNanos = nowNanos;
-            eventsMissing = watchers;
-            answered = false;
-            connection.open(this);
-        } else {
-            lane.stopped();
-        }
+    @Override
+    public void send(long dueNanos) {
+        startNanos = dueNanos;
+        eventsMissing = watchers;
+        answered = false;
+        connection.open(this);
     }
 
     /** A watcher saw the put that began at {@code putNanos}. Events of an earlier, failed put are ignored. */
@@ -51,7 +48,7 @@ final class WatchClient extends Exchange implements Client {
         }
         lane.succeeded(putNanos, nowNanos);
         if (--eventsMissing == 0 && answered) {
-            next(nowNanos);
+            lane.next(this, nowNanos);
         }
     }
 
@@ -84,10 +81,11 @@ final class WatchClient extends Exchange implements Client {
     protected void ended(int status, String text) {
         answered = true;
         if (status != GrpcStatus.OK) {
+            eventsMissing = 0;
             lane.failed(status, text);
-            next(System.nanoTime());
+            lane.next(this, System.nanoTime());
         } else if (eventsMissing == 0) {
-            next(System.nanoTime());
+            lane.next(this, System.nanoTime());
         }
     }
 }

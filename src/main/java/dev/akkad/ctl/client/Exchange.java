@@ -54,6 +54,11 @@ public abstract class Exchange {
         ended(GrpcStatus.UNAVAILABLE, text);
     }
 
+    /** If false, responses are dropped as they arrive, and {@link #message} is never called. */
+    protected boolean readsMessages() {
+        return true;
+    }
+
     /** While true, the stream's receive window is not replenished; see {@link Connection#caughtUp}. */
     protected boolean isBehind() {
         return false;

@@ -205,7 +205,9 @@ final class FrameReader {
             return;
         }
         int end = content(data, data.readerIndex() + length, flags, 0);
-        if (exchange.partial == null) {
+        if (!exchange.readsMessages()) {
+            data.readerIndex(end);
+        } else if (exchange.partial == null) {
             messages(exchange, data, end);
         } else {
             continueMessage(exchange, exchange.partial.writeBytes(data, end - data.readerIndex()));

@@ -3,10 +3,75 @@ package dev.akkad.ctl.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.ctl.client.GrpcStatus;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LaneTest {
     private final Lane lane = new Lane(1);
+    private final ArrayDeque<Pace.Task> alarms = new ArrayDeque<>();
+    private final List<Long> sent = new ArrayList<>();
+    private final Client client = new Client() {
+        @Override
+        public boolean canSend() {
+            return true;
+        }
+
+        @Override
+        public void send(long startNanos) {
+            sent.add(startNanos);
+        }
+    };
+
+    /** One request each 100 ns. */
+    private void pace(int place, int lanes) {
+        lane.pace(new Pace(0, 1e7, place, lanes, (delayNanos, task) -> alarms.add(task)));
+    }
+
+    @Test
+    void aStallIsChargedToEveryRequestThatWasDueDuringIt() {
+        pace(0, 1);
+        lane.begin(1, 0, 300, -1);
+
+        lane.next(client, 0);
+        for (int i = 0; i < 3; i++) {
+            lane.succeeded(sent.get(i), 1_000);
+            lane.next(client, 1_000);
+        }
+
+        assertThat(sent).containsExactly(0L, 100L, 200L);
+        assertThat(lane.tally().latencies().getTotalCount()).isEqualTo(3);
+        assertThat(lane.tally().latencies().getMean()).isEqualTo(900);
+        assertThat(lane.tally().unsent()).isZero();
+        assertThat(lane.idle()).isDone();
+    }
+
+    @Test
+    void aFreeClientWaitsForItsLanesTurn() {
+        pace(1, 2);
+        lane.begin(2, 0, 1_000, -1);
+
+        lane.next(client, 0);
+        lane.next(client, 0);
+        assertThat(sent).isEmpty();
+        assertThat(alarms).hasSize(1);
+        alarms.remove().run(130);
+        alarms.remove().run(300);
+
+        assertThat(sent).containsExactly(100L, 300L);
+    }
+
+    @Test
+    void requestsThatWereDueAndNeverSentAreCounted() {
+        pace(0, 1);
+        lane.begin(1, 0, 450, -1);
+
+        lane.next(client, 0);
+
+        assertThat(lane.tally().active()).isEqualTo(1);
+        assertThat(lane.tally().unsent()).isEqualTo(4);
+    }
 
     @Test
     void aTimedRunCountsRequestsThatEndWithinIt() {

@@ -2,6 +2,7 @@ package dev.akkad.ctl.bench.compare;
 
 import dev.akkad.ctl.bench.BenchException;
 import dev.akkad.ctl.bench.Members;
+import dev.akkad.ctl.bench.Target;
 import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.Loops;
 import java.io.IOException;
@@ -22,13 +23,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The processes of one cluster on free ports of loopback, with empty directories and default flags. */
 final class Cluster {
     private static final String HOST = "127.0.0.1";
     private static final long READY_SECONDS_MAX = 120;
     private static final long STOP_SECONDS_MAX = 10;
-    private static final long POLL_NANOS = 2_000_000;
+    private static final long POLL_NANOS = 10_000_000;
     private static final int DELETE_TRIES_MAX = 10;
 
     /** All running processes and their directories, for the shutdown hook. */
@@ -45,9 +47,13 @@ final class Cluster {
     private final List<Integer> clientPorts;
     private final List<Integer> peerPorts;
     private final List<Process> processes = new ArrayList<>();
+    private final @Nullable Certificate certificate;
+    private long startNanos;
     private double readySeconds;
 
-    private Cluster(Product product, int members, Path directory) throws IOException {
+    private Cluster(Product product, int members, Path directory, @Nullable Certificate certificate)
+            throws IOException {
+        this.certificate = certificate;
         this.product = product;
         this.directory = directory;
         List<Integer> ports = FreePorts.find(2 * members);
@@ -57,8 +63,15 @@ final class Cluster {
 
     /** Starts the members and waits until each answers a linearizable read. */
     static Cluster start(Product product, int members, Path directory) throws IOException, InterruptedException {
+        return start(product, members, directory, false);
+    }
+
+    /** @param tls whether clients and peers use TLS, with certificates on both sides */
+    static Cluster start(Product product, int members, Path directory, boolean tls)
+            throws IOException, InterruptedException {
         DIRECTORIES.add(directory);
-        Cluster cluster = new Cluster(product, members, Files.createDirectories(directory));
+        Cluster cluster = new Cluster(
+                product, members, Files.createDirectories(directory), tls ? Certificate.make(directory, HOST) : null);
         try {
             cluster.startAll();
             return cluster;
@@ -69,7 +82,7 @@ final class Cluster {
     }
 
     private void startAll() throws IOException, InterruptedException {
-        long startNanos = System.nanoTime();
+        startNanos = System.nanoTime();
         for (int i = 0; i < clientPorts.size(); i++) {
             ProcessBuilder builder = new ProcessBuilder(command(i))
                     .directory(directory.toFile())
@@ -84,13 +97,13 @@ final class Cluster {
         }
         try (Loops loops = new Loops(1)) {
             for (int i = 0; i < processes.size(); i++) {
-                awaitReady(loops, i, startNanos);
+                awaitReady(loops, i);
             }
         }
         readySeconds = (System.nanoTime() - startNanos) / 1e9;
     }
 
-    private void awaitReady(Loops loops, int member, long startNanos) throws IOException, InterruptedException {
+    private void awaitReady(Loops loops, int member) throws IOException, InterruptedException {
         while (!Members.serves(loops, endpoints().get(member), 5)) {
             boolean late = System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(READY_SECONDS_MAX);
             if (late || !processes.get(member).isAlive()) {
@@ -102,9 +115,10 @@ final class Cluster {
     }
 
     private List<String> command(int member) {
-        String client = "http://" + HOST + ":" + clientPorts.get(member);
-        String peer = "http://" + HOST + ":" + peerPorts.get(member);
-        return List.of(
+        String scheme = certificate == null ? "http://" : "https://";
+        String client = scheme + HOST + ":" + clientPorts.get(member);
+        String peer = scheme + HOST + ":" + peerPorts.get(member);
+        List<String> command = new ArrayList<>(List.of(
                 product.program().toString(),
                 "--name=m" + member,
                 "--data-dir=" + directory.resolve("m" + member + ".etcd"),
@@ -114,8 +128,12 @@ final class Cluster {
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster="
                         + IntStream.range(0, peerPorts.size())
-                                .mapToObj(i -> "m" + i + "=http://" + HOST + ":" + peerPorts.get(i))
-                                .collect(Collectors.joining(",")));
+                                .mapToObj(i -> "m" + i + "=" + scheme + HOST + ":" + peerPorts.get(i))
+                                .collect(Collectors.joining(","))));
+        if (certificate != null) {
+            command.addAll(certificate.flags());
+        }
+        return command;
     }
 
     private Path log(int member) {
@@ -128,8 +146,10 @@ final class Cluster {
         }
     }
 
-    List<Endpoint> endpoints() {
-        return clientPorts.stream().map(port -> new Endpoint(HOST, port)).toList();
+    List<Target> endpoints() {
+        return clientPorts.stream()
+                .map(port -> new Target(new Endpoint(HOST, port), certificate == null ? null : certificate.client()))
+                .toList();
     }
 
     List<Long> pids() {
@@ -139,6 +159,30 @@ final class Cluster {
     /** The time from the most recent start of the first process until all members had answered. */
     double readySeconds() {
         return readySeconds;
+    }
+
+    /** The time since the most recent start of the first process. */
+    double ageSeconds() {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+
+    Product product() {
+        return product;
+    }
+
+    /** The mean of the members' resident memory. */
+    double residentMebibytes() throws IOException {
+        double sum = 0;
+        for (long pid : pids()) {
+            sum += ProcessFigures.residentMebibytes(pid);
+        }
+        return sum / processes.size();
+    }
+
+    /** Like {@link #remove}, without the seconds that an orderly stop takes. */
+    void discard() throws InterruptedException, IOException {
+        processes.forEach(Process::destroyForcibly);
+        remove();
     }
 
     /** Stops the members and starts them again on their data. */

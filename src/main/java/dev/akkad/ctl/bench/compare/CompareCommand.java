@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** {@code compare}: starts the servers itself and prints a table. */
@@ -34,15 +35,21 @@ public final class CompareCommand {
                                     + "watch1000,watchkeys1000,lease1000,restart1000000",
                             "loads, each a name and a number: put, range, srange (serializable), txn, lease"
                                     + " or h2load with the requests in flight; watch with the watchers;"
-                                    + " watchkeys, putlist or restart with the keys"),
+                                    + " watchkeys, putlist or restart with the keys. Or overview, or some of its rows: "
+                                    + Topic.names()),
                     Flag.text("members", "1,3", "sizes of the clusters"),
                     Flag.integer("rounds", 5, "measurements of each row and server"),
-                    Flag.fraction("seconds", "10", "length of one measurement"),
+                    Flag.fraction(
+                            "seconds",
+                            "10",
+                            "length of one measurement; in the overview, of the warm rows, and 2 unless given"),
                     Flag.fraction(
                             "warmup-seconds",
                             "15",
                             "puts with 100 in flight after each start, for both servers; the"
-                                    + " row's own load follows for a" + " third of that time"),
+                                    + " row's own load follows for a"
+                                    + " third of that time. In the overview, all loads of the warm rows,"
+                                    + " and 30 unless given"),
                     Flag.text("servers", "etcd,akkad", "which to run, in this order"),
                     Flag.text(
                             "etcd",
@@ -71,7 +78,12 @@ public final class CompareCommand {
                     Flag.integer("key-size", 32, "length of a key"),
                     Flag.integer("value-size", 256, "length of a value"),
                     Flag.text("dir", "", "where the members' directories are made and removed (default: target/bench)"))
+            .with(OverviewOptions.FLAGS)
             .examples(
+                    "bench compare --rows overview",
+                    "from an idle cluster to full load: about 25 minutes",
+                    "bench compare --rows idle,steady",
+                    "the quiet cluster alone",
                     "bench compare",
                     "the default rows: takes hours",
                     "bench compare --rows put1000,range1000 --members 3 --rounds 3 --seconds 5",
@@ -120,18 +132,19 @@ public final class CompareCommand {
     }
 
     private int run() throws IOException, InterruptedException {
+        Set<Topic> topics = Topic.parseAll(rows);
+        if (!topics.isEmpty()) {
+            return overview(topics);
+        }
         List<Row> wanted = Row.parseAll(rows);
+        OverviewOptions.refuse(
+                call.flags(), OverviewOptions.FLAGS.stream().map(Flag::name).toList(), "rows of the overview");
         List<Integer> sizes =
                 Arrays.stream(members.split(",", -1)).map(CompareCommand::size).toList();
         LoadSettings.atLeast("--rounds", rounds, 1);
         KeySpace space = new KeySpace(keys, keySize);
-        List<Product> products = new ArrayList<>();
-        for (String name : servers.split(",", -1)) {
-            products.add(product(name));
-        }
-        Path base = directory == null ? home().resolve("target/bench") : directory;
-        Path own = Files.createDirectories(base)
-                .resolve("run-" + ProcessHandle.current().pid());
+        List<Product> products = products();
+        Path own = ownDirectory();
         Comparison comparison =
                 new Comparison(own.toAbsolutePath(), space, valueSize, warmupSeconds, seconds, spread, h2load);
         KeptMeasurements kept = KeptMeasurements.open(
@@ -159,6 +172,34 @@ public final class CompareCommand {
             out().flush();
         }
         return complete ? 0 : FAILED;
+    }
+
+    private int overview(Set<Topic> topics) throws IOException, InterruptedException {
+        OverviewOptions options = OverviewOptions.of(call.flags());
+        List<Product> products = products();
+        Path own = ownDirectory().toAbsolutePath();
+        OverviewTable table = new OverviewTable();
+        try {
+            return new Overview(topics, options, products, own, table, this::progress).run() ? 0 : FAILED;
+        } finally {
+            out().print(table.markdown());
+            out().flush();
+            Cluster.delete(own);
+        }
+    }
+
+    private List<Product> products() throws BenchException {
+        List<Product> products = new ArrayList<>();
+        for (String name : servers.split(",", -1)) {
+            products.add(product(name));
+        }
+        return products;
+    }
+
+    private Path ownDirectory() throws IOException {
+        Path base = directory == null ? home().resolve("target/bench") : directory;
+        return Files.createDirectories(base)
+                .resolve("run-" + ProcessHandle.current().pid());
     }
 
     private List<List<Row>> clusters(List<Row> wanted) {

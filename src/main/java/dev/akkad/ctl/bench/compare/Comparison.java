@@ -8,8 +8,8 @@ import dev.akkad.ctl.bench.LoadSettings;
 import dev.akkad.ctl.bench.Members;
 import dev.akkad.ctl.bench.Probe;
 import dev.akkad.ctl.bench.Report;
+import dev.akkad.ctl.bench.Target;
 import dev.akkad.ctl.bench.UnaryLoad;
-import dev.akkad.ctl.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,9 +85,9 @@ final class Comparison {
 
     private Measurement measure(Cluster cluster, Path own, Row row, boolean warm)
             throws IOException, InterruptedException {
-        List<Endpoint> endpoints = cluster.endpoints();
-        Endpoint leader = Members.leader(endpoints);
-        List<Endpoint> targets = spread ? endpoints : List.of(leader);
+        List<Target> endpoints = cluster.endpoints();
+        Target leader = Members.leader(endpoints);
+        List<Target> targets = spread ? endpoints : List.of(leader);
         ProcessorProbe probe = new ProcessorProbe(cluster.pids());
         if (!warm && !row.restarts()) {
             warmUp(targets);
@@ -103,7 +103,7 @@ final class Comparison {
         return measurement(report, probe, endpoints.indexOf(leader), cluster);
     }
 
-    private void warmUp(List<Endpoint> targets) throws BenchException, InterruptedException {
+    private void warmUp(List<Target> targets) throws BenchException, InterruptedException {
         if (warmupSeconds > 0) {
             int connections = LoadOptions.connectionsFor(WARMUP_CLIENTS);
             try (LoadRun run =
@@ -113,7 +113,7 @@ final class Comparison {
         }
     }
 
-    private Report load(List<Endpoint> targets, Row row, Probe probe) throws BenchException, InterruptedException {
+    private Report load(List<Target> targets, Row row, Probe probe) throws BenchException, InterruptedException {
         double warmup = warmupSeconds * OWN_WARMUP_SHARE;
         try (LoadRun run =
                 LoadRun.connect(new LoadSettings(targets, row.clients(), row.connections(), 1, 0, warmup, seconds))) {
@@ -126,14 +126,14 @@ final class Comparison {
     }
 
     /** Puts every key once, as fast as possible. */
-    private Report fill(List<Endpoint> targets, Row row, Probe probe) throws BenchException, InterruptedException {
+    private Report fill(List<Target> targets, Row row, Probe probe) throws BenchException, InterruptedException {
         try (LoadRun run =
                 LoadRun.connect(new LoadSettings(targets, row.clients(), row.connections(), 1, row.number(), 0, 0))) {
             return run.run(row.workload(space, valueLength, targets.get(0)), probe);
         }
     }
 
-    private Report byH2load(Endpoint leader, Row row, Probe probe, Path own) throws IOException, InterruptedException {
+    private Report byH2load(Target leader, Row row, Probe probe, Path own) throws IOException, InterruptedException {
         if (h2load == null) {
             throw new BenchException("the row " + row.name() + " needs --h2load");
         }
@@ -143,17 +143,12 @@ final class Comparison {
     private static Measurement measurement(Report report, ProcessorProbe probe, int leader, Cluster cluster)
             throws IOException {
         double micros = report.count() == 0 ? 0 : 1e6 / report.count();
-        List<Long> pids = cluster.pids();
-        double memory = 0;
-        for (long pid : pids) {
-            memory += ProcessFigures.residentMebibytes(pid);
-        }
-        int followers = pids.size() - 1;
+        int followers = cluster.pids().size() - 1;
         return new Measurement(
                 report,
                 probe.seconds(leader) * micros,
                 followers == 0 ? 0 : (probe.sum() - probe.seconds(leader)) * micros / followers,
-                memory / pids.size(),
+                cluster.residentMebibytes(),
                 cluster.readySeconds());
     }
 }

@@ -6,8 +6,8 @@ import dev.akkad.ctl.bench.KeySpace;
 import dev.akkad.ctl.bench.Members;
 import dev.akkad.ctl.bench.Probe;
 import dev.akkad.ctl.bench.Report;
+import dev.akkad.ctl.bench.Target;
 import dev.akkad.ctl.bench.UnaryLoad;
-import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.GrpcStatus;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -42,7 +42,7 @@ final class H2load {
         this.directory = directory;
     }
 
-    Report run(Endpoint target, Row row, KeySpace space, int valueLength, double seconds, Probe probe)
+    Report run(Target target, Row row, KeySpace space, int valueLength, double seconds, Probe probe)
             throws IOException, InterruptedException {
         long before = Members.revision(target);
         Path output = directory.resolve("h2load.log");
@@ -75,7 +75,7 @@ final class H2load {
         return Files.write(directory.resolve("h2load.put"), message.array());
     }
 
-    private List<String> command(Endpoint target, Row row, Path request, double seconds) {
+    private List<String> command(Target target, Row row, Path request, double seconds) {
         int connections = row.connections();
         return List.of(
                 program.toString(),

@@ -3,12 +3,16 @@ package dev.akkad.ctl.bench.compare;
 import dev.akkad.ctl.bench.Probe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Processor time of some processes during the measured window. */
 final class ProcessorProbe implements Probe {
     private final List<Long> pids;
     private final double[] seconds;
+    private List<ProcessorTime> before = List.of();
+    private long beginNanos;
+    private long windowNanos;
 
     ProcessorProbe(List<Long> pids) {
         this.pids = List.copyOf(pids);
@@ -17,22 +21,34 @@ final class ProcessorProbe implements Probe {
 
     @Override
     public void windowBegins() {
-        add(-1);
+        beginNanos = System.nanoTime();
+        before = read();
     }
 
     @Override
     public void windowEnds() {
-        add(1);
+        windowNanos = System.nanoTime() - beginNanos;
+        List<ProcessorTime> after = read();
+        for (int i = 0; i < seconds.length; i++) {
+            seconds[i] = after.get(i).secondsSince(before.get(i));
+        }
     }
 
-    private void add(int sign) {
-        for (int i = 0; i < seconds.length; i++) {
+    private List<ProcessorTime> read() {
+        List<ProcessorTime> times = new ArrayList<>();
+        for (long pid : pids) {
             try {
-                seconds[i] += sign * ProcessFigures.processorSeconds(pids.get(i));
+                times.add(ProcessorTime.of(pid));
             } catch (IOException e) {
                 throw new UncheckedIOException("a server has ended", e);
             }
         }
+        return times;
+    }
+
+    /** Milliseconds of all processes in each second of the window. */
+    double millisPerSecond() {
+        return sum() * 1e12 / windowNanos;
     }
 
     /** CPU seconds of the process at this index. */

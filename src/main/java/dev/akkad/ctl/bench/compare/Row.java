@@ -4,10 +4,10 @@ import dev.akkad.ctl.bench.BesideLists;
 import dev.akkad.ctl.bench.KeySpace;
 import dev.akkad.ctl.bench.LeaseLoad;
 import dev.akkad.ctl.bench.LoadOptions;
+import dev.akkad.ctl.bench.Target;
 import dev.akkad.ctl.bench.UnaryLoad;
 import dev.akkad.ctl.bench.WatchLoad;
 import dev.akkad.ctl.bench.Workload;
-import dev.akkad.ctl.client.Endpoint;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +64,8 @@ record Row(Kind kind, int number) {
             }
         }
         throw new IllegalArgumentException("--rows: " + text + " (expected: one of "
-                + Arrays.stream(Kind.values()).map(Kind::word).toList() + " and a number, such as put1000)");
+                + Arrays.stream(Kind.values()).map(Kind::word).toList()
+                + " and a number, such as put1000; or overview)");
     }
 
     String name() {
@@ -112,7 +113,7 @@ record Row(Kind kind, int number) {
      * @param space the default key space
      * @param target the endpoint for requests that go to a single member
      */
-    Workload workload(KeySpace space, int valueLength, Endpoint target) {
+    Workload workload(KeySpace space, int valueLength, Target target) {
         return switch (kind) {
             case PUT -> UnaryLoad.put(space, valueLength);
             case PUTLIST -> new BesideLists(UnaryLoad.put(space, valueLength), target, space);

@@ -5,6 +5,9 @@
  * <p>Each measurement starts a new cluster on empty directories (with {@code --together}, each round does), and both
  * servers get the same warm-up. Rounds alternate between the two, so background noise affects both; the table shows
  * medians.
+ *
+ * <p>Rows without a number are {@code Topic}s. {@code Overview} schedules them on clusters that it reuses, and
+ * {@code Trials} measures them.
  */
 @NullMarked
 package dev.akkad.ctl.bench.compare;

@@ -1,0 +1,38 @@
+package dev.akkad.ctl.bench.compare;
+
+import dev.akkad.ctl.bench.BenchException;
+import dev.akkad.tls.ClientTls;
+import dev.akkad.tls.SelfSigned;
+import dev.akkad.tls.TlsException;
+import dev.akkad.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/** One self-signed certificate that the members and clients of a cluster all present and all trust. */
+record Certificate(TlsFiles files, SSLContext client) {
+    static Certificate make(Path directory, String host) throws IOException {
+        TlsFiles files = SelfSigned.files(directory, List.of(host), Instant.now(), 1, new SecureRandom());
+        try {
+            return new Certificate(
+                    files, ClientTls.context(files.certificate(), files.certificate(), files.key(), false));
+        } catch (TlsException e) {
+            throw new BenchException("cannot use the certificate: " + e.getMessage(), e);
+        }
+    }
+
+    /** A member's flags, for the client port and the peer port. */
+    List<String> flags() {
+        return Stream.of("--", "--peer-")
+                .flatMap(port -> Stream.of(
+                        port + "cert-file=" + files.certificate(),
+                        port + "key-file=" + files.key(),
+                        port + "trusted-ca-file=" + files.certificate(),
+                        port + "client-cert-auth=true"))
+                .toList();
+    }
+}
