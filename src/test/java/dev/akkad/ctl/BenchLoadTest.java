@@ -16,11 +16,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Short loads on a real member: the counts must match what was done. */
 @Slow
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BenchLoadTest {
     private static final int REQUEST_BYTES_MAX = 1_000;
 
@@ -193,7 +197,9 @@ class BenchLoadTest {
                 .isEqualTo(20);
     }
 
+    /** Last, because its leases expire later and move the revision that other tests count with. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void anApiServersCallsSucceedAndCompact() throws Exception {
         long before = revision();
 
