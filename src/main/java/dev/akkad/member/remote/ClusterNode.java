@@ -1,10 +1,9 @@
 package dev.akkad.member.remote;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Adapter;
-import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
+import akka.cluster.typed.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +17,7 @@ import java.util.List;
 public record ClusterNode(String address, String status, boolean reachable) {
     /** All nodes, sorted by address; empty while this member is in no cluster. Thread-safe. */
     public static List<ClusterNode> all(ActorSystem<?> system) {
-        CurrentClusterState state = Cluster.get(Adapter.toClassic(system)).state();
+        CurrentClusterState state = Cluster.get(system).state();
         List<ClusterNode> nodes = new ArrayList<>();
         for (Member member : state.getMembers()) {
             boolean reachable = !state.getUnreachable().contains(member);

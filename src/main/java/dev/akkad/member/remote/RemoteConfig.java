@@ -11,6 +11,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.akkad.member.system.BorrowedThread;
+import dev.akkad.member.system.LibraryDefaults;
 import dev.akkad.tls.TlsContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +45,7 @@ public final class RemoteConfig {
                 artery + "bind.port", 0));
         return addresses
                 .withFallback(ConfigFactory.parseResources(loader, "akkad-member.conf"))
-                .withFallback(ConfigFactory.defaultReference(loader))
+                .withFallback(LibraryDefaults.load(loader))
                 .resolve();
     }
 
