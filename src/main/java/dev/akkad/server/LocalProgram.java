@@ -12,16 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.LoggerFactory;
 
 /** {@code akkad local}: a whole cluster on loopback in this process. */
 final class LocalProgram {
     private static final String CLUSTER_FILE = "cluster";
     private static final String LOG_FILE = "akkad.log";
-    private static final long TRAINING_SECONDS_MAX = 60;
 
     private final MemberFactory factory;
     private final LocalOptions options;
@@ -45,7 +41,8 @@ final class LocalProgram {
                 && "default".equals(all.get(0).flags().get("log-outputs"));
         Logging.apply(isInteractive ? toFile(log, directory) : log);
         verifySameCluster(directory);
-        List<RunningMember> members = new Server(factory).start(all);
+        Server server = new Server(factory);
+        List<RunningMember> members = server.start(all);
         members.forEach(stopper::add);
         writeCluster(directory);
         out.println("endpoints: " + options.endpoints());
@@ -56,7 +53,8 @@ final class LocalProgram {
                     members.get(i).ready().thenRun(() -> printReady(settings)).toCompletableFuture();
         }
         if (options.training()) {
-            return train(CompletableFuture.allOf(ready), all, stopper);
+            new TrainingRun(server, stopper::add).run(all, members, directory);
+            return stopper.stopAll();
         }
         if (isInteractive) {
             var unused = CompletableFuture.allOf(ready).thenRun(() -> welcome(all.get(0), directory));
@@ -89,19 +87,6 @@ final class LocalProgram {
     private void printReady(ServerSettings settings) {
         out.println("member " + settings.name() + " ready to serve client requests at "
                 + settings.client().listenUrls().get(0) + ", data in " + settings.dataDir());
-    }
-
-    private static int train(CompletableFuture<Void> ready, List<ServerSettings> all, Stopper stopper)
-            throws InterruptedException {
-        try {
-            ready.get(TRAINING_SECONDS_MAX, TimeUnit.SECONDS);
-            Training.run(all.stream()
-                    .map(settings -> settings.client().listenUrls().get(0))
-                    .toList());
-        } catch (ExecutionException | TimeoutException | IOException e) {
-            throw StartupException.refused("training run: " + e);
-        }
-        return stopper.stopAll();
     }
 
     /** A different member count or base port would start a different cluster on the same data. */

@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.SocketFactory;
 
 /**
  * The workload of a training run for the class-data archive. One request of each common kind puts its classes into the
@@ -13,63 +14,57 @@ import java.util.List;
  * starts optimize the hot methods early.
  */
 final class Training {
-    private static final String PUT = "/etcdserverpb.KV/Put";
-    private static final String RANGE = "/etcdserverpb.KV/Range";
-    private static final String TXN = "/etcdserverpb.KV/Txn";
-    private static final int ROUNDS = 200;
+    private static final String OBJECTS = "/registry/pods/";
+    private static final String OBJECT = "o".repeat(1_000);
+    private static final long LEASE = 1;
+    private static final long LEASE_SECONDS = 3_600;
+    /** Of six requests each, one at a time: a quiet cluster takes other branches than a busy one. */
+    private static final int QUIET_ROUNDS = 60;
+
+    private static final int BUSY_ROUNDS = 100;
     private static final int IN_FLIGHT = 100;
-    /** The first Java whose archive holds profiles (JEP 515); an older one would learn nothing from a load. */
-    private static final int JAVA_WITH_PROFILES = 25;
-
-    /** A gRPC method and its request, the protobuf bytes as characters. */
-    private record Call(String path, String request) {
-        void sendOn(TrainingConnection connection) throws IOException {
-            connection.send(path, request.getBytes(StandardCharsets.ISO_8859_1));
-        }
-    }
-
-    private static final List<Call> CALLS = List.of(
-            put("foo", "bar"),
-            new Call(RANGE, "\n\003foo"),
-            new Call("/etcdserverpb.KV/DeleteRange", "\n\003foo"),
-            new Call("/etcdserverpb.Lease/LeaseGrant", "\b<"),
-            new Call("/etcdserverpb.Cluster/MemberList", ""),
-            new Call("/etcdserverpb.Maintenance/Status", ""));
 
     private Training() {}
 
-    static void run(List<EtcdUrl> urls) throws IOException {
-        for (String path : List.of("/version", "/health", "/readyz", "/metrics")) {
-            get(urls.get(0), path);
+    /** Asks a new cluster for one of everything. */
+    static void everyKind(SocketFactory sockets, EtcdUrl url) throws IOException {
+        for (String path : List.of("/version", "/health", "/livez", "/readyz", "/metrics")) {
+            get(sockets, url, path);
         }
-        for (Call call : CALLS) {
-            try (TrainingConnection connection = new TrainingConnection(urls.get(0))) {
-                call.sendOn(connection);
-                connection.await();
-            }
-        }
-        if (Runtime.version().feature() >= JAVA_WITH_PROFILES) {
-            load(urls);
+        try (TrainingConnection connection = new TrainingConnection(sockets, url)) {
+            connection.call(TrainingCall.put(OBJECTS + "first", "bar"));
+            // From a past revision, so that the watcher has to catch up.
+            int watch = connection.open(TrainingCall.watch(OBJECTS, 1));
+            connection.call(TrainingCall.grant(LEASE, LEASE_SECONDS));
+            connection.call(TrainingCall.create(OBJECTS + "leased", OBJECT, LEASE));
+            connection.call(TrainingCall.onLease("LeaseKeepAlive", LEASE));
+            connection.call(TrainingCall.onLease("LeaseTimeToLive", LEASE));
+            connection.call(TrainingCall.onLease("LeaseRevoke", LEASE));
+            liveOnce(connection, watch, OBJECTS + "second");
+            connection.call(TrainingCall.count(OBJECTS));
+            connection.call(TrainingCall.deleteRange(OBJECTS + "first"));
+            connection.call(TrainingCall.compact(3));
+            connection.call(TrainingCall.of("Cluster/MemberList", ""));
+            connection.call(TrainingCall.of("Maintenance/Status", ""));
         }
     }
 
     /** Sends load to every member, so that both leader and follower paths are profiled. */
-    private static void load(List<EtcdUrl> urls) throws IOException {
+    static void load(List<EtcdUrl> urls) throws IOException {
+        for (EtcdUrl url : urls) {
+            quiet(url, QUIET_ROUNDS / urls.size());
+        }
+        // Opened only now, because a member closes a connection that stays silent.
         List<TrainingConnection> connections = new ArrayList<>();
         try {
             for (EtcdUrl url : urls) {
-                connections.add(new TrainingConnection(url));
+                TrainingConnection connection = new TrainingConnection(SocketFactory.getDefault(), url);
+                connections.add(connection);
+                connection.open(TrainingCall.watch(OBJECTS, 0));
+                connection.await();
             }
-            for (int round = 0; round < ROUNDS; round++) {
-                for (TrainingConnection connection : connections) {
-                    for (int i = 0; i < IN_FLIGHT; i++) {
-                        frequent(i, "key/%09d".formatted((round * IN_FLIGHT + i) % 1_000))
-                                .sendOn(connection);
-                    }
-                }
-                for (TrainingConnection connection : connections) {
-                    connection.await();
-                }
+            for (int round = 0; round < BUSY_ROUNDS; round++) {
+                busy(connections, round);
             }
         } finally {
             for (TrainingConnection connection : connections) {
@@ -78,33 +73,49 @@ final class Training {
         }
     }
 
-    /** Of four requests two are puts, one is a range and one a range or a transaction that puts. */
-    private static Call frequent(int i, String key) {
-        return switch (i % 4) {
-            case 0, 1 -> put(key, "v".repeat(100));
-            case 2 -> new Call(RANGE, field(1, key));
-            default -> i % 8 == 3 ? new Call(RANGE, field(1, key) + "\070\001") : txn(key);
+    private static void quiet(EtcdUrl url, int rounds) throws IOException {
+        try (TrainingConnection connection = new TrainingConnection(SocketFactory.getDefault(), url)) {
+            int watch = connection.open(TrainingCall.watch(OBJECTS, 0));
+            for (int round = 0; round < rounds; round++) {
+                liveOnce(connection, watch, OBJECTS + round);
+            }
+        }
+    }
+
+    /** The life of an object of Kubernetes, and a plain put. */
+    private static void liveOnce(TrainingConnection connection, int watch, String key) throws IOException {
+        connection.call(TrainingCall.create(key, OBJECT, 0));
+        connection.call(TrainingCall.get(key, false));
+        connection.call(TrainingCall.update(key, OBJECT));
+        connection.add(watch, TrainingCall.progress());
+        connection.call(TrainingCall.list(OBJECTS));
+        connection.call(TrainingCall.delete(key));
+        connection.call(TrainingCall.put("key", "value"));
+    }
+
+    private static void busy(List<TrainingConnection> connections, int round) throws IOException {
+        for (TrainingConnection connection : connections) {
+            for (int i = 0; i < IN_FLIGHT; i++) {
+                // 999 keys, so that every kind of request comes to every key.
+                connection.send(frequent(i, "key/" + (1_000_000 + (round * IN_FLIGHT + i) % 999)));
+            }
+        }
+        for (TrainingConnection connection : connections) {
+            connection.await();
+        }
+    }
+
+    /** Of eight requests four are puts, three are ranges and one is a transaction, or once a put that is watched. */
+    private static TrainingCall frequent(int i, String key) {
+        return switch (i % 8) {
+            case 0, 1, 4, 5 -> TrainingCall.put(key, "v".repeat(100));
+            case 2, 3, 6 -> TrainingCall.get(key, i % 8 == 3);
+            default -> i == 7 ? TrainingCall.put(OBJECTS + "busy", OBJECT) : TrainingCall.update(key, "v");
         };
     }
 
-    private static Call put(String key, String value) {
-        return new Call(PUT, field(1, key) + field(2, value));
-    }
-
-    /** If the key's version is not 0, put it. */
-    private static Call txn(String key) {
-        String compare = "\b\003" + field(3, key) + " \000";
-        String put = field(2, field(1, key) + field(2, "v"));
-        return new Call(TXN, field(1, compare) + field(2, put));
-    }
-
-    /** A protobuf field of bytes, shorter than 128. */
-    private static String field(int number, String bytes) {
-        return (char) (number << 3 | 2) + "" + (char) bytes.length() + bytes;
-    }
-
-    private static void get(EtcdUrl url, String path) throws IOException {
-        try (Socket socket = TrainingConnection.connect(url)) {
+    private static void get(SocketFactory sockets, EtcdUrl url, String path) throws IOException {
+        try (Socket socket = TrainingConnection.connect(sockets, url, "http/1.1")) {
             String request = "GET " + path + " HTTP/1.1\r\nHost: " + url.address() + "\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().readAllBytes();

@@ -9,11 +9,15 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
 /**
  * A minimal gRPC client for training runs. It writes HTTP/2 frames straight to a socket, because a client library would
@@ -30,47 +34,75 @@ final class TrainingConnection implements Closeable {
     private static final int WINDOW_UPDATE = 8;
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
+    private static final short INITIAL_WINDOW_SIZE = 4;
     /** Larger than all responses of a training run, so flow control can be ignored. */
     private static final int WINDOW_BYTES = 1 << 30;
 
     private final Socket socket;
-    private final String authority;
+    private final EtcdUrl url;
     private final OutputStream out;
     private final DataInputStream in;
+    private final Set<Integer> awaited = new HashSet<>();
     private int nextStream = 1;
-    private int open;
 
-    TrainingConnection(EtcdUrl url) throws IOException {
-        socket = connect(url);
-        authority = url.address();
+    TrainingConnection(SocketFactory sockets, EtcdUrl url) throws IOException {
+        socket = connect(sockets, url, "h2");
+        this.url = url;
         out = new BufferedOutputStream(socket.getOutputStream(), 1 << 16);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 16));
         out.write(PREFACE);
-        out.write(frame(SETTINGS, 0, 0, new byte[0]));
+        ByteBuffer window = ByteBuffer.allocate(6).putShort(INITIAL_WINDOW_SIZE).putInt(WINDOW_BYTES);
+        out.write(frame(SETTINGS, 0, 0, window.array()));
         out.write(frame(
                 WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(WINDOW_BYTES).array()));
     }
 
-    static Socket connect(EtcdUrl url) throws IOException {
-        Socket socket = new Socket(InetAddress.getByName(url.host()), url.port());
+    /** @param protocol what to ask for by ALPN, if the factory makes sockets with TLS */
+    static Socket connect(SocketFactory sockets, EtcdUrl url, String protocol) throws IOException {
+        Socket socket = sockets.createSocket(url.host(), url.port());
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
+        if (socket instanceof SSLSocket tls) {
+            SSLParameters parameters = tls.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {protocol});
+            tls.setSSLParameters(parameters);
+        }
         return socket;
     }
 
-    /** Writes a call without waiting for its answer. */
-    void send(String path, byte[] request) throws IOException {
-        int stream = nextStream;
-        nextStream += 2;
-        open++;
-        out.write(frame(HEADERS, END_HEADERS, stream, headers(path)));
-        out.write(frame(DATA, END_STREAM, stream, message(request)));
+    /** Writes a call and waits for its end. */
+    void call(TrainingCall call) throws IOException {
+        send(call);
+        await();
     }
 
-    /** Reads until every call has ended. */
+    /** Writes a call without waiting for its answer. */
+    void send(TrainingCall call) throws IOException {
+        awaited.add(begin(call, END_STREAM));
+    }
+
+    /** Begins a call that stays open and that nothing waits for; returns its stream. */
+    int open(TrainingCall call) throws IOException {
+        return begin(call, 0);
+    }
+
+    /** Writes a further request to a stream of {@link #open}. */
+    void add(int stream, TrainingCall call) throws IOException {
+        out.write(frame(DATA, 0, stream, message(call.bytes())));
+    }
+
+    private int begin(TrainingCall call, int flags) throws IOException {
+        int stream = nextStream;
+        nextStream += 2;
+        out.write(frame(HEADERS, END_HEADERS, stream, headers(call.path())));
+        out.write(frame(DATA, flags, stream, message(call.bytes())));
+        return stream;
+    }
+
+    /** Reads until every call of {@link #send} has ended. */
     void await() throws IOException {
         out.flush();
-        while (open > 0) {
+        while (!awaited.isEmpty()) {
             readFrame();
         }
     }
@@ -79,13 +111,15 @@ final class TrainingConnection implements Closeable {
         int length = in.readUnsignedByte() << 16 | in.readUnsignedShort();
         int type = in.readUnsignedByte();
         int flags = in.readUnsignedByte();
-        in.readInt();
+        int stream = in.readInt();
         in.skipNBytes(length);
         if (type == GO_AWAY) {
             throw new EOFException("received GOAWAY");
         }
         boolean ended = (type == HEADERS || type == DATA) && (flags & END_STREAM) != 0;
-        open -= ended || type == RESET ? 1 : 0;
+        if (ended || type == RESET) {
+            awaited.remove(stream);
+        }
     }
 
     private static byte[] frame(int type, int flags, int stream, byte[] payload) {
@@ -99,12 +133,18 @@ final class TrainingConnection implements Closeable {
     private byte[] headers(String path) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         List<String> fields = List.of(
-                ":method", "POST",
-                ":scheme", "http",
-                ":path", path,
-                ":authority", authority,
-                "content-type", "application/grpc",
-                "te", "trailers");
+                ":method",
+                "POST",
+                ":scheme",
+                url.isTls() ? "https" : "http",
+                ":path",
+                path,
+                ":authority",
+                url.address(),
+                "content-type",
+                "application/grpc",
+                "te",
+                "trailers");
         for (int i = 0; i < fields.size(); i++) {
             if (i % 2 == 0) {
                 block.write(0);
