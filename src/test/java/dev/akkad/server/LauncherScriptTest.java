@@ -8,7 +8,9 @@ import dev.akkad.server.config.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +21,8 @@ class LauncherScriptTest {
     @TempDir
     Path directory;
 
+    private final Map<String, String> environment = new HashMap<>();
+
     private String run(Path script, int exitCode, String... arguments) throws IOException, InterruptedException {
         List<String> command = new java.util.ArrayList<>(List.of(script.toString()));
         command.addAll(List.of(arguments));
@@ -26,6 +30,7 @@ class LauncherScriptTest {
         // A launcher that went on to Java after all would end here.
         builder.environment().put("JAVA_HOME", directory.toString());
         builder.environment().remove("AKKAD_NO_BUILD");
+        builder.environment().putAll(environment);
         Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
@@ -59,6 +64,23 @@ class LauncherScriptTest {
 
         assertThat(run(first, 0, "--help")).isEqualTo(Help.text());
         assertThat(run(second, 0, "--help")).isEqualTo(Help.text());
+    }
+
+    @Test
+    void theYoungGenerationBeginsSmallUnlessTheUserSizedIt() throws Exception {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Files.createFile(Files.createDirectory(directory.resolve("target")).resolve("akkad.jar"));
+        Path script = Files.copy(SCRIPT, bin.resolve("akkad"));
+        environment.put("AKKAD_NO_BUILD", "1");
+
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx256m");
+        assertThat(run(script, 0)).contains("-XX:NewSize=12m");
+        for (String own : List.of("-Xmn200m", "-XX:NewRatio=1", "-XX:+UseG1GC")) {
+            environment.put("AKKAD_JAVA_OPTS", own);
+            assertThat(run(script, 0)).contains(own).doesNotContain("-XX:NewSize");
+        }
     }
 
     @Test
