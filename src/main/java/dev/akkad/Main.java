@@ -11,6 +11,7 @@ import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Launcher;
+import dev.akkad.server.SmallHeap;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
 import java.security.Security;
@@ -42,6 +43,7 @@ public final class Main {
         // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        SmallHeap.watch();
         Launcher launcher =
                 new Launcher(ActorMember::start, DiscoveryClient::join, Typed.environment(), System.out, System.err);
         if (program.equals("help")) {
