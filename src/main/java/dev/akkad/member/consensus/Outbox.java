@@ -16,11 +16,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the Raft messages of one actor turn into one payload per peer.
+ * Batches the Raft messages of one actor turn into one payload per peer and lane.
  *
  * <p>An append without entries is a commit notice: it only carries the commit index. While appends follow each other
- * closely, the notice waits for the next one, which carries that index too; a separate payload would wake three threads
- * on the follower. This delays only the follower's watchers and serializable reads. A peer that recently forwarded a
+ * closely, the notice waits for the next one, which carries that index too; a separate payload would wake
+ * the follower. This delays only the follower's watchers and serializable reads. A peer that recently forwarded a
  * proposal or a read gets the notice at once, because its clients are waiting for it.
  */
 final class Outbox {
@@ -38,7 +38,7 @@ final class Outbox {
     private final SortedMap<Long, Peer> peers = new TreeMap<>();
 
     private static final class Peer {
-        private List<Message> due = new ArrayList<>();
+        private final List<Message> due = new ArrayList<>();
         private @Nullable AppendRequest commitNotice;
         private long appendedNanos;
         private boolean isClose;
@@ -132,8 +132,25 @@ final class Outbox {
             peer.commitNotice = null;
             peer.due.add(peer.afterAppends(), commitNotice);
         }
-        List<Message> messages = peer.due;
-        peer.due = new ArrayList<>();
-        transport.send(to, PeerTransport.Lane.RAFT, codec.apply(new PeerMessage.RaftBatch(messages)));
+        List<Message> entries = new ArrayList<>();
+        List<Message> others = new ArrayList<>();
+        peer.due.forEach(message -> (goesWithEntries(message) ? entries : others).add(message));
+        peer.due.clear();
+        send(to, PeerTransport.Lane.ENTRIES, entries);
+        send(to, PeerTransport.Lane.RAFT, others);
+    }
+
+    /** What may be large, and what must not overtake it. Heartbeats, votes and answers wait behind none of it. */
+    private static boolean goesWithEntries(Message message) {
+        return message instanceof AppendRequest
+                || message instanceof Message.InstallSnapshot
+                || message instanceof Message.ForwardedProposal
+                || message instanceof Message.TimeoutNow;
+    }
+
+    private void send(long to, PeerTransport.Lane lane, List<Message> messages) {
+        if (!messages.isEmpty()) {
+            transport.send(to, lane, codec.apply(new PeerMessage.RaftBatch(messages)));
+        }
     }
 }

@@ -23,13 +23,13 @@ final class OutboxTest {
     private final Outbox outbox = new Outbox(new Wire(), this::capture, clock);
 
     @Test
-    void messagesOfOneTurnLeaveAsOnePayload() {
+    void messagesOfOneTurnLeaveAsOnePayloadForEachLane() {
         outbox.addAll(List.of(entries(1, 0), heartbeat()));
         outbox.addAll(List.of(entries(2, 0)));
 
         assertThat(outbox.flush()).isFalse();
 
-        assertThat(sent).containsExactly(List.of(entries(1, 0), heartbeat(), entries(2, 0)));
+        assertThat(sent).containsExactly(List.of(entries(1, 0), entries(2, 0)), List.of(heartbeat()));
     }
 
     @Test
@@ -65,7 +65,7 @@ final class OutboxTest {
 
         send(heartbeat());
 
-        assertThat(sent).containsExactly(List.of(news(2), heartbeat()));
+        assertThat(sent).containsExactly(List.of(news(2)), List.of(heartbeat()));
     }
 
     /** Sent before those entries, the notice would be rejected, and the leader would resend everything. */
@@ -76,7 +76,7 @@ final class OutboxTest {
         outbox.addAll(List.of(news(3)));
         outbox.flush();
 
-        assertThat(sent).containsExactly(List.of(entries(3, 1), news(3), heartbeat()));
+        assertThat(sent).containsExactly(List.of(entries(3, 1), news(3)), List.of(heartbeat()));
     }
 
     @Test
@@ -172,11 +172,12 @@ final class OutboxTest {
     }
 
     /** What is sent has been captured before. */
-    private static final class Wire implements PeerTransport {
+    private final class Wire implements PeerTransport {
         @Override
         public void send(long to, Lane lane, Bytes payload) {
             assertThat(to).isEqualTo(PEER);
-            assertThat(lane).isEqualTo(Lane.RAFT);
+            boolean isAppend = sent.get(sent.size() - 1).get(0) instanceof Message.AppendRequest;
+            assertThat(lane).isEqualTo(isAppend ? Lane.ENTRIES : Lane.RAFT);
         }
 
         @Override
