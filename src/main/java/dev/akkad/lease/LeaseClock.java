@@ -255,4 +255,8 @@ public final class LeaseClock {
         }
         return false;
     }
+
+    public boolean hasLeases() {
+        return !timers.isEmpty();
+    }
 }

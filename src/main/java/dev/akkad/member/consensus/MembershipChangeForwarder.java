@@ -43,6 +43,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
     private final InFlight inFlight;
     private final PeerState peerState;
     private final ActorRef<RaftCommand> raft;
+    private final TimerScheduler<ForwarderCommand> timers;
     private final SortedMap<Long, PeerMessage.ChangeRefused> refusals = new TreeMap<>();
 
     public static Behavior<ForwarderCommand> create(
@@ -72,7 +73,8 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
         this.inFlight = inFlight;
         this.peerState = peerState;
         this.raft = raft;
-        timers.startTimerWithFixedDelay(Look.NOW, RETRY_INTERVAL);
+        this.timers = timers;
+        timers.startSingleTimer(Look.NOW, RETRY_INTERVAL); // for changes that a previous incarnation left
     }
 
     @Override
@@ -89,6 +91,9 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
                 .retainAll(inFlight.changes.wanted().stream()
                         .map(ChangeRequests.Waiting::id)
                         .toList());
+        if (!inFlight.changes.wanted().isEmpty() && !timers.isTimerActive(Look.NOW)) {
+            timers.startSingleTimer(Look.NOW, RETRY_INTERVAL);
+        }
         return this;
     }
 

@@ -69,6 +69,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     /** As in etcd: twice a second, at most 500 revocations each time. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
+    /** Without an armed lease or a forwarded request, a check only forgets requests that were answered. */
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+
     private static final int REVOKES_MAX = 500;
 
     enum Check implements LeaseCommand.Internal {
@@ -114,6 +117,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     /** Request ids of the pending reads that confirm leadership. */
     private final Set<Long> barriers = new TreeSet<>();
 
+    private final TimerScheduler<LeaseCommand> timers;
+    private boolean isIdle;
     private LeaseClock clock = new LeaseClock();
     private boolean hasLeaseState;
     private long term;
@@ -140,6 +145,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         this.inFlight = shared.inFlight();
         this.peerState = shared.peerState();
         this.raft = raft;
+        this.timers = timers;
         this.unfinished = shared.leaseWork();
         this.checkpoints = new LeaseCheckpointer(
                 env, machineState, inFlight, peerState, unfinished.checkpoints, context.getSelf(), raft);
@@ -167,6 +173,26 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private long now() {
         return time.at(env.clock().monotonicMillis());
+    }
+
+    /** Call when there may be something to check again. {@link HeardTime} skips the idle time, in which none counted. */
+    private void wake() {
+        if (isIdle) {
+            isIdle = false;
+            timers.startTimerWithFixedDelay(Check.INSTANCE, CHECK_INTERVAL);
+        }
+    }
+
+    private void sleepIfIdle() {
+        boolean hasWork = clock.isPromoted() && clock.hasLeases()
+                || !unfinished.forwarded.isEmpty()
+                || !unfinished.asked.isEmpty();
+        if (hasWork) {
+            wake();
+        } else if (!isIdle) {
+            isIdle = true;
+            timers.startTimerWithFixedDelay(Check.INSTANCE, IDLE_INTERVAL);
+        }
     }
 
     private Behavior<LeaseCommand> onFacts(Facts all) {
@@ -205,6 +231,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long now = now();
         for (LeaseChange change : changed.changes()) {
             if (change instanceof LeaseChange.Granted granted) {
+                wake();
                 clock.granted(granted.lease(), now);
                 checkpoints.granted(granted.id(), now);
             } else if (change instanceof LeaseChange.Revoked revoked) {
@@ -242,6 +269,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void promote() {
+        wake();
         // Only the previous leader saw the last keep-alive, so a lease without a checkpoint gets its full TTL.
         long now = now();
         Map<Long, Long> remaining = hasLeaseState ? checkpoints.arm(clock, now) : Map.of();
@@ -252,6 +280,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private Behavior<LeaseCommand> onOwnClient(LeaseCommand command) {
+        wake();
         if (command instanceof KeepAlive keepAlive && Defect.LEASE_RENEWED_BY_FOLLOWER.isOn()) {
             Lease known = clock.find(keepAlive.leaseId());
             completeKeepAlive(keepAlive, known == null ? 0 : known.ttlSeconds());
@@ -370,6 +399,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private void notLeading(long from, LeaseCommand command) {
         if (from == 0) {
+            wake();
             unfinished.forwarded.put(LeaseWork.idOf(command), command);
         } else if (command instanceof KeepAlive keepAlive) {
             send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), -1));
@@ -469,6 +499,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                 raft.tell(new RaftCommand.ProposeInTerm(term, revokes));
             }
         }
+        sleepIfIdle();
         return this;
     }
 

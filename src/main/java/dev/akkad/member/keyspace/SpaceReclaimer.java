@@ -28,8 +28,12 @@ public final class SpaceReclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-    /** How long it may take to notice, on an idle member, that another process fills the disk. */
+    /** How long it may take to raise the alarm. Each write checks the space itself. */
     private static final Duration SPACE_INTERVAL = Duration.ofMillis(500);
+    /** The same, once nothing was applied for {@link #IDLE_LOOKS} looks. */
+    private static final Duration IDLE_SPACE_INTERVAL = Duration.ofSeconds(2);
+
+    private static final int IDLE_LOOKS = 10;
     /** Short, because each write resumes LevelDB's background work until the next check. */
     private static final Duration LOW_SPACE_INTERVAL = Duration.ofMillis(50);
 
@@ -46,6 +50,8 @@ public final class SpaceReclaimer {
     private final MemberPorts.Reclaim work;
     private final Runnable alarm;
     private final QuotaWarning quota = new QuotaWarning();
+    private long seenIndex;
+    private long idleLooks;
 
     private SpaceReclaimer(
             TimerScheduler<ReclaimCommand> timers,
@@ -95,7 +101,11 @@ public final class SpaceReclaimer {
         if (machineState.spaceLow()) {
             alarm.run(); // urgent: until then other members accept puts that this one must write
         }
-        timers.startSingleTimer(Look.AT_SPACE, machineState.spaceLow() ? LOW_SPACE_INTERVAL : SPACE_INTERVAL);
+        long applied = machineState.appliedIndex;
+        idleLooks = applied == seenIndex ? idleLooks + 1 : 0;
+        seenIndex = applied;
+        Duration usual = idleLooks < IDLE_LOOKS ? SPACE_INTERVAL : IDLE_SPACE_INTERVAL;
+        timers.startSingleTimer(Look.AT_SPACE, machineState.spaceLow() ? LOW_SPACE_INTERVAL : usual);
         return Behaviors.same();
     }
 

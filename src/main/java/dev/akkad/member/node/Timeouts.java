@@ -20,6 +20,9 @@ import java.util.List;
 final class Timeouts {
     static final Duration INTERVAL = Duration.ofMillis(250);
 
+    /** Shorter than any request timeout, so a request that arrives during this sleep still fails on time. */
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
+
     enum Check {
         INSTANCE
     }
@@ -28,9 +31,10 @@ final class Timeouts {
 
     static Behavior<Check> create(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
         return Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(Check.INSTANCE, Duration.ZERO, INTERVAL);
+            timers.startSingleTimer(Check.INSTANCE, Duration.ZERO);
             return Behaviors.receiveMessage(check -> {
                 refuseOverdue(env, raftState, inFlight);
+                timers.startSingleTimer(Check.INSTANCE, inFlight.pending.size() == 0 ? IDLE_INTERVAL : INTERVAL);
                 return Behaviors.same();
             });
         });
