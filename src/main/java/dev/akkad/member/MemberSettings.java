@@ -36,6 +36,7 @@ public record MemberSettings(
      * @param watchProgress interval of automatic progress notifications
      * @param slowApply requests that take longer to apply are logged
      * @param preVote whether a pre-vote precedes each election
+     * @param tickAdvance whether the first election after a start comes sooner
      */
     public record Timing(
             Duration tick,
@@ -43,10 +44,11 @@ public record MemberSettings(
             int electionTicks,
             Duration watchProgress,
             Duration slowApply,
-            boolean preVote) {
+            boolean preVote,
+            boolean tickAdvance) {
         public Timing(
                 Duration tick, int heartbeatTicks, int electionTicks, Duration watchProgress, Duration slowApply) {
-            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true);
+            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true);
         }
 
         public Duration electionTimeout() {

@@ -48,6 +48,11 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
     }
 
     @Override
+    final int ticksUntilDue() {
+        return waitTicks + slowTicks - elapsedTicks;
+    }
+
+    @Override
     final void onAppendRequest(AppendRequest request) {
         concedeTo(request);
         core.role().onAppendRequest(request);
@@ -71,6 +76,10 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
                 isFromLeader
                         ? new ElectionLoss.OtherLeader(message.from(), message.term())
                         : new ElectionLoss.HigherTerm(message.from(), message.term()));
+    }
+
+    final void shortenWait(int ticks) {
+        elapsedTicks += ticks;
     }
 
     private void concedeTo(Message fromLeader) {

@@ -70,6 +70,19 @@ final class Follower extends Role {
     }
 
     @Override
+    int ticksUntilDue() {
+        // Past its wait, this member is a learner or its disk stalls.
+        return elapsedTicks < waitTicks ? waitTicks - elapsedTicks : core.settings.heartbeatTicks();
+    }
+
+    @Override
+    void onAdvanceElection(int ticks) {
+        if (leader == NOBODY) {
+            elapsedTicks += ticks;
+        }
+    }
+
+    @Override
     void onExit() {
         reads.drain().forEach(this::drop);
     }

@@ -10,6 +10,9 @@ public sealed interface Input {
         INSTANCE
     }
 
+    /** Brings the next campaign closer by {@code ticks}; ignored once a leader is known. */
+    record AdvanceElection(int ticks) implements Input {}
+
     record Receive(Message message) implements Input {}
 
     /** Commands to replicate, in this order. At a follower they are forwarded; without a leader they are dropped. */

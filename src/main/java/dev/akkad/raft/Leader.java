@@ -119,6 +119,12 @@ final class Leader extends Role {
         }
     }
 
+    /** A leader's other time-outs are an election timeout long, and may be noticed a heartbeat late. */
+    @Override
+    int ticksUntilDue() {
+        return replication.hasPeers() ? core.settings.heartbeatTicks() - heartbeatElapsedTicks : Integer.MAX_VALUE;
+    }
+
     @Override
     void onPersisted() {
         advanceCommit();

@@ -39,6 +39,12 @@ final class PreCandidate extends Electing {
         count(response.from(), response.granted());
     }
 
+    /** Its requests went to members that had not started. A real election is left to finish. */
+    @Override
+    void onAdvanceElection(int ticks) {
+        shortenWait(ticks);
+    }
+
     @Override
     void onWon() {
         core.become(new Candidate(core, false));

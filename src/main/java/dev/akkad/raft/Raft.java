@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Raft {
     private static final Dispatch<Raft, Input, Raft> STEP = Dispatch.<Raft, Input, Raft>over(Input.class)
             .on(Input.Tick.class, run((r, i) -> r.core.tick()))
+            .on(Input.AdvanceElection.class, run((r, i) -> r.currentRole().onAdvanceElection(i.ticks())))
             .on(Input.Receive.class, run((r, i) -> r.messages.receive(i.message())))
             .on(Input.Propose.class, run((r, i) -> r.currentRole().onPropose(i.payloads())))
             .on(Input.ProposeChange.class, run((r, i) -> r.currentRole().onProposeChange(i.change())))
@@ -58,6 +59,14 @@ public final class Raft {
     public Step step(Input input) {
         STEP.apply(this, input);
         return core.takeStep();
+    }
+
+    /**
+     * How many ticks the caller may gather before it passes them on, at least 1: until a heartbeat or a campaign is due.
+     * The ticks that have passed must precede any other input.
+     */
+    public int ticksUntilDue() {
+        return Math.max(1, Math.min(currentRole().ticksUntilDue(), core.settings.sleepTicksMax()));
     }
 
     public long id() {

@@ -25,6 +25,8 @@ public record RaftSettings(
     /** A disk that takes more than this many election timeouts counts as hung, not slow. */
     private static final int SLOW_ELECTIONS = 8;
 
+    private static final int SLEEP_HEARTBEATS_MAX = 5;
+
     public RaftSettings {
         require(id != 0, "id: %d (expected: not 0)", id);
         require(heartbeatTicks > 0, "heartbeatTicks: %d (expected: > 0)", heartbeatTicks);
@@ -37,5 +39,10 @@ public record RaftSettings(
     /** Cap on the extra wait granted because a disk was slow. Without it, an outage would last twice as long. */
     int slowTicksMax() {
         return SLOW_ELECTIONS * electionTicks;
+    }
+
+    /** Cap on the ticks that arrive together. After a pause they must leave the leader time to be heard. */
+    int sleepTicksMax() {
+        return Math.max(heartbeatTicks, Math.min(electionTicks / 2, SLEEP_HEARTBEATS_MAX * heartbeatTicks));
     }
 }

@@ -50,6 +50,10 @@ final class Replication {
         return view;
     }
 
+    boolean hasPeers() {
+        return !peers.isEmpty();
+    }
+
     boolean isActive(Progress peer) {
         return peer.isActive(core.ticks(), core.settings.electionTicks());
     }

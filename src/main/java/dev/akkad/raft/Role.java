@@ -78,6 +78,9 @@ abstract sealed class Role permits Follower, Electing, Leader {
 
     abstract void onTick();
 
+    /** Ticks until this role acts without any other input. */
+    abstract int ticksUntilDue();
+
     abstract void onAppendRequest(AppendRequest request);
 
     abstract void onHeartbeat(Heartbeat heartbeat);
@@ -89,6 +92,8 @@ abstract sealed class Role permits Follower, Electing, Leader {
     void onExit() {}
 
     void onPersisted() {}
+
+    void onAdvanceElection(int ticks) {}
 
     void onVoteGranted(long candidate) {}
 

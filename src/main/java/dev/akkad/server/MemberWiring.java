@@ -62,6 +62,7 @@ final class MemberWiring {
                 electionTicks,
                 timing.watchProgressNotify(),
                 timing.slowApply(),
-                timing.preVote());
+                timing.preVote(),
+                timing.tickAdvance());
     }
 }

@@ -99,7 +99,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
                     throw new IllegalStateException("crash injected: " + crash.reason());
                 })
                 .onAnyMessage(any -> this) // safe to drop: peers retry, and client requests stay queued
-                .onSignal(Terminated.class, stopped -> RaftMember.journalStopped(guardian, stopped))
+                .onSignal(Terminated.class, stopped -> RaftRecovery.journalStopped(guardian, stopped))
                 .build();
     }
 

@@ -22,6 +22,7 @@ final class LeadershipLog {
     private final MachineState machineState;
     private final ActorRef<GuardianCommand> guardian;
     private boolean established;
+    private boolean sendsHeartbeats;
     private long lastTickMillis;
     private long leaderlessSinceMillis;
     // Term and last CONFIG index at the last check. A confirmed change stays confirmed until one of them changes.
@@ -41,11 +42,12 @@ final class LeadershipLog {
         MemberSettings.Timing timing = env.settings().timing();
         long expectedMillis = 2 * timing.tick().toMillis() * timing.heartbeatTicks();
         long late = nowMillis - lastTickMillis - expectedMillis;
-        boolean isFirst = lastTickMillis == 0;
-        lastTickMillis = nowMillis;
         int peers =
                 raft.membership().voters().size() + raft.membership().learners().size() - 1;
-        if (isFirst || late <= 0 || raft.leader() != raft.id() || peers == 0) {
+        boolean wasSending = sendsHeartbeats; // otherwise the last sleep was longer on purpose
+        sendsHeartbeats = raft.leader() == raft.id() && peers > 0;
+        lastTickMillis = nowMillis;
+        if (!wasSending || !sendsHeartbeats || late <= 0) {
             return;
         }
         env.meters().raft().lateHeartbeats.add(peers);

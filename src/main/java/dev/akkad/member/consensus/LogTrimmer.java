@@ -14,6 +14,7 @@ final class LogTrimmer {
     private long applied;
     private long durable;
     private long asked;
+    private long awaited;
 
     LogTrimmer(MemberSettings.Limits limits) {
         this.limits = limits;
@@ -50,5 +51,16 @@ final class LogTrimmer {
         asked = upTo;
         Milestones.savedSnapshot(upTo);
         return upTo;
+    }
+
+    /** Whether to ask the store for a write now, because the log would be cut further if the store held more. */
+    boolean needsStore(Raft raft) {
+        boolean isLong = applied - (raft.firstIndex() - 1) >= limits.snapshotEntries() + limits.catchUpEntries();
+        long wanted = raft.logBytes() > limits.logBytesMax() ? applied : isLong ? applied - limits.catchUpEntries() : 0;
+        if (wanted <= durable || awaited > durable) {
+            return false;
+        }
+        awaited = wanted;
+        return true;
     }
 }

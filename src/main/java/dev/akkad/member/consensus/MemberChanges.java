@@ -20,12 +20,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The leader's queue of requested membership changes. Each is validated once, after all earlier changes are applied. So
  * the log holds only valid changes, and Raft and the state machine never disagree about the membership.
  */
 final class MemberChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
+
     private static final int WAITING_MAX = 64;
 
     /** The share of the leader's log that a learner needs before it can be promoted, as in etcd. */
@@ -167,5 +171,9 @@ final class MemberChanges {
             case REMOVE -> ConfigChange.Type.REMOVE;
             case UPDATE -> ConfigChange.Type.UPDATE;
         };
+    }
+
+    void dropped(ConfigChange change) {
+        LOG.warn("membership change dropped: {}", change.type());
     }
 }

@@ -4,7 +4,6 @@ import static dev.akkad.base.Dispatch.run;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.ChildFailed;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
 import akka.actor.typed.Terminated;
@@ -17,7 +16,6 @@ import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
-import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Identities;
@@ -64,7 +62,6 @@ import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.Step;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,10 +94,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private static final Dispatch<RaftMember, Step.Signal, RaftMember> SIGNALS =
             Dispatch.<RaftMember, Step.Signal, RaftMember>over(Step.Signal.class)
                     .on(Step.ProposalsDropped.class, run((raft, dropped) -> raft.lost.putBack(dropped.payloads())))
-                    .on(Step.ChangeDropped.class, run(RaftMember::onChangeDropped))
-                    .on(Step.SnapshotNeeded.class, run(RaftMember::onSnapshotNeeded))
+                    .on(Step.ChangeDropped.class, run((raft, dropped) -> raft.changes.dropped(dropped.change())))
+                    .on(Step.SnapshotNeeded.class, run((raft, needed) -> raft.senders.start(needed.to())))
                     .on(Step.SnapshotAccepted.class, run(RaftMember::onSnapshotAccepted))
-                    .on(Step.ReadDropped.class, run(RaftMember::onReadDropped))
+                    .on(Step.ReadDropped.class, run((raft, dropped) -> raft.rounds.dropped(dropped.context())))
                     .on(Step.LeadershipYielded.class, run((raft, yielded) -> raft.leadership.yielded(yielded.to())))
                     .on(Step.Diverged.class, run((raft, diverged) -> raft.logLoss.diverged(diverged)))
                     .onEach(Step.ElectionNotice.class, run((raft, notice) -> raft.elections.log(notice)))
@@ -139,8 +136,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final LostProposals lost;
     private final LogLossDetector logLoss;
     private final SnapshotAdoption adoption;
+    private final FirstElection firstElection;
+    private final TickCounter ticker;
 
-    private boolean hasTicked;
     private boolean isNoticeTimerSet;
     private Optional<ActorRef<KeyspaceCommand>> keyspace = Optional.empty();
     private long received;
@@ -214,8 +212,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.lost = new LostProposals(inFlight);
         this.logLoss = new LogLossDetector(guardian);
         this.adoption = new SnapshotAdoption(guardian);
-        // Fixed delay: after a long pause a burst of ticks would look like a lost leader.
-        timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.timing().tick());
+        this.firstElection = new FirstElection(env, shared.peerState().connections);
+        this.ticker = new TickCounter(
+                env.clock(),
+                settings.timing().tick(),
+                (first, later) -> timers.startTimerWithFixedDelay(Tick.INSTANCE, first, later));
         if (stored < log.baseIndex()) {
             guardian.tell(new GuardianCommand.AdoptSnapshot(log.baseIndex()));
         }
@@ -224,13 +225,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (!Defect.READS_WAKE_NOBODY.isOn()) {
             getContext().getSelf().tell(DrainReads.INSTANCE);
         }
-        context.getLog()
-                .info(
-                        "raft recovered: term {} log {}..{} applied {}",
-                        raft.term(),
-                        raft.firstIndex(),
-                        raft.lastIndex(),
-                        applied);
+        String range = raft.firstIndex() + ".." + raft.lastIndex();
+        context.getLog().info("raft recovered: term {} log {} applied {}", raft.term(), range, applied);
         leadership.observe(raft);
     }
 
@@ -266,7 +262,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     journal.tell(new JournalCommand.Crash(crash.reason()));
                     return this;
                 })
-                .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
+                .onSignal(Terminated.class, stopped -> RaftRecovery.journalStopped(guardian, stopped))
                 .onSignal(PreRestart.class, signal -> returnReads())
                 .onSignal(PostStop.class, signal -> returnReads())
                 .build();
@@ -279,6 +275,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onFromPeer(FromPeer batch) {
+        tick(ticker.passed());
         for (Message message : batch.messages()) {
             if (message instanceof Message.InstallSnapshot install && !isInstallable(install)) {
                 continue; // a previous incarnation received it; unanswered, the leader sends it again
@@ -313,6 +310,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onDrain() {
+        tick(ticker.passed());
         inFlight.proposals.rearm();
         drain();
         return settle();
@@ -337,6 +335,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onDrainReads() {
+        tick(ticker.passed());
         inFlight.reads.rearm();
         drainReads();
         return settle();
@@ -355,6 +354,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onFromJournal(FromJournal message) {
+        tick(ticker.passed());
         if (message.reply() instanceof JournalReply.Persisted persisted && persisted.sequence() > 0) {
             outbox.addAll(writes.persisted(persisted.sequence()));
             perform(raft.step(new Input.Persisted(persisted.sequence())));
@@ -363,16 +363,27 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    /** A single voter campaigns at once; otherwise every start would cost an election timeout. */
-    private boolean isLoneVoterAtStart() {
-        return !hasTicked && raft.membership().voters().equals(Set.of(raft.id()));
+    private void tick(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            perform(raft.step(Input.Tick.INSTANCE));
+        }
+    }
+
+    /** Requests that Raft could not take are tried again at every tick, and unanswered reads at every heartbeat. */
+    private int ticksUntilDue() {
+        if (!inFlight.proposals.isEmpty() || rounds.isDropped()) {
+            return 1;
+        }
+        boolean isWatchful = rounds.size() > 0 || firstElection.isAwaitingPeers();
+        return Math.min(
+                raft.ticksUntilDue(), isWatchful ? env.settings().timing().heartbeatTicks() : Integer.MAX_VALUE);
     }
 
     private Behavior<RaftCommand> onTick() {
         long now = env.clock().monotonicMillis();
         leadership.ticked(raft, now);
-        perform(raft.step(isLoneVoterAtStart() ? Input.Campaign.INSTANCE : Input.Tick.INSTANCE));
-        hasTicked = true;
+        tick(ticker.fired());
+        stepIfAny(firstElection.next(raft));
         // A wake-up sent to a previous incarnation is lost, but the intake still counts it as sent.
         inFlight.proposals.rearm();
         if (!Defect.READS_WAKE_NOBODY.isOn()) {
@@ -429,6 +440,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onMoveLeader(MoveLeader move) {
+        tick(ticker.passed());
         transfers.await(
                 leader -> leader == move.to(),
                 () -> inFlight.pending.isWaiting(move.id()),
@@ -439,6 +451,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onHandOver(HandOver request) {
+        tick(ticker.passed());
         long heir = raft.heir();
         if (heir == 0) {
             request.done().run();
@@ -488,16 +501,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         }
     }
 
-    /** Ends every turn: starts the journal write, feeds the state machine, sends messages and publishes state. */
+    /** Ends every turn: feeds the state machine, sends messages, publishes state and starts the journal write. */
     private Behavior<RaftCommand> settle() {
-        changeMembership();
+        stepIfAny(changes.isEmpty() ? null : changes.next(raft));
         compactLog();
-        raftState.logBytes = raft.logBytes();
-        if (writes.isDue()) {
-            WriteQueue.Write write = writes.begin();
-            env.meters().raft().journalEntries.add(write.entries());
-            journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
-        }
         leadership.noteConfirmedChange(raft);
         keyspace.ifPresent(this::feedMachine); // first, because a client may be waiting
         flush();
@@ -507,9 +514,16 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             drainReads();
             flush();
         }
+        raftState.logBytes = raft.logBytes();
+        if (writes.isDue()) { // after the appends, which have the longer way
+            WriteQueue.Write write = writes.begin();
+            env.meters().raft().journalEntries.add(write.entries());
+            journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
+        }
         if (!transfers.isEmpty()) {
             transfers.leads(raft.leader());
         }
+        ticker.wakeWithin(ticksUntilDue());
         return this;
     }
 
@@ -526,10 +540,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return this;
     }
 
-    private void changeMembership() {
-        Input change = changes.isEmpty() ? null : changes.next(raft);
-        if (change != null) {
-            perform(raft.step(change));
+    private void stepIfAny(@Nullable Input input) {
+        if (input != null) {
+            perform(raft.step(input));
         }
     }
 
@@ -538,6 +551,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (upTo > 0) {
             senders.dropping(raft, upTo);
             perform(raft.step(new Input.Compact(upTo)));
+        }
+        if (trimmer.needsStore(raft)) {
+            machineState.storeSoon();
         }
         senders.advance(raft).forEach(to -> perform(raft.step(new Input.SnapshotSent(to, true))));
     }
@@ -550,40 +566,13 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         }
     }
 
-    private void onChangeDropped(Step.ChangeDropped dropped) {
-        getContext()
-                .getLog()
-                .warn("membership change dropped: {}", dropped.change().type());
-    }
-
-    private void onSnapshotNeeded(Step.SnapshotNeeded needed) {
-        senders.start(needed.to());
-    }
-
     private void onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
         adoption.begin(snapshot.index(), raft);
         feed.pause(); // the log now starts after the entry that the state machine needs next
         keyspace = Optional.empty(); // it is being replaced; reads wait for its successor
     }
 
-    private void onReadDropped(Step.ReadDropped dropped) {
-        rounds.dropped(dropped.context());
-    }
-
     private static Behavior<RaftCommand> crash(Crash crash) {
         throw new IllegalStateException("crash injected: " + crash.reason());
-    }
-
-    /**
-     * The journal actor stopped: fail too, so that both restart from what is on disk. After a failed write the disk
-     * cannot be trusted, so the member ends instead.
-     */
-    static Behavior<RaftCommand> journalStopped(ActorRef<GuardianCommand> guardian, Terminated stopped) {
-        if (stopped instanceof ChildFailed failed && RaftJournal.isWriteFailure(failed.getCause())) {
-            guardian.tell(new GuardianCommand.Fatal(ExitReason.DISK, "cannot write the journal", failed.getCause()));
-            return Behaviors.empty();
-        }
-        throw new IllegalStateException(
-                "journal stopped", stopped instanceof ChildFailed failed ? failed.getCause() : null);
     }
 }

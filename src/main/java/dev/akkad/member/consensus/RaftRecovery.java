@@ -2,11 +2,13 @@ package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Defect;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.journal.JournalReply;
+import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.state.MemberEnvironment;
@@ -75,7 +77,7 @@ final class RaftRecovery {
                     throw new IllegalStateException("crash injected: " + crash.reason());
                 })
                 .onAnyMessage(any -> Behaviors.same())
-                .onSignal(Terminated.class, stopped -> RaftMember.journalStopped(guardian, stopped))
+                .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
                 .build();
     }
 
@@ -96,7 +98,20 @@ final class RaftRecovery {
                         RaftMember.FromJournal.class,
                         message -> message.reply() instanceof JournalReply.Persisted ? next.get() : Behaviors.same())
                 .onAnyMessage(any -> Behaviors.same())
-                .onSignal(Terminated.class, stopped -> RaftMember.journalStopped(guardian, stopped))
+                .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
                 .build();
+    }
+
+    /**
+     * The journal actor stopped: fail too, so that both restart from what is on disk. After a failed write the disk
+     * cannot be trusted, so the member ends instead.
+     */
+    static Behavior<RaftCommand> journalStopped(ActorRef<GuardianCommand> guardian, Terminated stopped) {
+        if (stopped instanceof ChildFailed failed && RaftJournal.isWriteFailure(failed.getCause())) {
+            guardian.tell(new GuardianCommand.Fatal(ExitReason.DISK, "cannot write the journal", failed.getCause()));
+            return Behaviors.empty();
+        }
+        throw new IllegalStateException(
+                "journal stopped", stopped instanceof ChildFailed failed ? failed.getCause() : null);
     }
 }

@@ -81,6 +81,11 @@ final class ReadRounds {
         }
     }
 
+    /** Whether reads wait for a round that the core will not answer. */
+    boolean isDropped() {
+        return isOverdue(Long.MIN_VALUE);
+    }
+
     /** Whether reads wait, and need another round. */
     boolean isOverdue(long nowMillis) {
         return !rounds.isEmpty() && nowMillis >= retryAtMillis;

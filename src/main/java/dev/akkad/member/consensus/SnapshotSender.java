@@ -21,6 +21,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.store.CheckpointStore;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,17 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     /** Election timeouts without an answer after which the transfer is given up. */
     private static final int SILENCES_MAX = 10;
 
+    private static final Duration STORE_LOOK = Duration.ofMillis(10);
+
+    /** How long the store gets to write what is applied. An older snapshot works too: the log holds the rest. */
+    private static final Duration STORE_WAIT_MAX = Duration.ofMillis(200);
+
     sealed interface Command {}
+
+    private enum Look implements Command {
+        AT_STORE,
+        NO_LONGER
+    }
 
     record Acked(PeerMessage.SnapshotAck ack) implements Command {}
 
@@ -65,6 +76,32 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     private long startedNanos;
 
     static Behavior<Command> create(
+            MemberEnvironment env,
+            MachineState machineState,
+            PeerState peerState,
+            Identities identities,
+            long to,
+            ActorRef<RaftCommand> owner) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            Behavior<Command> sending = open(env, machineState, peerState, identities, to, owner);
+            long wanted = machineState.appliedIndex;
+            if (machineState.store() == null || machineState.durableIndex() >= wanted) {
+                return sending;
+            }
+            machineState.storeSoon();
+            timers.startTimerWithFixedDelay(Look.AT_STORE, STORE_LOOK);
+            timers.startSingleTimer(Look.NO_LONGER, STORE_WAIT_MAX);
+            return Behaviors.receiveMessage(message -> {
+                if (message != Look.NO_LONGER && machineState.durableIndex() < wanted) {
+                    return Behaviors.same();
+                }
+                timers.cancelAll();
+                return sending;
+            });
+        }));
+    }
+
+    private static Behavior<Command> open(
             MemberEnvironment env,
             MachineState machineState,
             PeerState peerState,

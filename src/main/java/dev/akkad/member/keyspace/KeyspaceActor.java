@@ -73,30 +73,19 @@ import org.jspecify.annotations.Nullable;
  * later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had applied.
  */
 public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
-    /** Changes are batched for this long, so that one synced write covers many entries. */
-    private static final Duration STORE_INTERVAL = Duration.ofMillis(50);
-
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
 
     /** Defragment returns after this delay even if it is still running. */
     private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
 
-    private enum CompareFirst implements KeyspaceCommand.Internal {
-        INSTANCE
-    }
-
     private record DefragmentGoesOn(long id) implements KeyspaceCommand.Internal {}
 
-    private enum HubTurn implements KeyspaceCommand.Internal {
-        INSTANCE
-    }
-
-    private enum Seal implements KeyspaceCommand.Internal {
-        INSTANCE
-    }
-
-    private enum CompactSome implements KeyspaceCommand.Internal {
-        INSTANCE
+    private enum Own implements KeyspaceCommand.Internal {
+        COMPARE_FIRST,
+        HUB_TURN,
+        STORE_DUE,
+        STORE_SOON,
+        COMPACT_SOME
     }
 
     /**
@@ -142,6 +131,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private final TimerScheduler<KeyspaceCommand> timers;
     private final CheckpointStore store;
     private final WriteBehind batches;
+    private final StoreSchedule schedule;
     private final ActorRef<StoreWriter.Write> writer;
     private final Readers readers;
     private final ApplyMeter meter;
@@ -179,7 +169,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     /** Reopens the store to discard staged changes, which may be half of an entry's effect. The log restores them. */
     private static CheckpointStore openStore(Shared shared, Parts parts) throws IOException {
-
         if (Defect.READS_DIE_WITH_KEYSPACE.isOn()) {
             shared.inFlight().confirmedReads.keepOnly(id -> false);
         }
@@ -234,16 +223,19 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                         StoreWriter.create(batches, context.getSelf(), guardian),
                         DispatcherSelector.fromConfig("akkad.blocking-dispatcher"));
         this.raft = context.getSystem().deadLetters().unsafeUpcast();
-        this.upkeep = new StoreMaintenance(maintenance, parts, machine, store, batches, context.getSelf());
-        timers.startTimerWithFixedDelay(Seal.INSTANCE, STORE_INTERVAL);
-        context.getSelf().tell(CompactSome.INSTANCE);
+        this.upkeep = new StoreMaintenance(maintenance, parts, machine, batches, context.getSelf());
+        long unstoredMax = settings.limits().queues().unstoredBytes();
+        this.schedule = new StoreSchedule(env.clock(), unstoredMax, in -> timers.startSingleTimer(Own.STORE_DUE, in));
+        ActorRef<KeyspaceCommand> self = context.getSelf();
+        machineState.onStoreSoon(() -> self.tell(Own.STORE_SOON));
+        context.getSelf().tell(Own.COMPACT_SOME);
         maintenance.defragments.forEach(id -> context.getSelf().tell(new Defragment(id)));
         context.getLog().info("keyspace open at revision {} applied {}", machine.revision(), machine.appliedIndex());
         machineState.opened = machine;
         if (machineState.comparedFirst || !settings.upkeep().compareFirst() || machine.appliedIndex() == 0) {
             serve();
         } else {
-            timers.startTimerWithFixedDelay(CompareFirst.INSTANCE, Duration.ZERO, COMPARE_AGAIN);
+            timers.startTimerWithFixedDelay(Own.COMPARE_FIRST, Duration.ZERO, COMPARE_AGAIN);
         }
     }
 
@@ -293,17 +285,18 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 .onMessage(Apply.class, this::onApply)
                 .onMessageEquals(ReadsConfirmed.INSTANCE, this::releaseReads)
                 .onMessage(ToHub.class, this::onToHub)
-                .onMessageEquals(HubTurn.INSTANCE, this::onHubTurn)
-                .onMessageEquals(Seal.INSTANCE, this::onSeal)
+                .onMessageEquals(Own.HUB_TURN, this::onHubTurn)
+                .onMessageEquals(Own.STORE_DUE, this::onStoreDue)
+                .onMessageEquals(Own.STORE_SOON, this::onStoreSoon)
                 .onMessage(StoreWritten.class, this::onStoreWritten)
-                .onMessageEquals(CompactSome.INSTANCE, this::onCompactSome)
+                .onMessageEquals(Own.COMPACT_SOME, this::onCompactSome)
                 .onMessage(ReportTo.class, this::onReportTo)
                 .onMessageEquals(ReportLeases.INSTANCE, this::onReportLeases)
                 .onMessage(CompactionHashed.class, this::onCompactionHashed)
                 .onMessage(Defragment.class, this::onDefragment)
                 .onMessage(DefragmentGoesOn.class, this::onDefragmentGoesOn)
                 .onMessageEquals(Defragmented.INSTANCE, this::onDefragmented)
-                .onMessageEquals(CompareFirst.INSTANCE, this::onCompareFirst)
+                .onMessageEquals(Own.COMPARE_FIRST, this::onCompareFirst)
                 .onMessage(Compared.class, this::onCompared)
                 .onMessage(Crash.class, this::onCrash)
                 .build();
@@ -329,8 +322,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 continue;
             }
             if (entry.kind() == Entry.Kind.CONFIG) {
+                schedule.hurry();
                 changeMembers(entry, changes);
             } else if (entry.data().isEmpty()) {
+                schedule.hurry();
                 machine.skip(entry.index(), entry.term());
             } else {
                 applyCommand(entry, answers, leaseChanges);
@@ -370,6 +365,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             hub.finishJoins(); // these watchers came first and may need the history being compacted
         }
         long compactedBefore = machine.compactRevision();
+        schedule.changed(command.request());
         meter.before(command.request());
         Applied applied = machine.apply(
                 entry.index(),
@@ -390,7 +386,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 hub.compacted(compact.revision());
             }
             upkeep.compacted(compactedBefore, compact.revision());
-            getContext().getSelf().tell(CompactSome.INSTANCE);
+            getContext().getSelf().tell(Own.COMPACT_SOME);
             if (compact.physical()) {
                 maintenance.compactions.add(
                         new PendingCompaction(entry.index(), command.requestId(), applied.outcome()));
@@ -416,23 +412,11 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             machine.skip(entry.index(), entry.term());
             return;
         }
-        Applied applied = machine.applyMemberChange(
-                entry.index(), entry.term(), MemberChange.of(kind(change.type()), change.memberId(), change.context()));
+        Applied applied = machine.applyMemberChange(entry.index(), entry.term(), MemberEntries.of(change));
         if (applied.outcome() instanceof Outcome.Done) {
             Milestones.membersChanged(change);
         }
         changes.add(new Answer(MemberChange.requestId(change.context()), applied.outcome()));
-    }
-
-    private static MemberChange.Kind kind(ConfigChange.Type type) {
-        return switch (type) {
-            case ADD_VOTER -> MemberChange.Kind.ADD;
-            case ADD_LEARNER -> MemberChange.Kind.ADD_LEARNER;
-            case PROMOTE -> MemberChange.Kind.PROMOTE;
-            case REMOVE -> MemberChange.Kind.REMOVE;
-            case UPDATE -> MemberChange.Kind.UPDATE;
-            case CONFIRM -> throw new AssertionError("a confirmation changes nothing");
-        };
     }
 
     private Behavior<KeyspaceCommand> releaseReads() {
@@ -444,35 +428,40 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     private Behavior<KeyspaceCommand> onToHub(ToHub message) {
         if (hub != null && hub.handle(message.command())) {
-            getContext().getSelf().tell(HubTurn.INSTANCE);
+            getContext().getSelf().tell(Own.HUB_TURN);
         }
         return this;
     }
 
     private Behavior<KeyspaceCommand> onHubTurn() {
         if (hub != null && hub.takeTurn()) {
-            getContext().getSelf().tell(HubTurn.INSTANCE);
+            getContext().getSelf().tell(Own.HUB_TURN);
         }
         return this;
     }
 
-    private Behavior<KeyspaceCommand> onSeal() {
-        if (!writing) {
-            CheckpointStore.Sealed sealed = store.seal();
-            if (sealed != null) {
-                batches.add(sealed);
-            }
-            if (!batches.isEmpty()) {
-                writing = true;
-                writer.tell(StoreWriter.Write.NOW);
-            }
-        }
+    private Behavior<KeyspaceCommand> onStoreDue() {
+        schedule.fired();
+        writeIfDue();
         return this;
+    }
+
+    private Behavior<KeyspaceCommand> onStoreSoon() {
+        schedule.hurry();
+        return this;
+    }
+
+    private void writeIfDue() {
+        if (!writing && schedule.take(store.pendingBytes()) && batches.seal()) {
+            writing = true;
+            writer.tell(StoreWriter.Write.NOW);
+        }
     }
 
     private Behavior<KeyspaceCommand> onStoreWritten(StoreWritten written) {
         writing = false;
         upkeep.written();
+        machineState.stored();
         raft.tell(new RaftCommand.StoreDurable(written.durableIndex()));
         advanceDefragment();
         confirm();
@@ -481,8 +470,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     /** Acknowledges applied batches to RaftMember. If the store lags too far, that waits for the next write. */
     private void confirm() {
+        writeIfDue();
         if (store.pendingBytes() > env.settings().limits().queues().unstoredBytes()) {
-            onSeal();
             return;
         }
         for (; unconfirmed > 0; unconfirmed--) {
@@ -495,17 +484,18 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             return this; // CompactionHashed resumes the compaction
         }
         if (upkeep.isAheadOfStore()) {
-            timers.startSingleTimer(CompactSome.INSTANCE, STORE_INTERVAL);
+            schedule.hurry();
+            timers.startSingleTimer(Own.COMPACT_SOME, Duration.ofMillis(StoreSchedule.HURRIED_MILLIS));
             return this;
         }
         long since = meter.compacting();
         long before = machine.removedRevisions();
         boolean more = machine.compactSome(env.settings().upkeep().compactionBatch());
         machine.applied();
+        schedule.hurry(); // the database shrinks only once the deletions are written
         meter.compacted(since, machine.removedRevisions() - before, more);
         if (more) {
-            timers.startSingleTimer(
-                    CompactSome.INSTANCE, env.settings().upkeep().compactionPause());
+            timers.startSingleTimer(Own.COMPACT_SOME, env.settings().upkeep().compactionPause());
         } else {
             answerCompactions();
             advanceDefragment();
@@ -569,7 +559,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     private Behavior<KeyspaceCommand> onCompared(Compared compared) {
         if (compared.machine() == machine && !serving) {
-            timers.cancel(CompareFirst.INSTANCE);
+            timers.cancel(Own.COMPARE_FIRST);
             serve();
         }
         return this;

@@ -88,13 +88,14 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
                 .build();
     }
 
-    /** The snapshot must contain every acknowledged write, and the store lags slightly behind. */
+    /** The snapshot must contain every acknowledged write, and the store lags behind. */
     private Behavior<SnapshotStreamCommand> onLook() {
         CheckpointStore store = machineState.store();
         if (store == null || store.durableIndex() < wantedIndex) {
             if (env.clock().monotonicMillis() > deadlineMillis) {
                 return end(EtcdError.TIMEOUT);
             }
+            machineState.storeSoon();
             timers.startSingleTimer(Look.INSTANCE, LOOK_AGAIN);
             return this;
         }

@@ -5,7 +5,6 @@ import dev.akkad.machine.Machine;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReadWork;
 import dev.akkad.member.protocol.ReclaimCommand;
-import dev.akkad.store.CheckpointStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -22,7 +21,6 @@ final class StoreMaintenance {
     private static final int REMOVALS_AHEAD_MAX = 10_000;
 
     private final Machine machine;
-    private final CheckpointStore store;
     private final WriteBehind batches;
     private final ActorRef<KeyspaceCommand> keyspace;
     private final Readers readers;
@@ -40,11 +38,9 @@ final class StoreMaintenance {
             MaintenanceQueues maintenance,
             KeyspaceActor.Parts parts,
             Machine machine,
-            CheckpointStore store,
             WriteBehind batches,
             ActorRef<KeyspaceCommand> keyspace) {
         this.machine = machine;
-        this.store = store;
         this.batches = batches;
         this.keyspace = keyspace;
         this.readers = parts.readers();
@@ -104,10 +100,7 @@ final class StoreMaintenance {
         }
         if (!removalSealed) {
             removalSealed = true;
-            CheckpointStore.Sealed sealed = store.seal();
-            if (sealed != null) {
-                batches.add(sealed);
-            }
+            batches.seal();
         }
         if (!batches.isEmpty()) {
             return true;

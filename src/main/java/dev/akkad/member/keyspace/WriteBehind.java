@@ -27,9 +27,13 @@ final class WriteBehind {
         this.commits = meters.store().commits;
     }
 
-    /** Called by the applying thread. */
-    void add(CheckpointStore.Sealed batch) {
-        batches.add(batch);
+    /** Queues what is staged; called by the applying thread. @return whether there is anything to write */
+    boolean seal() {
+        CheckpointStore.Sealed sealed = store.seal();
+        if (sealed != null) {
+            batches.add(sealed);
+        }
+        return !batches.isEmpty();
     }
 
     boolean isEmpty() {

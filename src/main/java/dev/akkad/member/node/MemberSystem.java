@@ -69,6 +69,7 @@ public final class MemberSystem {
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(1);
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
     private static final long HAND_OVER_MILLIS_MAX = 700;
+    private static final long LAST_WRITE_MILLIS_MAX = 400;
     private static final long SETTLE_MILLIS_MAX = 1000;
     private static final Duration SETTLE_POLL = Duration.ofMillis(10);
 
@@ -462,6 +463,10 @@ public final class MemberSystem {
                     member.inFlight().changes.failAll(EtcdError.STOPPED);
                     node.endSnapshotStreams(EtcdError.STOPPED);
                 })
+                // Offline tools read the store, not the journal.
+                .thenCompose(done -> member.machineState()
+                        .storeBeforeStop()
+                        .completeOnTimeout(null, LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS))
                 .thenCompose(done -> {
                     system.terminate();
                     return system.getWhenTerminated();

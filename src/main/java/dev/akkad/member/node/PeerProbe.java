@@ -2,15 +2,19 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.Protocol;
+import dev.akkad.member.MemberSettings;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.Connections;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PeerState;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -27,7 +31,8 @@ final class PeerProbe {
     sealed interface Command {}
 
     private enum Probe implements Command {
-        NOW
+        NOW,
+        GREET
     }
 
     /** The echo of the ping that was sent at {@code sentNanos}. */
@@ -36,6 +41,7 @@ final class PeerProbe {
     private final MemberEnvironment env;
     private final MachineState machineState;
     private final PeerState peerState;
+    private final long startedMillis;
     private final SortedMap<Long, ProbedLink> links = new TreeMap<>();
     private final SortedMap<Long, Boolean> active = new TreeMap<>();
 
@@ -43,14 +49,18 @@ final class PeerProbe {
         this.env = env;
         this.machineState = machineState;
         this.peerState = peerState;
+        this.startedMillis = env.clock().monotonicMillis();
     }
 
     static Behavior<Command> create(MemberEnvironment env, MachineState machineState, PeerState peerState) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             PeerProbe probe = new PeerProbe(env, machineState, peerState);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
+            MemberSettings.Timing timing = env.settings().timing();
+            timers.startTimerWithFixedDelay(Probe.GREET, timing.tick().multipliedBy(timing.heartbeatTicks()));
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Probe.NOW, probe::onProbe)
+                    .onMessageEquals(Probe.GREET, () -> probe.onGreet(timers))
                     .onMessage(Echoed.class, probe::onEchoed)
                     .build();
         }));
@@ -69,6 +79,20 @@ final class PeerProbe {
         peerState.connections.keepOnly(peers.keySet());
         peerState.protocols.keepOnly(peers.keySet());
         peers.keySet().forEach(this::probe);
+        return Behaviors.same();
+    }
+
+    /** Pings the peers that have not been heard yet, unmeasured: the first election waits for them. */
+    private Behavior<Command> onGreet(TimerScheduler<Command> timers) {
+        long now = env.clock().monotonicMillis();
+        List<Long> unheard = peers().keySet().stream()
+                .filter(peer -> !peerState.connections.isConnected(peer, now))
+                .toList();
+        if (machineState.machine != null && unheard.isEmpty() || now - startedMillis > Connections.MEETING_MILLIS) {
+            timers.cancel(Probe.GREET);
+        } else {
+            unheard.forEach(peer -> ping(peer, 0));
+        }
         return Behaviors.same();
     }
 
@@ -100,9 +124,13 @@ final class PeerProbe {
         }
         long now = env.clock().monotonicNanos();
         link.sent(now);
+        ping(peer, now);
+    }
+
+    private void ping(long peer, long sentNanos) {
         peerState
                 .transport()
-                .send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(env, peerState, now, false)));
+                .send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(env, peerState, sentNanos, false)));
     }
 
     private Behavior<Command> onEchoed(Echoed echo) {

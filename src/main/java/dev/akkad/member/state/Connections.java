@@ -16,6 +16,9 @@ public final class Connections {
      */
     public static final long GAP_MILLIS_MAX = 3_000;
 
+    /** For this long after its start a member greets its peers, and hastens the first election once they answer. */
+    public static final long MEETING_MILLIS = 5_000;
+
     private record Heard(long sinceMillis, long lastMillis) {}
 
     private final Map<Long, Heard> heard = new ConcurrentHashMap<>();

@@ -4,6 +4,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Protocol;
 import dev.akkad.store.CheckpointStore;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,10 @@ public final class MachineState {
     private volatile @Nullable CheckpointStore store;
 
     private volatile boolean storeReplaced;
+
+    private volatile Runnable hurryStore = () -> {};
+    private volatile long lastWanted = Long.MAX_VALUE;
+    private final CompletableFuture<Void> lastWrite = new CompletableFuture<>();
 
     public MachineState(BooleanSupplier spaceLow) {
         this.spaceLow = spaceLow;
@@ -56,6 +61,31 @@ public final class MachineState {
     public long durableIndex() {
         CheckpointStore open = store();
         return open == null ? 0 : open.durableIndex();
+    }
+
+    /** @param hurry tells the current KeyspaceActor of {@link #storeSoon} */
+    public void onStoreSoon(Runnable hurry) {
+        hurryStore = hurry;
+    }
+
+    /** Asks for what is applied to be written to the store now, instead of within a second. */
+    public void storeSoon() {
+        hurryStore.run();
+    }
+
+    /** For a member that stops: completes when what is applied now is in the store; never, if the store is stuck. */
+    public CompletableFuture<Void> storeBeforeStop() {
+        lastWanted = appliedIndex;
+        storeSoon();
+        stored();
+        return lastWrite;
+    }
+
+    /** Call after each write to the store. */
+    public void stored() {
+        if (durableIndex() >= lastWanted) {
+            lastWrite.complete(null);
+        }
     }
 
     /** Whether the disk has so little space left that nothing may grow. */

@@ -72,11 +72,11 @@ final class Flags {
                 honoured("keep-log", BOOL, "false", "Keep compacted log entries on disk, for akkadutl log dump."),
                 honoured("heartbeat-interval", UINT, "100", "Milliseconds between two heartbeats of a leader."),
                 honoured("election-timeout", UINT, "1000", "Milliseconds without a leader before an election."),
-                ignored(
+                honoured(
                         "initial-election-tick-advance",
                         BOOL,
                         "true",
-                        "Members always wait a whole election time-out."),
+                        "Shorten the wait for the first election after a start."),
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
                 honoured("listen-client-urls", URLS, "http://localhost:2379", "Where to listen for clients."),
                 honoured(

@@ -187,6 +187,7 @@ public final class SettingsReader {
                 (int) heartbeat,
                 (int) election,
                 values.bool("pre-vote"),
+                values.bool("initial-election-tick-advance"),
                 values.duration("watch-progress-notify-interval"),
                 values.duration("warning-apply-duration"),
                 values.duration("warning-unary-request-duration"));

@@ -8,6 +8,7 @@ import java.time.Duration;
  * @param heartbeatMillis between two heartbeats of a leader
  * @param electionMillis without a leader before an election, 5 × heartbeatMillis..50000
  * @param preVote whether elections begin with a pre-vote
+ * @param tickAdvance whether the first election after a start comes sooner
  * @param watchProgressNotify between two progress messages of an idle watch that wants them
  * @param slowApply an apply that takes longer is logged as a warning
  * @param slowRequest a unary request that takes longer is logged as a warning
@@ -16,6 +17,7 @@ public record Timing(
         int heartbeatMillis,
         int electionMillis,
         boolean preVote,
+        boolean tickAdvance,
         Duration watchProgressNotify,
         Duration slowApply,
         Duration slowRequest) {}
