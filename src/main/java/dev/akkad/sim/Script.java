@@ -101,6 +101,7 @@ enum Script {
         SimMember member = stage.followers().get(0);
         member.mayEnd(ExitReason.FAILING);
         Objects.requireNonNull(member.process()).strikes().always("keyspace");
+        stage.ask(stage.leader(), Stage.put("k", 1, 0)); // an idle keyspace gets no message
         stage.await("the member ends", () -> !member.isUp());
         member.start();
         stage.ask(member, Stage.put("k", 1, 0));
@@ -161,7 +162,7 @@ enum Script {
         SimMember member = stage.followers().get(0);
         stage.ask(member, new Request.LeaseGrant(1, 600));
         stage.ask(member, Stage.put("k", 1, 0));
-        stage.pass(SECOND);
+        stage.pass(SECOND.multipliedBy(2)); // until the lease is in the store
         member.crash();
         member.disk().lose(MachineStore.Bucket.LEASE);
         member.mayEnd(ExitReason.REFUSED);
@@ -176,7 +177,7 @@ enum Script {
         stage.pass(SECOND);
         stage.followers().get(1).keepBusy(Duration.ofMinutes(2).toNanos());
         stage.ask(member, new Request.LeaseGrant(1, 600));
-        stage.pass(SECOND);
+        stage.pass(SECOND.multipliedBy(2)); // until the lease is in the store
         member.crash();
         member.start();
         stage.await(

@@ -54,7 +54,7 @@ final class SleepTest {
     void anAdvanceShortensTheWaitOnlyWithoutALeader() {
         Raft leaderless = follower(1);
         Raft led = follower(1);
-        led.step(Cores.receive(new Message.Heartbeat(1, 2, 1, 0, 0)));
+        Cores.persist(led, led.step(Cores.receive(new Message.Heartbeat(1, 2, 1, 0, 0))));
 
         leaderless.step(new Input.AdvanceElection(40));
         led.step(new Input.AdvanceElection(ELECTION));
