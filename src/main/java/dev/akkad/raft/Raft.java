@@ -62,8 +62,8 @@ public final class Raft {
     }
 
     /**
-     * How many ticks the caller may gather before it passes them on, at least 1: until a heartbeat or a campaign is due.
-     * The ticks that have passed must precede any other input.
+     * How many ticks the caller may gather before it passes them on, at least 1: until a heartbeat or a campaign is
+     * due. The ticks that have passed must precede any other input.
      */
     public int ticksUntilDue() {
         return Math.max(1, Math.min(currentRole().ticksUntilDue(), core.settings.sleepTicksMax()));

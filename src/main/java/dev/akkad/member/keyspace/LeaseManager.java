@@ -175,7 +175,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         return time.at(env.clock().monotonicMillis());
     }
 
-    /** Call when there may be something to check again. {@link HeardTime} skips the idle time, in which none counted. */
+    /** Call when there may be work again. {@link HeardTime} skips the idle time, in which no lease was armed. */
     private void wake() {
         if (isIdle) {
             isIdle = false;
