@@ -159,7 +159,19 @@ public enum Defect {
     /** The feature gate LeaseCheckpoint has no effect: every election gives a lease its full TTL again. */
     CHECKPOINT_GATE_IGNORED,
     /** A follower keeps a committed entry whose term differs from the leader's, and runs on. */
-    DIVERGENCE_UNNOTICED;
+    DIVERGENCE_UNNOTICED,
+    /** A revision that a list misses in a replaced store counts as a broken invariant. */
+    REPLACED_STORE_FATAL,
+    /** A commit notice is sent ahead of the entries that it builds on. */
+    NOTICE_OVERTAKES_ENTRIES,
+    /** Previous values do not count towards the memory of the watch hub. */
+    HUB_IGNORES_FORMER_BYTES,
+    /** Previous values do not count towards the size of a read from history. */
+    HISTORY_IGNORES_FORMER_BYTES,
+    /** A join walks all recent revisions, however few it has missed. */
+    JOIN_WALKS_EVERYTHING,
+    /** A stream has room for fewer events than it has watches, so they leave and join the hub with each put. */
+    WATCHES_OUTNUMBER_ROOM;
 
     /** True only in a process that runs a simulation. */
     private static boolean anyIsOn;
@@ -190,7 +202,10 @@ public enum Defect {
                     HASH_AWAITS_APPLY,
                     OVERFLOW_DROPPED,
                     READS_LOST_IN_ADOPTION,
-                    NOTED_CHANGE_AWAITS_WRITE -> true;
+                    NOTED_CHANGE_AWAITS_WRITE,
+                    NOTICE_OVERTAKES_ENTRIES,
+                    JOIN_WALKS_EVERYTHING,
+                    WATCHES_OUTNUMBER_ROOM -> true;
             default -> false;
         };
     }

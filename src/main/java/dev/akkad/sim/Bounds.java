@@ -2,11 +2,19 @@ package dev.akkad.sim;
 
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
+import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.node.HostedMember;
+import dev.akkad.raft.Message;
+import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.RaftEvent;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
-/** The limits that a run gives its members, and the checks that no queue or buffer exceeds them. */
+/** The limits that a run gives its members, and the checks that no queue, buffer or effort exceeds them. */
 final class Bounds {
     /** The memory budget for responses: any list fits, a transaction that reads all keys 100 times does not. */
     static final long ANSWER_BYTES_MAX = 64 << 10;
@@ -22,6 +30,13 @@ final class Bounds {
     /** A log is full at eight times its compaction threshold; a follower may hold a leader's full log on top. */
     private static final int LOG_MULTIPLE = 16;
 
+    private static final long HUB_BYTES_MAX = 8L << 20;
+    private static final long WATCH_BATCH_BYTES_MAX = 512 << 10;
+
+    /** Counting what a watch hub retains is too slow for every step. */
+    private static final long HUB_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Map<String, Long> hubDueNanos = new HashMap<>();
     private final Findings findings;
     private final MemberSettings.Limits limits;
 
@@ -71,6 +86,52 @@ final class Bounds {
                 "bytes in one journal write",
                 bytes,
                 queues.journalWriteBytes() + queues.batchBytes() + ENTRY_BYTES_MAX);
+    }
+
+    /** Called after each step of a member. */
+    void checkHub(String member, long nowNanos, WatchMeters watches) {
+        if (nowNanos < hubDueNanos.getOrDefault(member, 0L)) {
+            return;
+        }
+        hubDueNanos.put(member, nowNanos + HUB_INTERVAL_NANOS);
+        WatchMeters.HubLoad load = watches.hub.get();
+        check(member, "bytes in its watch hub", load.retainedBytes(), HUB_BYTES_MAX);
+        // Each join looks at one more revision, to see that it has gone back far enough.
+        if (load.walkedRevisions() > load.missedRevisions() + load.joins()) {
+            findings.add(Findings.Kind.LIVENESS, "joins on %s walk more than they missed: %s".formatted(member, load));
+        }
+    }
+
+    /** A revision is never split, so only a response with several of them has a limit. */
+    void checkWatchResponse(String member, WatchResponse response) {
+        List<WatchEvent> events = response.events();
+        if (events.size() > 1 && revision(events.get(0)) != revision(events.get(events.size() - 1))) {
+            long bytes = events.stream().mapToLong(WatchEvent::bytes).sum();
+            check(member, "bytes in one watch response", bytes, WATCH_BATCH_BYTES_MAX);
+        }
+    }
+
+    private static long revision(WatchEvent event) {
+        return event.event().revision().main();
+    }
+
+    /**
+     * The appends of one payload must be in the order in which the leader made them, which their commit indexes show.
+     * A follower refuses one that has overtaken its predecessor, and the leader then sends its whole window again.
+     */
+    void checkPayload(String member, List<Message> messages) {
+        AppendRequest before = null;
+        for (Message message : messages) {
+            if (message instanceof AppendRequest append) {
+                if (before != null && before.term() == append.term() && before.commit() > append.commit()) {
+                    findings.add(
+                            Findings.Kind.LIVENESS,
+                            "%s got the append after index %d ahead of the older one after index %d"
+                                    .formatted(member, before.prevIndex(), append.prevIndex()));
+                }
+                before = append;
+            }
+        }
     }
 
     void checkAnswer(String member, long bytes) {

@@ -1,12 +1,13 @@
 package dev.akkad.sim;
 
+import dev.akkad.member.protocol.RaftCommand;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-/** Counts the actor failures of one process, and reports a crash loop after all faults were healed. */
+/** Observes the actors of one process: counts their failures, and reports a crash loop after all faults ended. */
 final class Deaths implements Strikes.Listener {
     private static final int FAILURES_MAX = 20;
     private static final long WINDOW_SECONDS = 10;
@@ -24,6 +25,13 @@ final class Deaths implements Strikes.Listener {
     public void spawned(String actor) {
         world.tally().count(Coverage.SPAWNED + actor);
         world.nemesis().spawned(member, actor);
+    }
+
+    @Override
+    public void receives(Object message) {
+        if (message instanceof RaftCommand.FromPeer payload) {
+            world.bounds().checkPayload(member.name(), payload.messages());
+        }
     }
 
     @Override

@@ -28,6 +28,7 @@ final class DiskTrouble implements DiskFaults {
     private final Map<File, Boolean> failing = new EnumMap<>(File.class);
     private final Set<File> full = EnumSet.noneOf(File.class);
     private @Nullable Place crashPoint;
+    private @Nullable Runnable duringRead;
     private long stalledUntil;
     private boolean isStoreStuck;
     private boolean toBlame;
@@ -52,6 +53,11 @@ final class DiskTrouble implements DiskFaults {
      */
     void failNext(File file, boolean written) {
         failing.put(file, written);
+    }
+
+    /** The store's next read lasts until {@code meanwhile} returns, which may run the loop for the other threads. */
+    void duringNextRead(Runnable meanwhile) {
+        duringRead = meanwhile;
     }
 
     void fill(boolean isFull) {
@@ -112,6 +118,15 @@ final class DiskTrouble implements DiskFaults {
     @Override
     public void replays(int records) {
         turnsInMemory = records / world.options().of(Setting.THROUGHPUT);
+    }
+
+    @Override
+    public void reads() {
+        Runnable meanwhile = duringRead;
+        if (meanwhile != null) {
+            duringRead = null;
+            meanwhile.run();
+        }
     }
 
     @Override

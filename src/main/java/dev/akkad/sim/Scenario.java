@@ -244,6 +244,20 @@ public enum Scenario {
             Script.INHERITED_LEASE.setting() + " checkpoint-millis=1000", EnumSet.of(Defect.CHECKPOINT_GATE_IGNORED)),
     /** A member returns with a committed entry of another term than the leader's. */
     DIVERGED_COMMIT(Script.DIVERGED_COMMIT.setting(), EnumSet.of(Defect.DIVERGENCE_UNNOTICED)),
+    /** KeyspaceActor restarts during a list, and its successor compacts what the list still needs. */
+    OLD_LIST(Script.OLD_LIST.setting() + " members=1", EnumSet.of(Defect.REPLACED_STORE_FATAL)),
+    /** One payload acknowledges many appends while more entries wait for room in the window. */
+    FULL_WINDOW(
+            Script.FULL_WINDOW.setting() + " members=2 link-mean-micros=1",
+            EnumSet.of(Defect.NOTICE_OVERTAKES_ENTRIES)),
+    /** Large values are deleted under watchers that asked for {@code prev_kv}. */
+    DELETED_SECRETS(
+            Script.DELETED_SECRETS.setting() + " members=1",
+            EnumSet.of(Defect.HUB_IGNORES_FORMER_BYTES, Defect.HISTORY_IGNORES_FORMER_BYTES)),
+    /** One stream resumes thousands of watches of one key. */
+    CROWDED_STREAM(
+            Script.CROWDED_STREAM.setting() + " members=1",
+            EnumSet.of(Defect.JOIN_WALKS_EVERYTHING, Defect.WATCHES_OUTNUMBER_ROOM)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -11,12 +11,15 @@ import dev.akkad.member.Member;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.EventCodec;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.mvcc.KeyRange;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.RaftEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** Fixed sequences of events that random faults rarely produce, or whose effect shows only in an idle cluster. */
@@ -40,7 +43,11 @@ enum Script {
     WATCH_AT_START(Script::resumeWhileOpening),
     IMPORTED_LEASE(Script::electWithAnImportedLease),
     INHERITED_LEASE(Script::electAfterACheckpoint),
-    DIVERGED_COMMIT(Script::returnWithAnotherTerm);
+    DIVERGED_COMMIT(Script::returnWithAnotherTerm),
+    OLD_LIST(Script::replaceTheStoreUnderAList),
+    FULL_WINDOW(Script::acknowledgeAFullWindow),
+    DELETED_SECRETS(Script::deleteLargeValues),
+    CROWDED_STREAM(Script::watchOneKeyManyTimes);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -356,5 +363,71 @@ enum Script {
         return new RaftEvent.EntriesAppended(batch.entries().stream()
                 .map(entry -> new Entry(entry.index(), Math.min(entry.term(), term - 1), entry.kind(), entry.data()))
                 .toList());
+    }
+
+    private static void replaceTheStoreUnderAList(Stage stage) {
+        SimMember member = stage.leader();
+        Consumer<Integer> write =
+                bytes -> List.of("k1", "k2").forEach(key -> stage.ask(member, Stage.put(key, bytes, 0)));
+        write.accept(1);
+        stage.pass(SECOND);
+        member.trouble().duringNextRead(() -> {
+            stage.on(member, () -> member.node().kill(ActorKind.KEYSPACE));
+            stage.pass(SECOND);
+            write.accept(2);
+            stage.ask(member, new Request.Compact(stage.world.revisions().last(), true));
+            stage.pass(SECOND);
+        });
+        KeyRange all = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
+        var list = (Response.Range) stage.ask(member, new Request.Range(all, 0, false, Request.RangeOptions.DEFAULT));
+        stage.expect(
+                "the list is read again, from the new store",
+                list.kvs().stream().filter(kv -> kv.value().length() == 2).count() == 2);
+    }
+
+    /** The follower's disk stalls until the leader's window is full; then one payload acknowledges most of it. */
+    private static void acknowledgeAFullWindow(Stage stage) {
+        SimMember leader = stage.leader();
+        Duration gap = Duration.ofNanos(100_000);
+        long stallNanos = gap.multipliedBy(300).toNanos();
+        stage.followers().get(0).trouble().stall(stage.world.loop().nowNanos() + stallNanos);
+        for (int i = 0; i < 400; i++) {
+            stage.send(leader, new Question.Submit(Stage.put("k", 1, 0)));
+            stage.pass(gap);
+        }
+        stage.ask(leader, Stage.put("k", 1, 0));
+    }
+
+    /** Small entries delete more than the hub may hold; one watcher follows them live, another from history. */
+    private static void deleteLargeValues(Stage stage) {
+        SimMember member = stage.leader();
+        List<String> keys = IntStream.range(0, 24).mapToObj(i -> "k" + i).toList();
+        keys.forEach(key -> stage.ask(member, Stage.put(key, 500_000, 0)));
+        KeyRange all = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
+        WatchStream.Create create = Stage.create(all, stage.world.revisions().last() + 1);
+        Stage.Watch live = new Stage.Watch();
+        stage.watch(member, create, CREDIT, live);
+        keys.forEach(key -> stage.ask(member, new Request.DeleteRange(KeyRange.single(Bytes.utf8(key)), false)));
+        stage.pass(SECOND.multipliedBy(2));
+        Stage.Watch late = new Stage.Watch();
+        stage.watch(member, create, CREDIT, late);
+        stage.await("both watchers get every deletion", () -> live.events == keys.size() && late.events == keys.size());
+    }
+
+    private static void watchOneKeyManyTimes(Stage stage) {
+        int watches = 5_000;
+        SimMember member = stage.leader();
+        IntStream.range(0, 10).forEach(i -> stage.ask(member, Stage.put("k", 1, 0)));
+        WatchStream.Create create = Stage.create("k", stage.world.revisions().last());
+        Stage.Watch watch = new Stage.Watch();
+        WatchStream stream = stage.watch(member, create, CREDIT, watch);
+        stage.on(member, () -> IntStream.range(1, watches).forEach(i -> stream.create(create)));
+        stage.await("each watch gets the put that it missed", () -> watch.events == watches);
+        stage.pass(SECOND.multipliedBy(2));
+        LongSupplier joins = () -> member.node().meters().watches().hub.get().joins();
+        long joined = joins.getAsLong();
+        stage.ask(member, Stage.put("k", 1, 0));
+        stage.await("each watch gets the next put", () -> watch.events == 2 * watches);
+        stage.await("no watch of a client that keeps up joins again", Duration.ZERO, () -> joins.getAsLong() == joined);
     }
 }

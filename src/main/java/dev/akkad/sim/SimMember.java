@@ -477,6 +477,8 @@ final class SimMember {
     void checkAfterStep() {
         Process current = up();
         world.bounds().check(name, current.hosted().backlog());
+        world.bounds()
+                .checkHub(name, world.loop().nowNanos(), current.node().meters().watches());
         if (current.node().whenReady().isDone()) {
             publishedIndex = Math.min(publishedIndex, world.consensus().committed());
         }

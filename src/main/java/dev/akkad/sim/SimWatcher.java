@@ -121,6 +121,7 @@ final class SimWatcher {
         }
 
         private void deliver(WatchResponse response) {
+            world.bounds().checkWatchResponse(member.name(), response);
             List<WatchRecord.Seen> seen =
                     response.events().stream().map(SimWatcher::seen).toList();
             deliveries.add(new WatchRecord.Delivery(response.revision(), response.fragment(), seen));

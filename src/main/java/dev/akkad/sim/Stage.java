@@ -26,10 +26,16 @@ final class Stage {
     /** Collects the responses of a watch stream. */
     static final class Watch implements WatchListener {
         final List<WatchResponse> responses = new ArrayList<>();
+        private Consumer<WatchResponse> check = response -> {};
+
+        /** The events received so far. */
+        int events;
 
         @Override
         public void onResponse(WatchResponse response) {
+            check.accept(response);
             responses.add(response);
+            events += response.events().size();
         }
 
         @Override
@@ -130,6 +136,7 @@ final class Stage {
     WatchStream watch(SimMember member, WatchStream.Create create, int credit, Watch watch) {
         List<WatchStream> opened = new ArrayList<>();
         on(member, () -> {
+            watch.check = response -> world.bounds().checkWatchResponse(member.name(), response);
             WatchStream stream = member.node().openWatch(watch);
             stream.request(credit);
             stream.create(create);
@@ -144,8 +151,11 @@ final class Stage {
     }
 
     static WatchStream.Create create(String key, long startRevision) {
-        return new WatchStream.Create(
-                0, new KeyRange(Bytes.utf8(key), Bytes.EMPTY), startRevision, false, false, false, true, false);
+        return create(KeyRange.single(Bytes.utf8(key)), startRevision);
+    }
+
+    static WatchStream.Create create(KeyRange range, long startRevision) {
+        return new WatchStream.Create(0, range, startRevision, false, false, false, true, false);
     }
 
     /** The seconds that a lease has left; -1 if it has ended. */

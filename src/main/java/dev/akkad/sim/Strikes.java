@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  * would, either just before or just after it handles a chosen message.
  */
 final class Strikes implements BehaviorDecorator {
-    /** Observes strikes and other actor failures. */
+    /** Observes messages, strikes and other actor failures. */
     interface Listener {
         /** @param isBroken whether it was an Error, after which the member must exit */
         void struck(String actor, boolean isBroken);
 
         /** The process spawned its first actor of this kind. */
         void spawned(String actor);
+
+        /** An actor is about to handle this message. */
+        void receives(Object message);
 
         /** An actor threw an exception that was not injected. */
         void failed(String actor, RuntimeException failure);
@@ -119,6 +122,7 @@ final class Strikes implements BehaviorDecorator {
         public Behavior<T> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
             @SuppressWarnings("unchecked") // only the actor's messages come in
             T typed = (T) message;
+            listener.receives(message);
             boolean isTarget = messagesLeft > 0 && (victim == null || victim.equals(name));
             if (!isTarget || --messagesLeft > 0) {
                 return observed(() -> target.apply(context, typed));

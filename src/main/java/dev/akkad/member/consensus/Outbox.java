@@ -1,6 +1,7 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
 import dev.akkad.member.Clock;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.remote.PeerTransport;
@@ -130,7 +131,7 @@ final class Outbox {
         AppendRequest commitNotice = peer.commitNotice;
         if (commitNotice != null) {
             peer.commitNotice = null;
-            peer.due.add(peer.afterAppends(), commitNotice);
+            peer.due.add(Defect.NOTICE_OVERTAKES_ENTRIES.isOn() ? 0 : peer.afterAppends(), commitNotice);
         }
         List<Message> entries = new ArrayList<>();
         List<Message> others = new ArrayList<>();

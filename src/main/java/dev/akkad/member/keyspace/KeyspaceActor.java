@@ -273,6 +273,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
         machineState.appliedIndex = machine.appliedIndex();
         hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
+        env.meters().watches().hub = hub::load;
         ActorRef<KeyspaceCommand> self = getContext().getSelf();
         parts.watches().tell(new HubStarted(command -> self.tell(new ToHub(command)), hub.token()));
         guardian.tell(GuardianCommand.MembersChanged.INSTANCE);

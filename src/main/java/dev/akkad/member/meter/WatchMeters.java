@@ -1,9 +1,22 @@
 package dev.akkad.member.meter;
 
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /** The watchers of this member's clients. Durations in nanoseconds. */
 public final class WatchMeters {
+    /**
+     * The memory of one watch hub, and its work since it was created.
+     *
+     * @param retainedBytes keys and values of the recent revisions, previous ones included
+     * @param missedRevisions what the joins that were served from memory had missed
+     * @param walkedRevisions what was looked at to serve them
+     */
+    public record HubLoad(long retainedBytes, long joins, long missedRevisions, long walkedRevisions) {}
+
+    /** Reads the current hub. Only safe for a host that runs all actors on the calling thread. */
+    public volatile Supplier<HubLoad> hub = () -> new HubLoad(0, 0, 0, 0);
+
     /** Open watch streams. */
     public final LongAdder sessions = new LongAdder();
 

@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.base.Defect;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayDeque;
@@ -39,6 +40,7 @@ final class RecentRevisions {
     private long bytes;
     private boolean isStretched;
     private long scanned;
+    private long walked;
 
     RecentRevisions() {
         this(REVISIONS_MAX, BYTES_MAX);
@@ -56,6 +58,22 @@ final class RecentRevisions {
     /** The number of events that {@link #select} has scanned so far. */
     long scanned() {
         return scanned;
+    }
+
+    /** The number of revisions that {@link #select} has looked at so far. */
+    long walked() {
+        return walked;
+    }
+
+    /** Adds up the keys and values that are retained, independently of {@link #bytes}. Walks the whole buffer. */
+    long recount() {
+        long retained = 0;
+        for (Recent recent : revisions) {
+            for (SharedEvent event : recent.events) {
+                retained += event.retained().bytes();
+            }
+        }
+        return retained;
     }
 
     /** Keeps more revisions while joins are queued: writes continue, and reading them from the store costs far more. */
@@ -115,11 +133,13 @@ final class RecentRevisions {
         Deque<Recent> missed = new ArrayDeque<>();
         for (Iterator<Recent> newest = revisions.descendingIterator(); newest.hasNext(); ) {
             Recent recent = newest.next();
-            if (recent.revision < fromRevision) {
+            walked++;
+            if (recent.revision >= fromRevision) {
+                missed.addFirst(recent);
+                scanned += recent.events.size();
+            } else if (!Defect.JOIN_WALKS_EVERYTHING.isOn()) {
                 break;
             }
-            missed.addFirst(recent);
-            scanned += recent.events.size();
         }
         List<WatcherEvents> selected = new ArrayList<>();
         long selectedBytes = 0;

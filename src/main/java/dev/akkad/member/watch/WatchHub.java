@@ -4,6 +4,7 @@ import dev.akkad.base.Checks;
 import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
@@ -95,6 +96,9 @@ public final class WatchHub {
     /** The size of the previous values looked up since the last {@link #flush}. */
     private long formerBytes;
 
+    private long joins;
+    private long missedRevisions;
+
     /**
      * @param currentRevision the store's revision; {@link #publish} continues from it
      * @param compactRevision −1 = never compacted
@@ -126,6 +130,11 @@ public final class WatchHub {
 
     public int watcherCount() {
         return watchers.size();
+    }
+
+    /** What this hub retains, and what its joins have cost. Walks the recent revisions. */
+    public WatchMeters.HubLoad load() {
+        return new WatchMeters.HubLoad(recent.recount(), joins, missedRevisions, recent.walked());
     }
 
     /** Adds a main revision, its events in sub-revision order. Sessions receive them at the next {@link #flush}. */
@@ -285,6 +294,8 @@ public final class WatchHub {
     private Optional<HubReply> onJoin(HubCommand.Join join) {
         boolean missed = join.nextRevision() <= currentRevision;
         boolean isServable = !missed || !isCompacted(join) && recent.reachBackTo(join.nextRevision());
+        joins++;
+        missedRevisions += missed && isServable ? currentRevision + 1 - join.nextRevision() : 0;
         List<WatcherEvents> events =
                 missed && isServable ? recent.select(join.ticket(), join.selection(), join.nextRevision()) : List.of();
         if (!isServable || events == null) {

@@ -35,6 +35,7 @@ final class Contents {
     private long index;
     private long term;
     private long bytes;
+    private long removals;
 
     Contents() {
         for (Bucket bucket : Bucket.values()) {
@@ -73,6 +74,11 @@ final class Contents {
         return bytes;
     }
 
+    /** How many revisions have been removed from this object. */
+    long removals() {
+        return removals;
+    }
+
     void applied(long toIndex, long inTerm) {
         index = toIndex;
         term = inTerm;
@@ -85,6 +91,7 @@ final class Contents {
 
     void remove(Revision revision) {
         count(revisions.remove(revision), -1);
+        removals++;
     }
 
     private void count(@Nullable Stored stored, int sign) {

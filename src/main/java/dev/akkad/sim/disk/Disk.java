@@ -142,7 +142,7 @@ public final class Disk {
 
     SimStore openStore(Object by) throws IOException {
         require(by);
-        SimStore opened = new SimStore(this, by, store.copy());
+        SimStore opened = new SimStore(this, by, store);
         writer = opened;
         listener.opened(store.index());
         return opened;

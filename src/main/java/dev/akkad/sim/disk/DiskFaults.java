@@ -29,6 +29,9 @@ public interface DiskFaults {
      */
     default void ends(File file) throws IOException {}
 
+    /** Called before the store reads one revision. */
+    default void reads() {}
+
     /** Whether free space is too low for the data to grow. */
     default boolean isLow() {
         return false;

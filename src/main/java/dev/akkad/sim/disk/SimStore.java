@@ -8,19 +8,27 @@ import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.LogOverflow;
 import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The store of one incarnation of KeyspaceActor: staged changes are visible at once and durable later. */
+/**
+ * The store of one incarnation of KeyspaceActor: staged changes are visible at once and durable later. As on a real
+ * disk, it shares its files with its successors, and can no longer read what they remove.
+ */
 final class SimStore implements CheckpointStore {
     private record Batch(long number, long appliedIndex, long term, List<Contents.Change> changes, long bytes)
             implements Sealed {}
 
     private final Disk disk;
     private final Object process;
+    private final Contents files;
     private final Contents visible;
+    /** The removals from {@link #files} that this store found there or made itself. */
+    private long knownRemovals;
+
     private List<Contents.Change> staged = new ArrayList<>();
     private int appliedChanges;
     private long stagedBytes;
@@ -32,10 +40,12 @@ final class SimStore implements CheckpointStore {
     private long durable;
     private boolean failed;
 
-    SimStore(Disk disk, Object process, Contents visible) {
+    SimStore(Disk disk, Object process, Contents files) {
         this.disk = disk;
         this.process = process;
-        this.visible = visible;
+        this.files = files;
+        this.visible = files.copy();
+        this.knownRemovals = files.removals();
         this.durable = visible.index();
     }
 
@@ -62,12 +72,27 @@ final class SimStore implements CheckpointStore {
 
     @Override
     public @Nullable Bytes revision(Revision revision) {
+        disk.faults().reads();
+        if (isOvertaken() && !files.revisions().containsKey(revision)) {
+            throw replaced();
+        }
         Contents.Stored stored = visible.revisions().get(revision);
         return stored == null || stored.tombstone() ? null : stored.encoded();
     }
 
+    private boolean isOvertaken() {
+        return files.removals() != knownRemovals;
+    }
+
+    private static UncheckedIOException replaced() {
+        return new UncheckedIOException(new IOException("the store has a new writer"));
+    }
+
     @Override
     public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
+        if (isOvertaken()) {
+            throw replaced();
+        }
         if (fromMain >= toMain) {
             return;
         }
@@ -165,6 +190,7 @@ final class SimStore implements CheckpointStore {
         try {
             disk.faults().begins(DiskFaults.File.STORE);
             next.changes().forEach(change -> change.applyTo(disk.store()));
+            knownRemovals = files.removals();
             disk.store().applied(next.appliedIndex(), next.term());
             durable = next.appliedIndex();
             disk.listener().stored(durable);
