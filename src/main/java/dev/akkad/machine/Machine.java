@@ -48,7 +48,7 @@ public final class Machine {
     private final Reads reads;
 
     private volatile long appliedIndex;
-    private long appliedTerm;
+    private volatile long appliedTerm;
 
     private Machine(MachineStore store, MachineSettings settings, Function<Leases, AuthRules> rules) {
         this.store = store;
@@ -395,6 +395,10 @@ public final class Machine {
 
     public long liveKeys() {
         return keyspace.liveKeys();
+    }
+
+    public long appliedTerm() {
+        return appliedTerm;
     }
 
     public long appliedIndex() {

@@ -73,10 +73,6 @@ final class Progress {
         paused = true;
     }
 
-    void resume() {
-        paused = false;
-    }
-
     /** Whether an empty append would advance the peer's commit index. */
     boolean owesCommit(long commit) {
         return state == State.REPLICATE && commitSent < Math.min(commit, next - 1);

@@ -133,7 +133,7 @@ final class Replication {
         if (!behind || !peer.isQuiet(core.ticks(), core.settings.heartbeatTicks())) {
             return;
         }
-        peer.resume();
+        // An unanswered probe is repeated empty: its entries may still be under way, and heartbeats overtake them.
         if (peer.maySend() && peer.next() <= log.lastIndex()) {
             replicate(to, peer);
         } else if (peer.next() <= log.baseIndex()) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The connections of one process: the real {@link PeerLinks} over the simulated network. Dials, pings and their answers
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Links implements Wire {
     private static final long CLUSTER = 1;
+    private static final String DEAD_URL = "http://nowhere:2380";
 
     /** @param freezes how often the link had frozen when the connection was made */
     private record Open(Network.Endpoint target, int freezes) {}
@@ -79,8 +81,15 @@ final class Links implements Wire {
 
     void resolve(long memberId, List<String> urls) {
         if (memberId != self) {
-            rules.resolve(memberId, urls);
+            boolean addsUrl = network.listsDeadUrls() && !urls.isEmpty();
+            rules.resolve(
+                    memberId,
+                    addsUrl ? Stream.concat(Stream.of(DEAD_URL), urls.stream()).toList() : urls);
         }
+    }
+
+    void heardByArtery(long from) {
+        rules.onHeardByArtery(from, now());
     }
 
     boolean isRemoved(long memberId) {
@@ -91,7 +100,7 @@ final class Links implements Wire {
     public void dial(Connection connection) {
         network.signal(link(connection), () -> {
             Network.Endpoint target = network.listening(connection.peer());
-            if (target == null) {
+            if (target == null || connection.url().equals(DEAD_URL)) {
                 answer(connection, () -> rules.onEnded(connection, Connection.Ending.LOST, now()));
             } else {
                 loop.submit(target.host(), () -> accept(connection, target));
@@ -143,7 +152,7 @@ final class Links implements Wire {
         if (isFrozen(connection)) {
             tally.count("packets frozen");
         } else {
-            network.send(host, link(connection), connection.lane(), payload);
+            network.send(host, link(connection), connection.lane(), payload, false);
         }
     }
 
@@ -175,7 +184,7 @@ final class Links implements Wire {
     @Override
     public void sendByArtery(long to, Lane lane, Bytes payload) {
         tally.count("packets by Artery");
-        network.send(host, new Network.Link(self, to), lane, payload);
+        network.send(host, new Network.Link(self, to), lane, payload, true);
     }
 
     @Override

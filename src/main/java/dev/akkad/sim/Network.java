@@ -62,7 +62,7 @@ final class Network {
             if (host.isAlive() && links != null) {
                 links.send(to, lane, payload);
             } else if (host.isAlive()) {
-                Network.this.send(host, new Link(self, to), lane, payload);
+                Network.this.send(host, new Link(self, to), lane, payload, true);
             }
         }
 
@@ -83,13 +83,17 @@ final class Network {
             }
         }
 
-        private void deliver(long from, Bytes payload) {
+        private void deliver(long from, Packet packet) {
+            Links own = links;
+            if (own != null && packet.byArtery()) {
+                loop.submit(host, () -> own.heardByArtery(from));
+            }
             Receiver current = Objects.requireNonNull(receiver);
             if (links == null ? removedPeers.contains(from) : links.isRemoved(from)) {
                 tally.count("packets turned away");
                 loop.submit(host, () -> current.turnedAway(from));
             } else {
-                loop.submit(host, () -> current.receive(from, payload));
+                loop.submit(host, () -> current.receive(from, packet.payload()));
             }
         }
     }
@@ -163,6 +167,11 @@ final class Network {
         }
     }
 
+    /** Whether nothing listens at the first URL of each member. */
+    boolean listsDeadUrls() {
+        return options.of(Setting.SCRIPT) == 0 && options.of(Setting.DEAD_URLS) == 1;
+    }
+
     /** How often a link has frozen all its connections. */
     int freezes(Link link) {
         return freezes.getOrDefault(link, 0);
@@ -172,7 +181,7 @@ final class Network {
         return !isCalm && random.nextInt(PERMILLE) < options.of(setting);
     }
 
-    void send(Host sender, Link link, PeerTransport.Lane lane, Bytes payload) {
+    void send(Host sender, Link link, PeerTransport.Lane lane, Bytes payload, boolean byArtery) {
         loop.digest().add(payload.unsafeArray());
         tally.count("packets");
         Endpoint target = listening(link.to());
@@ -180,7 +189,7 @@ final class Network {
             tally.count("packets lost");
             return;
         }
-        Packet packet = new Packet(sender, target, new Track(link, lane), payload);
+        Packet packet = new Packet(sender, target, new Track(link, lane), payload, byArtery);
         dispatch(packet, delay(random));
         if (happens(Setting.DUPLICATE_PERMILLE) && !isProposal(payload)) {
             tally.count("packets doubled");
@@ -213,7 +222,7 @@ final class Network {
     }
 
     /** @param target the process that the sender was connected to; null if there was none */
-    private record Packet(Host sender, @Nullable Endpoint target, Track track, Bytes payload) {}
+    private record Packet(Host sender, @Nullable Endpoint target, Track track, Bytes payload, boolean byArtery) {}
 
     private long delay(SplittableRandom source) {
         long mean = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MEAN_MICROS));
@@ -271,7 +280,7 @@ final class Network {
             }
             tally.count("packets of the dead");
         }
-        port.deliver(link.from(), packet.payload());
+        port.deliver(link.from(), packet);
     }
 
     /** Some cuts are a firewall's that forgets the connections: they stay silent after the link is mended. */

@@ -83,6 +83,8 @@ public enum Setting {
     FORMER_PERCENT(random -> pick(random, 0, 0, 30, 70)),
     /** The share of cuts after which the link's connections stay silent. */
     FREEZE_PERCENT(random -> pick(random, 0, 0, 20, 100)),
+    /** Whether each member has a first peer URL at which nothing listens. */
+    DEAD_URLS(random -> pick(random, 0, 0, 0, 1)),
     /** Which {@link Script} is played in place of clients and faults, from 1; 0 = none. */
     SCRIPT(random -> 0);
 

@@ -28,7 +28,8 @@ final class SmallVolume implements AutoCloseable {
     private static final String FILLER = ".filler";
 
     private static final int CHUNK_BYTES = 1024 * 1024;
-    private static final Duration REST = Duration.ofMillis(300);
+    /** Longer than a store gathers its writes. */
+    private static final Duration REST = Duration.ofMillis(1200);
 
     private final Process holder;
     private final Path mountPoint;

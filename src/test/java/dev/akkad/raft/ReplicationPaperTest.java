@@ -327,6 +327,23 @@ final class ReplicationPaperTest {
         assertThat(leader.step(propose("b")).messages()).extracting(Message::to).doesNotContain(3L);
     }
 
+    /** Heartbeats overtake entries, so on a slow link each of their responses would queue another copy. */
+    @Test
+    void unansweredProbeIsRepeatedWithoutItsEntries() {
+        Raft leader = readyLeader();
+        leader.step(new Input.Unreachable(3));
+        leader.step(propose("a"));
+        tick(leader, 1);
+
+        Step step = leader.step(receive(new HeartbeatResponse(1, 3, 1, 0)));
+
+        assertThat(step.messages())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Message.AppendRequest.class,
+                        probe -> assertThat(probe.entries()).isEmpty());
+    }
+
     /** The commit index sent to a follower never exceeds its match index. */
     @Test
     void heartbeatCarriesNoMoreThanWhatMatches() {

@@ -239,7 +239,6 @@ public final class PeerLinks {
         }
         if (greeting.clusterId() != self.clusterId() || greeting.memberId() != peer.id) {
             wire.close(connection);
-            peer.isFormer = false;
             Connection.Ending ending = greeting.memberId() == 0 ? Connection.Ending.LOST : Connection.Ending.REFUSED;
             dialFailed(peer, link, connection, ending, nowMillis);
             return;
@@ -317,14 +316,31 @@ public final class PeerLinks {
             peer.turn = (peer.turn + 1) % peer.urls.size();
         }
         peer.isAbsent = true;
-        peer.isFormer |= ending == Connection.Ending.NO_GREETING && !Defect.FORMER_RELEASE_NOT_SERVED.isOn();
-        peer.dialAtMillis = nowMillis + (peer.isFormer ? timing.askAgainMillis() : timing.retryMillis(ending));
-        if (peer.isFormer) {
-            peer.links
-                    .values()
-                    .forEach(each -> each.backlog.drainTo(payload -> wire.sendByArtery(peer.id, each.lane, payload)));
+        peer.isFormer = false;
+        peer.dialAtMillis = nowMillis + timing.retryMillis(ending);
+        if (ending == Connection.Ending.NO_GREETING) {
+            serveByArtery(peer, nowMillis);
         }
         trim(peer, link, nowMillis);
+    }
+
+    /** A peer that cannot be dialled but is heard by Artery may be at an address that only Artery knows. */
+    public void onHeardByArtery(long from, long nowMillis) {
+        Peer peer = peers.get(from);
+        if (peer != null && peer.isAbsent && !peer.isFormer) {
+            serveByArtery(peer, nowMillis);
+        }
+    }
+
+    private void serveByArtery(Peer peer, long nowMillis) {
+        if (Defect.FORMER_RELEASE_NOT_SERVED.isOn()) {
+            return;
+        }
+        peer.isFormer = true;
+        peer.dialAtMillis = nowMillis + timing.askAgainMillis();
+        for (Link link : peer.links.values()) {
+            link.backlog.drainTo(payload -> wire.sendByArtery(peer.id, link.lane, payload));
+        }
     }
 
     /** Judges an incoming connection. A removed member is admitted, so that each of its payloads can be answered. */

@@ -67,6 +67,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(1);
+    private static final int PATIENT_ROUNDS = 4;
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
     private static final long HAND_OVER_MILLIS_MAX = 700;
     private static final long LAST_WRITE_MILLIS_MAX = 400;
@@ -183,7 +184,8 @@ public final class MemberSystem {
                 ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, peerPort.setup(remote));
         peerPort.relayTo(booted);
         MemberSettings settings = member.env().settings();
-        RemoteListener listener = rebuildOnce();
+        AtomicBoolean isHeard = new AtomicBoolean();
+        RemoteListener listener = rebuildOnce(isHeard);
         // Set before the guardian, its only user, starts.
         AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
         MemberPorts ports = portDecorator.ports(
@@ -197,10 +199,12 @@ public final class MemberSystem {
             return machine == null ? List.of() : machine.members();
         });
         QuarantineWatch.start(booted, supervision, listener);
+        // The probes also show whether the address works, which must be known before the other is tried.
+        int patientRounds = remote.otherwise() == null ? PATIENT_ROUNDS : 0;
         joiner.set(ClusterJoiner.start(
                 booted,
                 supervision,
-                new ClusterJoiner.Settings(settings.clusterId(), settings.memberId(), JOIN_INTERVAL),
+                new ClusterJoiner.Settings(settings.clusterId(), settings.memberId(), JOIN_INTERVAL, patientRounds),
                 listener));
         hosted.start(
                 booted,
@@ -213,13 +217,12 @@ public final class MemberSystem {
         watchDatabases(booted, supervision);
         PeerAddress other = remote.otherwise();
         if (other != null) {
-            SortedMap<Long, Long> heard = peerPort.traffic().receivedBytes();
             Duration silenceMax = OwnAddress.patience(remote);
             var unusedTimer = booted.scheduler()
                     .scheduleWithFixedDelay(
                             silenceMax,
                             silenceMax,
-                            () -> moveUnlessHeard(heard, other, listener),
+                            () -> moveUnlessHeard(isHeard.get(), other, listener),
                             booted.executionContext());
         }
         return booted;
@@ -238,12 +241,12 @@ public final class MemberSystem {
         var unused = actors.scheduler().scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, poll, readers);
     }
 
-    /** @param heard the bytes received from each peer before this actor system started */
-    private void moveUnlessHeard(SortedMap<Long, Long> heard, PeerAddress other, RemoteListener listener) {
+    /** @param isHeard by Artery, which alone depends on the advertised address */
+    private void moveUnlessHeard(boolean isHeard, PeerAddress other, RemoteListener listener) {
         PeerAddress here = remote.advertise();
         boolean isAlone =
                 member.raftState().view.leader() == member.env().settings().memberId();
-        if (!isAlone && peerPort.traffic().receivedBytes().equals(heard)) {
+        if (!isAlone && !isHeard) {
             remote = remote.withAdvertised(other, here);
             listener.rebuildNeeded("no peer has connected at " + here + ", trying " + other);
         }
@@ -320,7 +323,7 @@ public final class MemberSystem {
         };
     }
 
-    private RemoteListener rebuildOnce() {
+    private RemoteListener rebuildOnce(AtomicBoolean isHeard) {
         AtomicBoolean asked = new AtomicBoolean();
         return new RemoteListener() {
             @Override
@@ -328,6 +331,11 @@ public final class MemberSystem {
                 if (!member.inFlight().stopping && asked.compareAndSet(false, true)) {
                     rebuild(reason);
                 }
+            }
+
+            @Override
+            public void peerHeard() {
+                isHeard.set(true);
             }
 
             @Override
@@ -466,7 +474,11 @@ public final class MemberSystem {
                 // Offline tools read the store, not the journal.
                 .thenCompose(done -> member.machineState()
                         .storeBeforeStop()
-                        .completeOnTimeout(null, LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS))
+                        .orTimeout(LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                        .exceptionally(late -> {
+                            LOG.warn("stopping before the store has the last writes; the journal has them");
+                            return null;
+                        }))
                 .thenCompose(done -> {
                     system.terminate();
                     return system.getWhenTerminated();

@@ -18,6 +18,7 @@ import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
+import dev.akkad.member.state.RaftView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes this member's name and client URLs through the log and, on the leader, the cluster version ({@link
- * ClusterVersion}). The member is ready when its own publication is applied here.
+ * ClusterVersion}). The member is ready when its own publication is applied here, and it has caught up.
  */
 final class Publisher extends AbstractBehavior<Publisher.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
@@ -62,6 +63,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     private final long startedAtMillis;
     private boolean published;
     private boolean settled;
+    private long committedAtFirst = Long.MAX_VALUE;
     /** When the applied cluster version was last found to be up to date. */
     private long agreedAtMillis;
 
@@ -144,7 +146,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
 
     private Behavior<Command> check(Machine machine) {
         logVersionChange(machine);
-        if (!published && isPublished(machine) && raftState.view.leader() != 0) {
+        if (!published && isPublished(machine) && hasCaughtUp(machine)) {
             published = true;
             ready.run();
         }
@@ -153,6 +155,19 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             timers.startTimerWithFixedDelay(Look.INSTANCE, SETTLED_POLL_INTERVAL);
         }
         return this;
+    }
+
+    /**
+     * Whether what was committed when a leader was first seen is applied. After a crash the store holds an earlier
+     * publication, but may lack the last second of acknowledged writes.
+     */
+    private boolean hasCaughtUp(Machine machine) {
+        RaftView view = raftState.view;
+        if (view.leader() == 0) {
+            return false;
+        }
+        committedAtFirst = Math.min(committedAtFirst, view.committed());
+        return machine.appliedTerm() >= view.term() && machine.appliedIndex() >= committedAtFirst;
     }
 
     private void logVersionChange(Machine machine) {

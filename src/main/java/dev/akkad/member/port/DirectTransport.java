@@ -69,7 +69,19 @@ final class DirectTransport implements PeerTransport {
         receiver = next;
         PeerTransport current = artery;
         if (current != null) {
-            current.receiver(next);
+            current.receiver(new Receiver() {
+                @Override
+                public void receive(long from, Bytes payload) {
+                    onLoop(() -> links.onHeardByArtery(from, now()));
+                    next.receive(from, payload);
+                }
+
+                @Override
+                public void turnedAway(long from) {
+                    onLoop(() -> links.onHeardByArtery(from, now()));
+                    next.turnedAway(from);
+                }
+            });
         }
         whenReceiving.run();
     }

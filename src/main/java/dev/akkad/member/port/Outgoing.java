@@ -97,10 +97,9 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis)
                 .handler(new ChannelInboundHandlerAdapter())
                 .connect(targets.get(0));
-        channel = attempt.channel();
-        port.channels().add(channel);
-        attempt.addListener(done -> {
-            if (done.isSuccess()) {
+        channel = attempt.channel().isRegistered() ? attempt.channel() : null;
+        port.await(attempt, () -> {
+            if (attempt.isSuccess()) {
                 connected(attempt.channel());
             } else {
                 connect(targets.subList(1, targets.size()), connectMillis);

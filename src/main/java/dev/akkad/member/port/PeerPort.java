@@ -40,12 +40,11 @@ public final class PeerPort implements AutoCloseable {
     private static final long TASKS_MILLIS_MAX = 1;
 
     private static final int LOOKUP_THREADS = 16;
-    private static final int LOOKUPS_WAITING_MAX = 256;
+    private static final int WAITING_MAX = 256;
     private static final long CLOSE_SECONDS_MAX = 2;
 
-    private final ExecutorService lookups = SpareThreads.of("akkad-lookup", LOOKUP_THREADS, LOOKUPS_WAITING_MAX);
-    /** Its queue is bounded by the unidentified connections, each of which waits for one task. */
-    private final ExecutorService handshakes = SpareThreads.of("akkad-handshake", 1, Integer.MAX_VALUE);
+    private final ExecutorService lookups = SpareThreads.of("akkad-lookup", LOOKUP_THREADS, WAITING_MAX);
+    private final ExecutorService handshakes = SpareThreads.of("akkad-handshake", 1, WAITING_MAX);
 
     private final PeerTraffic traffic = new PeerTraffic();
     private final List<Channel> listeners = new CopyOnWriteArrayList<>();
@@ -63,6 +62,7 @@ public final class PeerPort implements AutoCloseable {
                 Integer.MAX_VALUE,
                 RejectedExecutionHandlers.reject(),
                 TASKS_MILLIS_MAX);
+        PeerRejections rejections = new PeerRejections(() -> TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos()));
         context = new PortContext(
                 self,
                 settings,
@@ -71,8 +71,8 @@ public final class PeerPort implements AutoCloseable {
                 lookups,
                 handshakes,
                 clock,
-                new PeerRejections(() -> TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos())),
-                new RelayedOrigins(),
+                rejections,
+                new RelayedOrigins(settings.addressCheck(), lookups, rejections),
                 broken);
         transport = new DirectTransport(context, timing, traffic, this::accept);
         limits = new IncomingLimits(clock);

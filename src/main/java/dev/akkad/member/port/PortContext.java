@@ -6,6 +6,7 @@ import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.RelayedOrigins;
 import dev.akkad.member.remote.RemoteSettings;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.handler.ssl.SslHandler;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * What all connections of one peer port share.
  *
  * @param channels every open socket, to close them with the port
- * @param lookups for blocking lookups of names; rejects a task when too many wait
- * @param handshakes for the computation of TLS handshakes
+ * @param lookups for lookups of names, and our own handshakes; rejects a task when too many wait
+ * @param handshakes the same for the handshakes of others, which must not delay ours
  * @param broken called with an {@link Error} on the event loop, after which the member must not go on
  */
 record PortContext(
@@ -41,9 +42,20 @@ record PortContext(
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {Format.PROTOCOL});
         engine.setSSLParameters(parameters);
-        SslHandler handler = new SslHandler(engine, handshakes);
+        SslHandler handler = new SslHandler(engine, engine.getUseClientMode() ? lookups : handshakes);
         handler.setHandshakeTimeoutMillis(0);
         return handler;
+    }
+
+    /** Registers a connection attempt, and calls {@code then} on the loop once it has succeeded or failed. */
+    void await(ChannelFuture attempt, Runnable then) {
+        if (attempt.isDone() && !attempt.isSuccess()) {
+            // No socket could be made; Netty would report that on a thread of its own.
+            PeerPort.unlessClosed(loop, then);
+        } else {
+            channels.add(attempt.channel());
+            attempt.addListener(done -> then.run());
+        }
     }
 
     /** Closes a channel on which something was thrown. Netty catches errors too, which must end the member. */

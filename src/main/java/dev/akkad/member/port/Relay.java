@@ -24,10 +24,13 @@ final class Relay extends ChannelInboundHandlerAdapter {
                 .handler(new Relay(port, peer))
                 .connect(target);
         Channel artery = attempt.channel();
-        port.channels().add(artery);
+        if (!artery.isRegistered()) {
+            var unused = peer.close();
+            return;
+        }
         peer.pipeline().addLast(new Relay(port, artery));
-        attempt.addListener(done -> {
-            if (done.isSuccess() && peer.isActive()) {
+        port.await(attempt, () -> {
+            if (attempt.isSuccess() && peer.isActive()) {
                 artery.flush();
                 peer.config().setAutoRead(true);
             } else {

@@ -39,6 +39,9 @@ public final class ArteryPeerTransport implements PeerTransport {
     /** The rest of a frame is its header. */
     static final int PIECE_BYTES = FRAME_BYTES_MAX - 1024;
 
+    /** A system this young has quarantined nobody, and its first probe makes it known to its peers. */
+    private static final long YOUNG_SECONDS = 3;
+
     private static final Logger LOG = LoggerFactory.getLogger(ArteryPeerTransport.class);
 
     private final long clusterId;
@@ -128,7 +131,9 @@ public final class ArteryPeerTransport implements PeerTransport {
         try {
             PeerAddress address = PeerAddress.ofUrl(peerUrls.get(0));
             routes.compute(memberId, (id, known) -> PeerRoute.orNone(known).registered(address, this::inboxes));
-            greet(address);
+            if (classic.uptime() >= YOUNG_SECONDS) {
+                greet(address);
+            }
         } catch (IllegalArgumentException e) {
             LOG.warn("member {} is not reachable: {}", Long.toHexString(memberId), e.getMessage());
             routes.remove(memberId);

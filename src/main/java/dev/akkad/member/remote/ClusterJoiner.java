@@ -72,6 +72,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     private SortedMap<Long, PeerAddress> members;
     private long leaderId;
     private boolean selfIsLeader;
+    private int patientRounds;
     private int restingRounds;
     private int hurriesLeft;
     private Map<Address, Integer> absentRounds = Map.of();
@@ -90,8 +91,12 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         HURRY
     }
 
-    /** @param interval between two rounds of probes; a longer one costs less and forms the cluster later */
-    public record Settings(long clusterId, long selfId, Duration interval) {}
+    /**
+     * @param interval between two rounds of probes; a longer one costs less and forms the cluster later
+     * @param patientRounds how many rounds the first probe waits for a Raft leader. Artery's first connections cost a
+     *     young JVM half a second, which the first election needs more.
+     */
+    public record Settings(long clusterId, long selfId, Duration interval, int patientRounds) {}
 
     /** State that outlives a restart, because it would not be sent again. One incarnation uses it at a time. */
     private static final class Retained {
@@ -117,6 +122,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         super(context);
         this.settings = settings;
         this.timers = timers;
+        this.patientRounds = settings.patientRounds();
         this.listener = listener;
         this.cluster = Cluster.get(Adapter.toClassic(context.getSystem()));
         this.resolver = ActorRefResolver.get(context.getSystem());
@@ -209,7 +215,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
 
     /** After a change, a node outside the cluster probes at once instead of waiting for the next round. */
     private Behavior<JoinerCommand> probeIfOutside() {
-        if (!isInCluster()) {
+        if (patientRounds == 0 && !isInCluster()) {
             join();
             askAll();
         }
@@ -220,6 +226,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         if (question.clusterId() != settings.clusterId()) {
             return this;
         }
+        listener.peerHeard();
         PeerAddress asker;
         try {
             asker = PeerAddress.ofText(question.address());
@@ -240,6 +247,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         if (answer.clusterId() != settings.clusterId()) {
             return this;
         }
+        listener.peerHeard();
         if (!isInCluster()) {
             policy.answered(answer.from(), answer.inCluster());
             join();
@@ -265,6 +273,11 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     }
 
     private Behavior<JoinerCommand> onTick() {
+        if (patientRounds > 0 && leaderId == 0) {
+            patientRounds--;
+            return this;
+        }
+        patientRounds = 0;
         if (cluster.isTerminated()) {
             listener.rebuildNeeded("removed from the Akka Cluster");
         } else if (!isInCluster()) {

@@ -1,7 +1,6 @@
 package dev.akkad.member.remote;
 
 import akka.remote.artery.tcp.SSLEngineProvider;
-import dev.akkad.base.Bytes;
 import dev.akkad.tls.TlsContext;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
@@ -11,26 +10,19 @@ import scala.Option;
 /** Gives Artery an engine for each connection between members; certificates are checked within the handshake. */
 final class PeerTls implements SSLEngineProvider {
     private final TlsContext tls;
-    private final AddressCheck addressCheck;
     private final RelayedOrigins origins;
     private final PeerRejections rejections;
 
     /** @param seconds a monotonic clock */
-    PeerTls(TlsContext tls, AddressCheck addressCheck, RelayedOrigins origins, LongSupplier seconds) {
+    PeerTls(TlsContext tls, RelayedOrigins origins, LongSupplier seconds) {
         this.tls = tls;
-        this.addressCheck = addressCheck;
         this.origins = origins;
         this.rejections = new PeerRejections(seconds);
     }
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        return new ReportingEngine(tls.serverEngine(), rejections::onInbound, this::admits);
-    }
-
-    /** The check blocks one of Artery's threads, which a line in the log is not worth. */
-    private boolean admits(Bytes firstBytes, SSLSession session) {
-        return addressCheck != AddressCheck.REFUSE || addressCheck.admits(session, origins.of(firstBytes), rejections);
+        return new ReportingEngine(tls.serverEngine(), rejections::onInbound, origins::admits);
     }
 
     @Override

@@ -4,16 +4,28 @@ import dev.akkad.base.Bytes;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLSession;
 
 /**
- * Where the TLS connections come from that the peer port passes on to Artery. Artery sees them all come from loopback
- * and tells its engines no address, so a connection is recognised by the random number in its ClientHello.
+ * Checks where the TLS connections come from that the peer port passes on to Artery. Artery sees them all come from
+ * loopback and tells its engines no address, so a connection is recognised by the random number in its ClientHello.
  */
 public final class RelayedOrigins {
     /** The start of a connection up to the end of that number. */
     public static final int KEY_BYTES = 43;
 
+    private final AddressCheck check;
+    private final Executor lookups;
+    private final PeerRejections rejections;
     private final Map<Bytes, InetAddress> origins = new ConcurrentHashMap<>();
+
+    public RelayedOrigins(AddressCheck check, Executor lookups, PeerRejections rejections) {
+        this.check = check;
+        this.lookups = lookups;
+        this.rejections = rejections;
+    }
 
     /** @return false if another open connection began with the same bytes */
     public boolean add(Bytes key, InetAddress origin) {
@@ -24,8 +36,19 @@ public final class RelayedOrigins {
         origins.remove(key);
     }
 
-    /** A connection that did not come through the peer port was made on this machine. */
-    InetAddress of(Bytes key) {
-        return origins.getOrDefault(key, InetAddress.getLoopbackAddress());
+    /** Blocks only where the answer depends on the check. A connection that is gone has no address to pass it with. */
+    boolean admits(Bytes key, SSLSession session) {
+        InetAddress origin = origins.get(key);
+        if (check == AddressCheck.REFUSE) {
+            return origin != null && check.admits(session, origin, rejections);
+        }
+        if (check == AddressCheck.LOG && origin != null) {
+            try {
+                lookups.execute(() -> check.admits(session, origin, rejections));
+            } catch (RejectedExecutionException e) {
+                return true; // it costs a line in the log
+            }
+        }
+        return true;
     }
 }

@@ -67,8 +67,7 @@ public final class RemoteConfig {
         TlsContext tls = settings.tls();
         return tls == null
                 ? setup
-                : setup.withSetup(SSLEngineProviderSetup.create(
-                        system -> new PeerTls(tls, settings.addressCheck(), origins, system::uptime)));
+                : setup.withSetup(SSLEngineProviderSetup.create(system -> new PeerTls(tls, origins, system::uptime)));
     }
 
     /** The port of loopback at which a system's Artery listens, behind the peer port. */

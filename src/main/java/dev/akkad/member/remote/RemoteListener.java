@@ -8,6 +8,9 @@ public interface RemoteListener {
      */
     void rebuildNeeded(String reason);
 
+    /** Another member has reached this system, so its advertised address works. */
+    default void peerHeard() {}
+
     /** This system has quarantined an incarnation of a peer. Nothing to do here: the peer learns of it and rebuilds. */
     void peerQuarantined(String address);
 }

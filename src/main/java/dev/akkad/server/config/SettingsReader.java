@@ -225,7 +225,10 @@ public final class SettingsReader {
 
     /** As in etcd, errors in the bootstrap flags are ignored once the member has data. */
     private PeerSettings peer(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
-        requirePeerUrls("--listen-peer-urls", listen);
+        if (listen.isEmpty()) {
+            throw StartupException.settings("--listen-peer-urls is empty");
+        }
+        listen.stream().filter(url -> !url.isUnix()).forEach(url -> PeerAddress.ofUrl(url.text()));
         requireOneScheme(listen.get(0), listen);
         try {
             return founding(name, listen, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));

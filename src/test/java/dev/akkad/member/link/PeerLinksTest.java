@@ -99,6 +99,29 @@ final class PeerLinksTest {
     }
 
     @Test
+    void aPeerThatIsHeardOnlyByArteryIsAnsweredThere() {
+        send(RAFT, "a");
+        links.onEnded(last(), LOST, now);
+
+        links.onHeardByArtery(PEER, now);
+
+        assertThat(done).containsExactly("dial 1 http://a:1", "artery a");
+    }
+
+    @Test
+    void nothingPilesUpInArteryForAFormerReleaseThatIsGone() {
+        send(RAFT, "a");
+        links.onEnded(last(), NO_GREETING, now);
+        pass(TIMING.askAgainMillis());
+        links.onEnded(last(), LOST, now);
+        done.clear();
+
+        send(RAFT, "b");
+
+        assertThat(done).isEmpty();
+    }
+
+    @Test
     void aPeerThatDialsUsIsDialledWithoutAPause() {
         send(RAFT, "a");
         links.onEnded(last(), NO_GREETING, now);

@@ -281,7 +281,8 @@ final class PeerPortTest {
 
         one.transport.send(2, RAFT, HELLO);
         Eventually.holds("ours is refused", () -> refusals() == 1);
-        PeerTransport former = artery(one, 1, elsewhere);
+        // With another address, because the same reason is logged only once.
+        PeerTransport former = artery(one, 1, settings(1, "IP:127.0.0.8", AddressCheck.SKIP));
         former.resolve(2, url(2));
         former.send(2, RAFT, HELLO);
         Eventually.holds("Artery's is refused", () -> refusals() >= 2);

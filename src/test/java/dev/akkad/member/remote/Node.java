@@ -57,7 +57,7 @@ final class Node implements AutoCloseable {
         };
         QuarantineWatch.start(system, supervision, listener);
         joiner = ClusterJoiner.start(
-                system, supervision, new ClusterJoiner.Settings(clusterId, id, Duration.ofMillis(200)), listener);
+                system, supervision, new ClusterJoiner.Settings(clusterId, id, Duration.ofMillis(200), 0), listener);
     }
 
     Node(long id, int port) {

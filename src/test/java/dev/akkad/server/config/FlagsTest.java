@@ -134,8 +134,6 @@ class FlagsTest {
                         + "--listen-client-urls is set explicitly",
                 "--listen-peer-urls http://host:1 | expected IP in URL for binding (http://host:1)",
                 "--listen-peer-urls http://1.2.3.400:1 | expected IP in URL for binding (http://1.2.3.400:1)",
-                "--listen-peer-urls unix://x | --listen-peer-urls=unix://x: "
-                        + "a member needs at least one http or https peer URL",
                 "--listen-peer-urls http://127.0.0.1:1,unixs://x | peer URLs http://127.0.0.1:1 and unixs://x: "
                         + "http and https between members of one cluster are not supported",
                 "--initial-advertise-peer-urls unix://x | --initial-advertise-peer-urls=unix://x: "
