@@ -1,5 +1,7 @@
 package dev.akkad.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import java.io.IOException;
@@ -11,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members with container-style host names such as {@code db_1}, which etcd accepts and Java's URIs do not. */
+/**
+ * Members with several peer URLs, and with host names such as {@code db_1}, which etcd accepts and Java's URIs do not.
+ */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class HostNamesIT {
@@ -27,12 +31,15 @@ final class HostNamesIT {
             for (int i = 0; i < cluster.size(); i++) {
                 cluster.member(i)
                         .knownAs("db_" + (i + 1))
+                        .alsoAt("unix://" + directory.resolve("peer-" + i))
                         .environment("AKKAD_JAVA_OPTS", "-Djdk.net.hosts.file=" + hosts);
             }
             cluster.startAll();
             cluster.client(1).execute(Action.Write.put("k", "v"), LIMIT);
             cluster.awaitSameHash(LIMIT);
             cluster.awaitAllUp(LIMIT);
+            assertThat(cluster.etcdctl(0).run("member", "list").ok())
+                    .contains(String.join(",", cluster.member(1).peerUrls()));
 
             MembershipIT.movesWithoutAnyRestart(cluster, "later_2");
             cluster.passed();

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One member as a process of its own, with its directory, ports and log. */
@@ -41,6 +42,9 @@ final class MemberProcess implements AutoCloseable {
     private String advertisedPeerHost = "";
     /** An additional client URL, "" = none. */
     private String socketUrl = "";
+
+    /** Further peer URLs, at which it listens as well. */
+    private final List<String> morePeerUrls = new ArrayList<>();
 
     private @Nullable Process process;
     private int incarnation;
@@ -79,6 +83,20 @@ final class MemberProcess implements AutoCloseable {
     String peerUrl() {
         String host = advertisedPeerHost.isEmpty() ? peerHost : advertisedPeerHost;
         return peerScheme + "://" + host + ":" + (advertisedPeerPort == 0 ? peerPort : advertisedPeerPort);
+    }
+
+    /** All that it advertises. */
+    List<String> peerUrls() {
+        return withMore(peerUrl());
+    }
+
+    private List<String> withMore(String first) {
+        return Stream.concat(Stream.of(first), morePeerUrls.stream()).toList();
+    }
+
+    MemberProcess alsoAt(String url) {
+        morePeerUrls.add(url);
+        return this;
     }
 
     /** Advertises a different port than it listens on. */
@@ -155,9 +173,9 @@ final class MemberProcess implements AutoCloseable {
                 "--data-dir=" + dataDirectory(),
                 "--listen-client-urls=" + clientUrl() + socketUrl,
                 "--advertise-client-urls=" + clientUrl(),
-                "--listen-peer-urls=" + peerScheme + "://" + peerHost + ":" + peerPort));
+                "--listen-peer-urls=" + String.join(",", withMore(peerScheme + "://" + peerHost + ":" + peerPort))));
         if (!initialCluster.isEmpty()) {
-            command.add("--initial-advertise-peer-urls=" + peerUrl());
+            command.add("--initial-advertise-peer-urls=" + String.join(",", peerUrls()));
             command.add("--initial-cluster=" + initialCluster);
         }
         command.addAll(extraFlags);

@@ -150,7 +150,7 @@ final class ProcessCluster implements Members, AutoCloseable {
     /** {@code m1=http://…,m2=http://…} */
     String initialCluster() {
         return members.stream()
-                .map(member -> member.name() + "=" + member.peerUrl())
+                .flatMap(member -> member.peerUrls().stream().map(url -> member.name() + "=" + url))
                 .collect(joining(","));
     }
 

@@ -197,6 +197,7 @@ final class PeerPortTest {
         foreign.transport.resolve(2, url(2));
         foreign.transport.send(2, RAFT, HELLO);
         Eventually.holds("it is logged", () -> rejections.all().toString().contains("request cluster ID mismatch"));
+        assertThat(two.port.traffic().otherClusters()).isPositive();
 
         two.transport.resolve(1, List.of());
         dialler().transport.send(2, RAFT, HELLO);

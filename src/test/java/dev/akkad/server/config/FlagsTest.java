@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.MemberSettings.Limits;
+import dev.akkad.member.remote.AddressCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -237,6 +238,28 @@ class FlagsTest {
 
         assertThat(peer.advertiseUrls().get(0).text()).isEqualTo("http://localhost:2380");
         peer.verifyBootstrap("n1");
+    }
+
+    @Test
+    void aMemberWithSeveralUrlsMustHaveAllInTheInitialCluster() {
+        String flags = "--name n1 --initial-advertise-peer-urls http://10.0.0.1:2380,http://10.1.0.1:2380";
+
+        assertThat(of(flags).peer().initialCluster().text())
+                .isEqualTo("n1=http://10.0.0.1:2380,n1=http://10.1.0.1:2380");
+        assertThatThrownBy(() -> of(flags + " --initial-cluster n1=http://10.0.0.1:2380")
+                        .peer()
+                        .verifyBootstrap("n1"))
+                .hasMessage("--initial-advertise-peer-urls has http://10.1.0.1:2380 but missing from "
+                        + "--initial-cluster=n1=http://10.0.0.1:2380");
+    }
+
+    @Test
+    void aPeersAddressIsRefusedOnlyOnRequest() {
+        String skip = "--peer-skip-client-san-verification";
+
+        assertThat(of("--name n1").peer().addressCheck()).isEqualTo(AddressCheck.LOG);
+        assertThat(of(skip).peer().addressCheck()).isEqualTo(AddressCheck.SKIP);
+        assertThat(of(skip + "=false").peer().addressCheck()).isEqualTo(AddressCheck.REFUSE);
     }
 
     @Test
