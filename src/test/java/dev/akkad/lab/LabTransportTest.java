@@ -95,7 +95,7 @@ final class LabTransportTest {
         transport.resolve(PEER, List.of("http://h:1"));
         wire.receiver.receive(PEER, Bytes.utf8("c"));
 
-        assertThat(wire.sent).containsExactly("7 RAFT a", "7 BULK b", "resolve 7 http://h:1");
+        assertThat(wire.sent).containsExactly("7 RAFT a", "7 BULK b", "resolve 7 [http://h:1]");
         assertThat(received).containsExactly("7 c");
     }
 
