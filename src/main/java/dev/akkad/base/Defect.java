@@ -187,6 +187,8 @@ public enum Defect {
     public boolean stalls() {
         return switch (this) {
             case ENTRY_TOO_DEEP,
+                    SILENT_CONNECTION_KEPT,
+                    FORMER_RELEASE_NOT_SERVED,
                     WRITER_FORGETS,
                     SENDER_UNWATCHED,
                     READS_DIE_WITH_RAFT,

@@ -169,7 +169,7 @@ final class Network {
 
     /** Whether nothing listens at the first URL of each member. */
     boolean listsDeadUrls() {
-        return options.of(Setting.SCRIPT) == 0 && options.of(Setting.DEAD_URLS) == 1;
+        return options.of(Setting.DEAD_URLS) == 1;
     }
 
     /** How often a link has frozen all its connections. */
@@ -287,7 +287,7 @@ final class Network {
     void cut(long from, long to) {
         Link link = new Link(from, to);
         cut.putIfAbsent(link, new ArrayList<>());
-        if (options.of(Setting.SCRIPT) == 0 && chance.nextInt(PERCENT) < options.of(Setting.FREEZE_PERCENT)) {
+        if (chance.nextInt(PERCENT) < options.of(Setting.FREEZE_PERCENT)) {
             freezes.merge(link, 1, Integer::sum);
             frozenUntil.put(link, Long.MAX_VALUE);
         }

@@ -45,7 +45,9 @@ public enum Scenario {
     /** Leaders change while disks stall, and entries that are being written are replaced. */
     SLOW_DISKS(
             "members=3 disk-stall=60 isolate-leader=40 one-way=30 disk-micros=5000 client-timeout-millis=300",
-            EnumSet.of(Defect.OLD_WRITE_COUNTS)),
+            EnumSet.noneOf(Defect.class)),
+    /** The entries that a deposed leader is still writing are replaced. */
+    REPLACED_WRITE(Script.REPLACED_WRITE.setting(), EnumSet.of(Defect.OLD_WRITE_COUNTS)),
     /** A single member acknowledged writes that were not yet durable. */
     ETCD_14370(
             "members=1 crash-before-journal=60 crash=30 disk-micros=5000", EnumSet.of(Defect.LEADER_COUNTS_UNWRITTEN)),
@@ -125,7 +127,8 @@ public enum Scenario {
                     + " catch-up-entries=5 seconds=30",
             EnumSet.noneOf(Defect.class)),
     /** A member crashes right after its first start, when others may already know it. */
-    FIRST_STEPS("members=5 disk-stall=200 crash=150 election-ticks=20", EnumSet.of(Defect.PUBLISHED_UNWRITTEN)),
+    FIRST_STEPS(
+            "members=5 seconds=6 disk-stall=900 crash=300 election-ticks=20", EnumSet.of(Defect.PUBLISHED_UNWRITTEN)),
     /** Kubernetes API servers: guarded writes, lists, resumed watches, and compaction close behind them. */
     KUBERNETES(
             "kubernetes=1 clients=8 watchers=4 keys=8 compact-millis=300 disconnect=60 crash=10 hand-over=10"
@@ -142,7 +145,7 @@ public enum Scenario {
                     + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60",
             EnumSet.noneOf(Defect.class)),
     /** A firewall forgets the connections of a link that it had cut. */
-    FIREWALL("freeze-percent=100 former-percent=0 isolate-leader=40", EnumSet.of(Defect.SILENT_CONNECTION_KEPT)),
+    FIREWALL("freeze-percent=100 isolate-leader=40", EnumSet.of(Defect.SILENT_CONNECTION_KEPT)),
     /** Members of two releases, which change with every restart. */
     ROLLING_UPGRADE("former-percent=50 crash=30", EnumSet.of(Defect.FORMER_RELEASE_NOT_SERVED)),
     /** Only the leader's disk is faulty: it hangs. */
@@ -273,7 +276,7 @@ public enum Scenario {
                     + " snapshot-entries=1000 catch-up-entries=50 progress-millis=1000 throughput=1 drift-permille=0"
                     + " kubernetes=0 minority=0 outages=1 answers=1 opening-millis=0 nested-permille=0"
                     + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
-                    + " forced-alone=0 checkpoint-millis=0";
+                    + " forced-alone=0 checkpoint-millis=0 former-percent=0 freeze-percent=0 dead-urls=0";
 
     private final String overrides;
     private final Set<Defect> defects;

@@ -47,7 +47,8 @@ enum Script {
     OLD_LIST(Script::replaceTheStoreUnderAList),
     FULL_WINDOW(Script::acknowledgeAFullWindow),
     DELETED_SECRETS(Script::deleteLargeValues),
-    CROWDED_STREAM(Script::watchOneKeyManyTimes);
+    CROWDED_STREAM(Script::watchOneKeyManyTimes),
+    REPLACED_WRITE(Script::replaceEntriesBeingWritten);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -77,6 +78,23 @@ enum Script {
         stage.expect("a removed member stays until a majority of the others knows", !goes.isGone());
         stage.world.network().mend();
         stage.await("the removed member ends", goes::isGone);
+    }
+
+    private static void replaceEntriesBeingWritten(Stage stage) {
+        SimMember deposed = stage.leader();
+        List<SimMember> others = stage.followers();
+        stage.world.network().cutFrom(deposed.id());
+        deposed.trouble().stall(stage.world.loop().nowNanos() + 3 * SECOND.toNanos());
+        stage.send(deposed, new Question.Submit(Stage.put("lost", 1, 0)));
+        stage.await(
+                "another member leads",
+                SECOND.multipliedBy(2),
+                () -> others.stream().anyMatch(SimMember::leads));
+        stage.pass(stage.world.electionTimeout());
+        // The deposed member acknowledges nothing, so only a new leader's first append tells it of the commit.
+        stage.moveLeader(others.get(others.get(0).leads() ? 1 : 0));
+        stage.world.network().mend();
+        stage.pass(SECOND.multipliedBy(4));
     }
 
     private static void handOverBesideTheDead(Stage stage) {

@@ -64,9 +64,15 @@ final class Node implements AutoCloseable {
         this(CLUSTER, id, port);
     }
 
-    /** Artery itself listens at the port. */
+    /** Artery itself listens at the port. An unreachable node is noticed sooner than in a member. */
     static Config config(int port) {
-        return ConfigFactory.parseMap(Map.of("akka.remote.artery.bind.port", port))
+        return ConfigFactory.parseMap(Map.of(
+                        "akka.remote.artery.bind.port",
+                        port,
+                        "akka.cluster.failure-detector.heartbeat-interval",
+                        "1 s",
+                        "akka.cluster.unreachable-nodes-reaper-interval",
+                        "1 s"))
                 .withFallback(RemoteConfig.of(RemoteSettings.ofUrls(peerUrl(port), peerUrl(port))));
     }
 
