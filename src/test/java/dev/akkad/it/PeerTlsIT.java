@@ -10,16 +10,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,10 +112,24 @@ final class PeerTlsIT {
         }
     }
 
+    private static byte[] clientHello() throws IOException {
+        try {
+            SSLEngine client = SSLContext.getDefault().createSSLEngine();
+            client.setUseClientMode(true);
+            ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+            client.wrap(ByteBuffer.allocate(0), hello);
+            return Arrays.copyOf(hello.array(), hello.position());
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     private static void strangersAreRefused(List<MemberProcess> members) throws IOException {
         MemberProcess first = members.get(0);
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), first.peerPort());
+                Socket unfinished = new Socket(InetAddress.getLoopbackAddress(), first.peerPort());
                 Socket plain = new Socket(InetAddress.getLoopbackAddress(), first.peerPort())) {
+            unfinished.getOutputStream().write(clientHello());
             plain.getOutputStream().write(new byte[] {'A', 'K', 'K', 'A', 1, 0, 0, 0, 0});
             List<String> withoutCertificate =
                     List.of(Judges.openssl().toString(), "s_client", "-connect", "127.0.0.1:" + first.peerPort());
@@ -129,6 +148,7 @@ final class PeerTlsIT {
                     () -> refusals(first).contains("Empty client certificate chain"));
             assertThat(TlsIT.isEnded(plain)).isTrue();
             assertThat(TlsIT.isEnded(silent)).isTrue(); // after ten seconds
+            assertThat(TlsIT.isEnded(unfinished)).as("passed on to Artery").isTrue();
             assertThat(foreign.log()).doesNotContain("ready to serve");
             foreign.kill();
         }
