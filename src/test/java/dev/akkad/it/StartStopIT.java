@@ -246,6 +246,15 @@ final class StartStopIT {
         for (int i = 0; i < LOG_WRITES; i++) {
             cluster.client(0).execute(Action.Write.put("log" + i, "x".repeat(100)), Duration.ofSeconds(20));
         }
+        // Damage to a log's last record looks like a torn write, so the store must write once more. A snapshot waits
+        // for the write that it is gathering.
+        cluster.etcdctl()
+                .run(
+                        "snapshot",
+                        "save",
+                        cluster.directory().resolve("flushed.db").toString())
+                .ok();
+        cluster.etcdctl().run("put", "last", "x").ok();
     }
 
     @Test
