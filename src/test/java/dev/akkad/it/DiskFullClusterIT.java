@@ -117,7 +117,7 @@ final class DiskFullClusterIT {
                 assertRefused(cluster, 0);
                 assertRefused(cluster, 1);
                 assertRefused(cluster, FULL);
-                volume.awaitRest(LIMIT);
+                volume.awaitLull(LIMIT);
                 volume.leave(0);
                 assertRefused(cluster, FULL);
                 assertThat(leader.log()).contains("disk space is low", "waits for space");

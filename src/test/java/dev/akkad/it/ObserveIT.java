@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 final class ObserveIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String MAILBOXES = "akkad_actor_mailbox_messages";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
@@ -60,6 +62,7 @@ final class ObserveIT {
                 3, "--metrics=extensive", "--election-timeout=2000", "--warning-apply-duration=1ns")) {
             look(cluster);
             writeAndRead(cluster);
+            fillMailboxes(cluster);
             look(cluster);
             raiseAnAlarm(cluster);
             holdTheLeaderUp(cluster);
@@ -116,6 +119,19 @@ final class ObserveIT {
             }
             assertThat(watch.output()).isNotNull();
         }
+    }
+
+    /** A mailbox holds messages only while there is load, so the metrics are read during one. */
+    private void fillMailboxes(ProcessCluster cluster) {
+        MemberProcess leader = cluster.member(cluster.leader());
+        Eventually.holds("a message waits in a mailbox", LIMIT, () -> {
+            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> puts(leader, 2_000, 100));
+            while (!load.isDone() && !moved.contains(MAILBOXES)) {
+                look(cluster);
+            }
+            load.join();
+            return moved.contains(MAILBOXES);
+        });
     }
 
     private static void puts(MemberProcess member, int count, int bytes) {

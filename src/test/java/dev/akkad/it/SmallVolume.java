@@ -31,6 +31,8 @@ final class SmallVolume implements AutoCloseable {
     /** Longer than a store gathers its writes. */
     private static final Duration REST = Duration.ofMillis(1200);
 
+    private static final Duration LULL = Duration.ofMillis(300);
+
     private final Process holder;
     private final Path mountPoint;
     private final boolean isRoot;
@@ -102,10 +104,19 @@ final class SmallVolume implements AutoCloseable {
 
     /** Waits until nothing is written any more. */
     void awaitRest(Duration limit) {
+        awaitQuiet(REST, limit);
+    }
+
+    /** For a member under load, whose refused writes still reach its journal. */
+    void awaitLull(Duration limit) {
+        awaitQuiet(LULL, limit);
+    }
+
+    private void awaitQuiet(Duration span, Duration limit) {
         long[] before = {-1};
         Eventually.holds("nothing is written to the volume", limit, () -> {
             long usable = usableBytes();
-            Eventually.pass(REST);
+            Eventually.pass(span);
             boolean rests = usable == before[0];
             before[0] = usable;
             return rests;
