@@ -296,11 +296,11 @@ public final class Machine {
     }
 
     /**
-     * Whether any key exists at {@code revision}. If none does, etcd's hash depends on how far compaction has
+     * Whether any key survives {@code revision}. If none does, etcd's hash depends on how far compaction has
      * progressed, so members must not be compared at that revision.
      */
     public boolean isAnyKeyAt(long revision) {
-        return keyspace.isAnyVisible(revision);
+        return keyspace.anySurvives(revision);
     }
 
     /**

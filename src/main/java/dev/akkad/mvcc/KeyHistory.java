@@ -146,6 +146,14 @@ final class KeyHistory {
         return slot >= 0 && !isTombstone(seen, slot);
     }
 
+    /** Whether the key is live at {@code atMain}, and was not deleted in that very revision before it was put again. */
+    boolean survives(long atMain) {
+        long[] seen = cells;
+        int slot = find(seen, atMain);
+        boolean isReborn = slot > 0 && isTombstone(seen, slot - 1) && main(seen, slot - 1) == atMain;
+        return slot >= 0 && !isTombstone(seen, slot) && !isReborn;
+    }
+
     /** The version that a reader at {@code atMain} sees, or null when the key does not exist there. */
     @Nullable
     KeyVersion versionAt(long atMain) {

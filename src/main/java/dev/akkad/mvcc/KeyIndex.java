@@ -54,6 +54,10 @@ final class KeyIndex {
         });
     }
 
+    boolean anySurvives(KeyRange range, long atMain) {
+        return !within(range, history -> !history.survives(atMain));
+    }
+
     long count(KeyRange range, long atMain) {
         long[] count = {0};
         within(range, history -> {

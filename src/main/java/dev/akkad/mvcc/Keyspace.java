@@ -145,14 +145,9 @@ public final class Keyspace {
         return new HistoryWalk(this, store).walk(fromMain, Math.min(toMain, revision() + 1), visitor);
     }
 
-    /** Whether a reader at {@code revision} finds any key. */
-    public boolean isAnyVisible(long revision) {
-        boolean[] found = new boolean[1];
-        visit(EVERYTHING, revision, version -> {
-            found[0] = true;
-            return false;
-        });
-        return found[0];
+    /** Whether a reader at {@code revision} finds any key that this revision did not delete first. */
+    public boolean anySurvives(long revision) {
+        return index.anySurvives(EVERYTHING, revision);
     }
 
     /** The hash of the history up to {@code revision}; null if that is compacted. */

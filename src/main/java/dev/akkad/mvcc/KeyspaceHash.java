@@ -23,8 +23,8 @@ public record KeyspaceHash(int hash, long compactRevision, long revision) {
             if (compacted > revision && revision > 0) {
                 return null;
             }
-            // As in etcd: if no key exists at the revision, everything that compaction has kept is hashed.
-            long seenAt = keyspace.isAnyVisible(revision) ? revision : compacted;
+            // As in etcd: if no key survives the revision, everything that compaction has kept is hashed.
+            long seenAt = keyspace.anySurvives(revision) ? revision : compacted;
             KeyspaceHash hash = of(index, store, compacted, revision, seenAt);
             if (keyspace.compactRevision() == compacted) {
                 return hash;
@@ -39,7 +39,7 @@ public record KeyspaceHash(int hash, long compactRevision, long revision) {
     static KeyspaceHash ofCompaction(
             Keyspace keyspace, KeyIndex index, RevisionStore store, long previous, long revision) {
         // A tombstone at exactly the compacted revision is kept, so it counts as visible.
-        boolean isAnyKept = keyspace.isAnyVisible(revision) || isAnyDeletedAt(store, revision);
+        boolean isAnyKept = keyspace.anySurvives(revision) || isAnyDeletedAt(store, revision);
         return of(index, store, previous, revision, isAnyKept ? revision : previous);
     }
 

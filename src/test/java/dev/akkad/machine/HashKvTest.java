@@ -43,7 +43,11 @@ class HashKvTest {
         }
 
         Image put(int main, char key, int create, int version, char value) {
-            revision(main, 0).bytes.writeBytes(new byte[] {
+            return put(main, 0, key, create, version, value);
+        }
+
+        Image put(int main, int sub, char key, int create, int version, char value) {
+            revision(main, sub).bytes.writeBytes(new byte[] {
                 0x0a, 1, (byte) key, 0x10, (byte) create, 0x18, (byte) main, 0x20, (byte) version, 0x2a, 1, (byte) value
             });
             return this;
@@ -118,6 +122,22 @@ class HashKvTest {
         assertThat(kit.hashKv(0)).isEqualTo(new Response.HashKv(7, expected, 5, 7));
         kit.compactFully();
         assertThat(kit.hashKv(0)).isEqualTo(new Response.HashKv(7, expected, 5, 7));
+    }
+
+    /** The one way to delete and put a key in one revision. etcd finds the tombstone first and takes the key for gone. */
+    @Test
+    void aKeyThatIsDeletedAndPutAgainInTheRevisionItselfCountsAsNotVisible() {
+        fill();
+        kit.compactFully(5);
+        kit.done(MachineKit.then(delete(MachineKit.ALL), put("a", "5")));
+        int expected = new Image()
+                .put(3, 'a', 2, 2, '2')
+                .put(6, 'a', 2, 3, '4')
+                .tombstone(7, 0, 'a')
+                .put(7, 1, 'a', 7, 1, '5')
+                .hash();
+        assertThat(kit.hashKv(0)).isEqualTo(new Response.HashKv(7, expected, 5, 7));
+        assertThat(kit.machine.isAnyKeyAt(7)).isFalse();
     }
 
     /** As KeyspaceActor does it. */
