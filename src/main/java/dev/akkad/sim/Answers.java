@@ -134,6 +134,7 @@ final class Answers {
         long quietSince = Math.max(
                 world.disturbances().majoritySinceNanos(id),
                 world.disturbances().cutFromLeaderNanos(id));
+        quietSince = Math.max(quietSince, world.disturbances().electionDelayedNanos());
         if (received.overtakenNanos > 0 && now() - Math.max(received.overtakenNanos, quietSince) > OVERTAKEN_NANOS) {
             return false;
         }

@@ -59,6 +59,9 @@ final class ConsensusWatch {
     private final SortedMap<Long, JournalState> members = new TreeMap<>();
     private final Map<Long, Long> leaderOfTerm = new HashMap<>();
     private final Map<Ballot, Set<Long>> votes = new HashMap<>();
+    /** How many members stood for each term. */
+    private final TreeMap<Long, Integer> candidates = new TreeMap<>();
+
     private final List<Committed> committed = new ArrayList<>();
     /** For each committed entry, the newest term that had a leader when it was first applied. */
     private final List<Long> committedBy = new ArrayList<>();
@@ -112,6 +115,17 @@ final class ConsensusWatch {
         findings.add(Findings.Kind.SAFETY, text);
     }
 
+    /** The member that won the newest election, whether or not it still leads; 0 if there was none. */
+    long newestLeader() {
+        return leaderOfTerm.getOrDefault(newestTerm, 0L);
+    }
+
+    /** Whether several members stand for the newest term and none has won it. */
+    boolean isVoteSplit() {
+        Map.Entry<Long, Integer> newest = candidates.lastEntry();
+        return newest != null && newest.getValue() > 1 && !leaderOfTerm.containsKey(newest.getKey());
+    }
+
     /** The highest index that any member has applied. */
     long committed() {
         return committed.size();
@@ -145,6 +159,9 @@ final class ConsensusWatch {
         if (event instanceof RaftEvent.VoteCast vote) {
             votes.computeIfAbsent(new Ballot(vote.term(), vote.candidate()), ballot -> new TreeSet<>())
                     .add(id);
+            if (vote.candidate() == id) {
+                candidates.merge(vote.term(), 1, Integer::sum);
+            }
         } else if (event instanceof RaftEvent.EntriesAppended appended) {
             for (Entry entry : appended.entries()) {
                 Committed known = at(entry.index());

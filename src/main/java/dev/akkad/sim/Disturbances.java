@@ -28,6 +28,7 @@ final class Disturbances {
     private final Map<Network.Link, Long> links = new HashMap<>();
     private final Map<Long, Long> cutFromLeader = new HashMap<>();
     private long changedNanos;
+    private long electionDelayedNanos;
 
     Disturbances(World world) {
         this.world = world;
@@ -36,6 +37,9 @@ final class Disturbances {
     void start() {
         world.members().stream().filter(member -> !member.isHealthy()).forEach(member -> disturbed(member.id()));
         world.network().broken().forEach(this::disturbed);
+        if (world.consensus().isVoteSplit()) {
+            electionDelayedNanos = now();
+        }
         world.laterMillis(POLL_MILLIS, this::start);
     }
 
@@ -59,6 +63,19 @@ final class Disturbances {
     /** When a member was last cut off from a leader. The others hold no election just for that member. */
     long cutFromLeaderNanos(long id) {
         return cutFromLeader.getOrDefault(id, 0L);
+    }
+
+    /** Old heartbeats of a leader that has resigned keep its followers from electing another. */
+    void replayed(Network.Link link) {
+        if (link.from() == world.consensus().newestLeader()
+                && world.members().stream().noneMatch(member -> member.id() == link.from() && member.leads())) {
+            electionDelayedNanos = now();
+        }
+    }
+
+    /** When a split vote or an old heartbeat last put off the choice of a leader. */
+    long electionDelayedNanos() {
+        return electionDelayedNanos;
     }
 
     /** The membership has changed, or a member is permanently gone. */

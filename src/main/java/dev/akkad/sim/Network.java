@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import java.util.function.Consumer;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
@@ -120,6 +121,7 @@ final class Network {
     private final Map<Link, Integer> freezes = new HashMap<>();
     private final Map<Link, Long> frozenUntil = new HashMap<>();
     private final Map<Link, List<Runnable>> clogged = new HashMap<>();
+    private Consumer<Link> whenReplayed = link -> {};
     private boolean isCalm;
 
     Network(Loop loop, Host wire, Options options, Tally tally) {
@@ -130,6 +132,11 @@ final class Network {
         this.timing = PeerLinks.Timing.of(electionMillis(options));
         this.options = options;
         this.tally = tally;
+    }
+
+    /** @param listener called when a packet arrives a second time, late */
+    void whenReplayed(Consumer<Link> listener) {
+        whenReplayed = listener;
     }
 
     /** The transport of one process, which outlives its actor systems. */
@@ -199,6 +206,7 @@ final class Network {
             tally.count("packets replayed late");
             loop.later(wire, replayNanos(), () -> {
                 if (!isCalm) {
+                    whenReplayed.accept(link);
                     arrive(packet);
                 }
             });

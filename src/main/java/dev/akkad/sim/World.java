@@ -66,6 +66,7 @@ final class World implements AutoCloseable {
         consensus.found(members.stream().map(SimMember::id).toList());
         this.recruiter = new Recruiter(this);
         this.disturbances = new Disturbances(this);
+        network.whenReplayed(disturbances::replayed);
         consensus.whenChanged(change -> {
             disturbances.membershipChanged();
             recruiter.committed(change);
