@@ -1,6 +1,5 @@
 package dev.akkad.sim;
 
-import java.util.function.Consumer;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -23,8 +23,11 @@ final class DiskFullClusterIT {
     /** The member with the small volume. */
     private static final int FULL = 2;
 
-    /** Below the threshold at which nothing at all is written (96 MiB). */
+    /** Puts are refused, but what the leader has accepted may still reach its journal. */
     private static final long STOPPED_BYTES = 64 * FullDisk.MIB;
+
+    /** Below what every write must leave free (32 MiB), and enough to finish a table. */
+    private static final long EXHAUSTED_BYTES = 30 * FullDisk.MIB;
 
     /** More than the log keeps for lagging followers. */
     private static final int ENTRIES = 300;
@@ -117,7 +120,8 @@ final class DiskFullClusterIT {
                 assertRefused(cluster, 0);
                 assertRefused(cluster, 1);
                 assertRefused(cluster, FULL);
-                volume.awaitLull(LIMIT);
+                volume.leave(EXHAUSTED_BYTES);
+                volume.awaitRest(LIMIT);
                 volume.leave(0);
                 assertRefused(cluster, FULL);
                 assertThat(leader.log()).contains("disk space is low", "waits for space");

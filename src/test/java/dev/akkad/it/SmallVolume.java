@@ -28,10 +28,8 @@ final class SmallVolume implements AutoCloseable {
     private static final String FILLER = ".filler";
 
     private static final int CHUNK_BYTES = 1024 * 1024;
-    /** Longer than a store gathers its writes. */
-    private static final Duration REST = Duration.ofMillis(1200);
-
-    private static final Duration LULL = Duration.ofMillis(300);
+    /** Longer than a member waits between two looks for garbage, at which it may rewrite its journal. */
+    private static final Duration REST = Duration.ofSeconds(6);
 
     private final Process holder;
     private final Path mountPoint;
@@ -104,22 +102,15 @@ final class SmallVolume implements AutoCloseable {
 
     /** Waits until nothing is written any more. */
     void awaitRest(Duration limit) {
-        awaitQuiet(REST, limit);
-    }
-
-    /** For a member under load, whose refused writes still reach its journal. */
-    void awaitLull(Duration limit) {
-        awaitQuiet(LULL, limit);
-    }
-
-    private void awaitQuiet(Duration span, Duration limit) {
-        long[] before = {-1};
+        long[] usable = {-1};
+        long[] sinceNanos = {0};
         Eventually.holds("nothing is written to the volume", limit, () -> {
-            long usable = usableBytes();
-            Eventually.pass(span);
-            boolean rests = usable == before[0];
-            before[0] = usable;
-            return rests;
+            long now = usableBytes();
+            if (now != usable[0]) {
+                usable[0] = now;
+                sinceNanos[0] = System.nanoTime();
+            }
+            return System.nanoTime() - sinceNanos[0] > REST.toNanos();
         });
     }
 
