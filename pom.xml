@@ -64,6 +64,11 @@
     <akkad.archive.skip>true</akkad.archive.skip>
     <!-- Where bin/akkad looks for the jar and its libraries, whichever build made them. -->
     <program.directory>${project.basedir}/target</program.directory>
+    <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
+    <!-- Under which name and address akkad-embed is published; see docs/EMBEDDING.md. -->
+    <akkad.embed.group>dev.akkad</akkad.embed.group>
+    <akkad.url>https://akkad.dev</akkad.url>
+    <akkad.git>${akkad.url}/akkad.git</akkad.git>
     <generated.proto.directory>${project.build.directory}/generated-sources/protobuf</generated.proto.directory>
   </properties>
 
@@ -295,10 +300,24 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <!-- For our own programs. Whoever depends on akkad chooses his own logging. -->
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+
+    <!-- akkad-embed's extension; a test that uses it brings its own JUnit -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
     </dependency>
 
     <!-- tests -->
@@ -510,6 +529,9 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- Leaves the processors to the members under test. -->
           <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
+          <additionalClasspathElements>
+            <additionalClasspathElement>${embed.files}.jar</additionalClasspathElement>
+          </additionalClasspathElements>
         </configuration>
         <executions>
           <execution>
@@ -548,6 +570,10 @@
         <version>3.5.0</version>
         <configuration>
           <outputDirectory>${program.directory}</outputDirectory>
+          <excludes>
+            <!-- In akkad-embed. -->
+            <exclude>dev/akkad/embed/**</exclude>
+          </excludes>
           <archive>
             <manifest>
               <mainClass>dev.akkad.Main</mainClass>
@@ -579,12 +605,75 @@
         </executions>
       </plugin>
 
-      <!-- The Debian package, target/akkad.deb: after `package`, which stays quick, and before the tests that install it. -->
+      <!--
+        akkad-embed in target/embed and the Debian package, target/akkad.deb: after `package`, which stays quick, and
+        before the tests that use them.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <executions>
+          <execution>
+            <id>embed</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>javadoc-no-fork</goal>
+            </goals>
+            <configuration>
+              <sourceFileIncludes>
+                <sourceFileInclude>dev/akkad/embed/*.java</sourceFileInclude>
+                <sourceFileInclude>dev/akkad/embed/junit/*.java</sourceFileInclude>
+              </sourceFileIncludes>
+              <doctitle>akkad-embed</doctitle>
+              <windowtitle>akkad-embed</windowtitle>
+              <bottom>Apache License 2.0</bottom>
+              <doclint>all,-missing</doclint>
+              <notimestamp>true</notimestamp>
+              <quiet>true</quiet>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.1</version>
+        <executions>
+          <execution>
+            <id>embed</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <schemaVersion>1.6</schemaVersion>
+              <outputFormat>xml</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <skipAttach>true</skipAttach>
+              <skipNotDeployed>false</skipNotDeployed>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
         <executions>
+          <execution>
+            <id>embed</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="deploy/maven/build.xml" />
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>stage</id>
             <phase>pre-integration-test</phase>
@@ -649,10 +738,66 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>embed</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${embed.files}.jar</file>
+              <pomFile>${embed.files}.pom</pomFile>
+              <sources>${embed.files}-sources.jar</sources>
+              <javadoc>${embed.files}-javadoc.jar</javadoc>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- `deploy` signs akkad-embed and puts it into the repository at this URL; see docs/EMBEDDING.md. -->
+      <id>publish</id>
+      <activation>
+        <property>
+          <name>akkad.publish.url</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.deploy.skip>true</maven.deploy.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>embed</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>sign-and-deploy-file</goal>
+                </goals>
+                <configuration>
+                  <url>${akkad.publish.url}</url>
+                  <file>${embed.files}.jar</file>
+                  <pomFile>${embed.files}.pom</pomFile>
+                  <sources>${embed.files}-sources.jar</sources>
+                  <javadoc>${embed.files}-javadoc.jar</javadoc>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Every build but the quick one: javac's warnings, Error Prone and NullAway, all as errors. -->
       <id>lint</id>

@@ -12,6 +12,7 @@ import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.SmallHeap;
+import dev.akkad.server.log.Logging;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
 import java.security.Security;
@@ -22,6 +23,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        System.setProperty(Logging.OWN_PROGRAM, "true");
         List<String> all = Typed.arguments(arguments);
         String program = all.isEmpty() ? "" : all.get(0);
         if (program.equals("bench")) {

@@ -82,12 +82,14 @@ final class ArchitectureTest {
             .because("the core must run anywhere, the simulation above all");
 
     @ArchTest
-    static final ArchRule AKKA_STAYS_WITH_THE_ACTORS =
-            only(List.of("member", "sim", "lab", "server"), "Apache Pekko is the way out if Akka closes", "akka..");
+    static final ArchRule AKKA_STAYS_WITH_THE_ACTORS = only(
+            List.of("member", "sim", "lab", "server", "engine"),
+            "Apache Pekko is the way out if Akka closes",
+            "akka..");
 
     @ArchTest
     static final ArchRule VERTX_STAYS_AT_THE_CLIENT_PORT =
-            only(List.of("api", "server"), "the client port alone speaks HTTP", "io.vertx..");
+            only(List.of("api", "server", "engine"), "the client port alone speaks HTTP", "io.vertx..");
 
     @ArchTest
     static final ArchRule CLUSTER_AND_REMOTING_HIDE_BEHIND_THE_PEER_TRANSPORT =
@@ -106,6 +108,20 @@ final class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAnyPackage(tree("lab")))
             .because("a member without --lab must hold nothing of it");
+
+    @ArchTest
+    static final ArchRule THE_EMBEDDING_API_BRINGS_NO_LIBRARY = classes()
+            .that(resideInAnyPackage(tree("embed")))
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage(tree("embed"), "java..", "org.junit..", "org.jspecify.."))
+            .because("it shares the class path of somebody else's test");
+
+    @ArchTest
+    static final ArchRule NO_SERVER_KNOWS_THE_ENGINE = noClasses()
+            .that(notIn(tree("engine"), tree("embed")))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(tree("engine"), tree("embed")))
+            .because("what resets a cluster or loses its answers must be out of a server's reach");
 
     @ArchTest
     static final ArchRule NOTHING_WAITS_FOR_GOSSIP = noClasses()

@@ -1,5 +1,6 @@
 package dev.akkad.api;
 
+import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.http2.ConnectionLimiter;
@@ -12,10 +13,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.impl.VertxThread;
+import io.vertx.core.internal.VertxBootstrap;
+import io.vertx.core.spi.VertxThreadFactory;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The port clients connect to: gRPC over HTTP/2 and plain HTTP on each listen address, with TLS or without.
@@ -50,17 +55,41 @@ public final class ClientPort {
         return vertx(eventLoops, ConnectionLimiter.Limits.DEFAULT);
     }
 
+    /** A Vert.x with one event loop, whose threads are daemons with names that begin with {@code threadPrefix}. */
+    public static Vertx embeddedVertx(String threadPrefix) {
+        VertxOptions options = options(1)
+                .setUseDaemonThread(true)
+                // A paused member blocks its loop on purpose, and so does a debugger.
+                .setMaxEventLoopExecuteTime(Long.MAX_VALUE);
+        return VertxBootstrap.create()
+                .options(options)
+                .transport(
+                        new GuardedTransport(new ConnectionLimiter(ConnectionLimiter.Limits.DEFAULT)).implementation())
+                .threadFactory(new VertxThreadFactory() {
+                    @Override
+                    public VertxThread newVertxThread(
+                            Runnable work, String name, boolean isWorker, long timeMax, TimeUnit unit) {
+                        return new VertxThread(work, threadPrefix + name, isWorker, timeMax, unit);
+                    }
+                })
+                .init()
+                .vertx();
+    }
+
     static Vertx vertx(int eventLoops, ConnectionLimiter.Limits limits) {
-        VertxOptions options = new VertxOptions()
+        return Vertx.builder()
+                .with(options(eventLoops))
+                .withTransport(new GuardedTransport(new ConnectionLimiter(limits)))
+                .build();
+    }
+
+    private static VertxOptions options(int eventLoops) {
+        return new VertxOptions()
                 .setEventLoopPoolSize(eventLoops)
                 // TLS handshakes run here. More threads would only compete with the event loops.
                 .setInternalBlockingPoolSize(Math.max(2, eventLoops))
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
-        return Vertx.builder()
-                .with(options)
-                .withTransport(new GuardedTransport(new ConnectionLimiter(limits)))
-                .build();
     }
 
     /** Starts the port with a new {@link Metrics}. */
@@ -70,6 +99,11 @@ public final class ClientPort {
 
     /** @param metrics must not be shared with another port */
     public static Future<ClientPort> start(Vertx vertx, ApiSettings settings, Member member, Metrics metrics) {
+        return start(vertx, settings, member, metrics, AnswerLoss.NONE);
+    }
+
+    public static Future<ClientPort> start(
+            Vertx vertx, ApiSettings settings, Member member, Metrics metrics, AnswerLoss answerLoss) {
         member.answers().bytesMax(settings.limits().answerBytesMax());
         metrics.bind(member);
         MethodTable methods = Services.table(metrics);
@@ -79,8 +113,8 @@ public final class ClientPort {
         DeploymentOptions options = new DeploymentOptions().setInstances(settings.eventLoops());
         return vertx.deployVerticle(
                         () -> {
-                            PortVerticle verticle =
-                                    new PortVerticle(settings, listen, metricsListen, member, metrics, methods);
+                            PortVerticle verticle = new PortVerticle(
+                                    settings, listen, metricsListen, member, metrics, methods, answerLoss);
                             started.add(verticle);
                             return verticle;
                         },

@@ -1,5 +1,6 @@
 package dev.akkad.api;
 
+import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Drain;
 import dev.akkad.api.call.ListenAddress;
@@ -62,6 +63,7 @@ final class PortVerticle extends VerticleBase {
     private final Member member;
     private final Metrics metrics;
     private final MethodTable methods;
+    private final AnswerLoss answerLoss;
     private final RejectionLog rejections = new RejectionLog();
     private volatile List<Integer> ports = List.of();
     private final List<HttpServer> clientServers = new ArrayList<>();
@@ -76,13 +78,15 @@ final class PortVerticle extends VerticleBase {
             List<Bind> metricsListen,
             Member member,
             Metrics metrics,
-            MethodTable methods) {
+            MethodTable methods,
+            AnswerLoss answerLoss) {
         this.settings = settings;
         this.listen = listen;
         this.metricsListen = metricsListen;
         this.member = member;
         this.metrics = metrics;
         this.methods = methods;
+        this.answerLoss = answerLoss;
     }
 
     private static KeyManagerFactory keyManagerFactory() {
@@ -117,7 +121,7 @@ final class PortVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Loop loop = new Loop(vertx, context, member, settings, metrics);
+        Loop loop = new Loop(vertx, context, member, settings, metrics, answerLoss);
         drain = loop.drain();
         vertx.setPeriodic(
                 settings.electionTimeout().toMillis(), id -> loop.leaderGuard().check());

@@ -39,7 +39,7 @@ public sealed interface Input {
     /** A message to {@code to} is known to be lost: stop pipelining to it until it answers again. */
     record Unreachable(long to) implements Input {}
 
-    /** Campaign now, without waiting for the election timeout. For tests, and for a single voter at startup. */
+    /** Campaign now, without waiting for the election timeout. For a single voter at startup, and tests. */
     enum Campaign implements Input {
         INSTANCE
     }

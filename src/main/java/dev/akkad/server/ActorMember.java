@@ -3,14 +3,11 @@ package dev.akkad.server;
 import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.metrics.Metrics;
-import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.server.config.ClientSettings;
-import dev.akkad.server.config.ClusterIds;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
@@ -18,18 +15,14 @@ import dev.akkad.server.config.StartupException;
 import dev.akkad.server.log.LogMarkers;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
-import dev.akkad.tls.TlsContext;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,13 +64,13 @@ public final class ActorMember implements RunningMember {
     }
 
     private static ActorMember start(ServerSettings settings, LabHook lab) {
-        Metrics metrics = metrics(settings);
+        Metrics metrics = MemberWiring.metrics(settings);
         CompletableFuture<Integer> termination = new CompletableFuture<>();
         try {
-            DataDir directory = DataDir.open(settings.dataDir(), settings.walDir(), directory(settings));
+            DataDir directory = DataDir.open(settings.dataDir(), settings.walDir(), MemberWiring.directory(settings));
             try {
                 Certificates certificates = Certificates.open(settings.security());
-                ApiSettings api = api(settings, certificates.client(), lab.notices());
+                ApiSettings api = MemberWiring.api(settings, certificates.client(), lab.notices());
                 RemoteSettings remote = RemoteSettings.ofUrls(
                                 settings.peer().advertiseUrls().get(0).text(),
                                 EtcdUrl.texts(settings.peer().listenUrls()).toArray(String[]::new))
@@ -123,11 +116,6 @@ public final class ActorMember implements RunningMember {
                 .thenAccept(roster -> Replacement.advise(roster, lost.memberId(), settings.name()));
     }
 
-    private static DataDir.Settings directory(ServerSettings settings) {
-        DataDir.Settings standard = DataDir.Settings.standard().keepingLog(settings.keepLog());
-        return settings.unsafeNoFsync() ? standard.withoutSync() : standard;
-    }
-
     private static Identity identity(DataDir directory, ServerSettings settings, RemoteSettings remote)
             throws IOException {
         Optional<Identity> known = directory.identity();
@@ -144,27 +132,10 @@ public final class ActorMember implements RunningMember {
             directory.found(joined);
             return joined;
         }
-        ClusterIds ids = settings.peer().ids();
-        Long memberId = ids.memberIdByName().get(settings.name());
-        if (memberId == null) {
-            throw StartupException.refused(
-                    "couldn't find local name \"" + settings.name() + "\" in the initial cluster");
-        }
-        Identity identity = new Identity(ids.clusterId(), memberId, settings.name());
+        Identity identity = MemberWiring.founder(settings);
         directory.found(identity);
         directory.restoredFrom(Identity.NO_SNAPSHOT);
         return identity;
-    }
-
-    private static Metrics metrics(ServerSettings settings) {
-        Metrics metrics = new Metrics(
-                ServerVersion.DEFAULT,
-                new Metrics.Options(
-                        settings.client().extensiveMetrics(), settings.timing().slowRequest()));
-        settings.gates()
-                .forEach((gate, isOn) ->
-                        metrics.feature(gate.text(), gate.stage().name(), isOn));
-        return metrics;
     }
 
     private void serve(ApiSettings api, Metrics metrics) {
@@ -179,26 +150,6 @@ public final class ActorMember implements RunningMember {
                     port.completeExceptionally(failure);
                     fail(termination, ExitCode.STARTUP, "cannot serve clients: " + failure.getMessage());
                 });
-    }
-
-    private static ApiSettings api(ServerSettings settings, @Nullable TlsContext tls, List<String> notices) {
-        ClientSettings client = settings.client();
-        ApiSettings.Limits limits = new ApiSettings.Limits(
-                        settings.limits().requestBytesMax(),
-                        client.maxConcurrentStreams(),
-                        ApiSettings.Limits.DEFAULT.resetsMax(),
-                        client.keepalive().minTime())
-                .withPings(client.keepalive().interval(), client.keepalive().timeout());
-        return new ApiSettings(
-                Listeners.forClients(client, tls),
-                Listeners.forMetrics(client, tls),
-                Runtime.getRuntime().availableProcessors(),
-                Duration.ofMillis(settings.timing().electionMillis()),
-                ServerVersion.DEFAULT,
-                limits,
-                new ApiSettings.Http(
-                        client.jsonGateway(), Set.copyOf(client.corsOrigins()), Set.copyOf(client.hostWhitelist())),
-                notices);
     }
 
     private static int exitCode(ExitReason exitReason) {

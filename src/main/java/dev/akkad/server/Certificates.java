@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param client of the client port; null = no TLS there
  * @param peer of the peer port; null = no TLS there
  */
-record Certificates(@Nullable TlsContext client, @Nullable TlsContext peer) {
+public record Certificates(
+        @Nullable TlsContext client, @Nullable TlsContext peer) {
     /** @throws StartupException when a file cannot be used, or a self-signed certificate cannot be generated */
-    static Certificates open(TransportSecurity security) {
+    public static Certificates open(TransportSecurity security) {
         long years = security.selfSignedYears();
         return new Certificates(open(security.client(), years, false), open(security.peer(), years, true));
     }

@@ -1,24 +1,80 @@
 package dev.akkad.server;
 
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.server.config.ClientSettings;
 import dev.akkad.server.config.ClusterIds;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.Timing;
+import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
+import dev.akkad.tls.TlsContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Builds the member's settings from the server's, once its identity is known. */
-final class MemberWiring {
+/** Builds the settings of a member's parts from the server's. */
+public final class MemberWiring {
     /** Election timeouts are randomized in steps of a fifth of the heartbeat interval. */
     private static final int TICKS_PER_HEARTBEAT = 5;
 
     private MemberWiring() {}
 
-    static MemberSettings settings(ServerSettings settings, Identity identity) {
+    /** The identity that the bootstrap flags give a founding member. */
+    public static Identity founder(ServerSettings settings) {
+        ClusterIds ids = settings.peer().ids();
+        Long memberId = ids.memberIdByName().get(settings.name());
+        if (memberId == null) {
+            throw StartupException.refused(
+                    "couldn't find local name \"" + settings.name() + "\" in the initial cluster");
+        }
+        return new Identity(ids.clusterId(), memberId, settings.name());
+    }
+
+    public static DataDir.Settings directory(ServerSettings settings) {
+        DataDir.Settings standard = DataDir.Settings.standard().keepingLog(settings.keepLog());
+        return settings.unsafeNoFsync() ? standard.withoutSync() : standard;
+    }
+
+    public static Metrics metrics(ServerSettings settings) {
+        Metrics metrics = new Metrics(
+                ServerVersion.DEFAULT,
+                new Metrics.Options(
+                        settings.client().extensiveMetrics(), settings.timing().slowRequest()));
+        settings.gates()
+                .forEach((gate, isOn) ->
+                        metrics.feature(gate.text(), gate.stage().name(), isOn));
+        return metrics;
+    }
+
+    public static ApiSettings api(ServerSettings settings, @Nullable TlsContext tls, List<String> notices) {
+        ClientSettings client = settings.client();
+        ApiSettings.Limits limits = new ApiSettings.Limits(
+                        settings.limits().requestBytesMax(),
+                        client.maxConcurrentStreams(),
+                        ApiSettings.Limits.DEFAULT.resetsMax(),
+                        client.keepalive().minTime())
+                .withPings(client.keepalive().interval(), client.keepalive().timeout());
+        return new ApiSettings(
+                Listeners.forClients(client, tls),
+                Listeners.forMetrics(client, tls),
+                Runtime.getRuntime().availableProcessors(),
+                Duration.ofMillis(settings.timing().electionMillis()),
+                ServerVersion.DEFAULT,
+                limits,
+                new ApiSettings.Http(
+                        client.jsonGateway(), Set.copyOf(client.corsOrigins()), Set.copyOf(client.hostWhitelist())),
+                notices);
+    }
+
+    public static MemberSettings settings(ServerSettings settings, Identity identity) {
         return new MemberSettings(
                 settings.name(),
                 settings.dataDir(),

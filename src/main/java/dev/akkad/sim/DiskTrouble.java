@@ -1,7 +1,7 @@
 package dev.akkad.sim;
 
-import dev.akkad.sim.disk.DiskFaults;
 import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.memory.DiskFaults;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.EnumSet;

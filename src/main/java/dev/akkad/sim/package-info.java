@@ -3,7 +3,7 @@
  * disks, all driven by one seed. Start with {@link dev.akkad.sim.Simulation}; docs/SIMULATION.md is the manual.
  *
  * <pre>
- *   Options (drawn from the seed) ─► Simulation ─► World ─┬─ SimMember ×N   the real actors, on sim.loop and sim.disk
+ *   Options (drawn from the seed) ─► Simulation ─► World ─┬─ SimMember ×N   the real actors, on sim.loop, in memory
  *                                                         ├─ Network, ClientNetwork
  *                                                         ├─ SimClient, SimWatcher, LeaseHolder, Compactor
  *                                                         ├─ Nemesis        faults

@@ -29,12 +29,12 @@ final class LevelSnapshot implements CheckpointStore.Snapshot {
 
     @Override
     public long index() {
-        return view.meta.index();
+        return view.meta().index();
     }
 
     @Override
     public long term() {
-        return view.meta.term();
+        return view.meta().term();
     }
 
     @Override
@@ -51,9 +51,9 @@ final class LevelSnapshot implements CheckpointStore.Snapshot {
 
     private void fill(int bytes) throws IOException {
         while (more && writer.available() < bytes) {
-            more = view.cursor.next();
+            more = view.next();
             if (more) {
-                writer.record(view.cursor.key(), view.cursor.value());
+                writer.record(view.key(), view.value());
             }
         }
         if (!more && !ended) {

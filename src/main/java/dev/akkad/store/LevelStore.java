@@ -363,7 +363,7 @@ public final class LevelStore implements CheckpointStore {
     @Override
     public EtcdFile etcdFile() {
         try {
-            return LevelEtcdFile.of(handle);
+            return new StoreEtcdFile(LevelView.of(handle));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,7 +4,6 @@ import dev.akkad.store.level.LevelCursor;
 import dev.akkad.store.level.LevelDamagedException;
 import dev.akkad.store.level.LevelDb;
 import dev.akkad.store.level.StoreHandle;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -14,9 +13,9 @@ import java.util.Arrays;
  * <p>The meta record has the lowest key, so the view itself tells its applied index. The cursor starts before that
  * record.
  */
-final class LevelView implements Closeable {
-    final LevelCursor cursor;
-    final StoreFormat.Meta meta;
+final class LevelView implements StoreView {
+    private final LevelCursor cursor;
+    private final StoreFormat.Meta meta;
     private final StoreHandle handle;
     private boolean closed;
 
@@ -48,12 +47,33 @@ final class LevelView implements Closeable {
         }
     }
 
-    void rewind() throws IOException {
+    @Override
+    public StoreFormat.Meta meta() {
+        return meta;
+    }
+
+    @Override
+    public boolean next() throws IOException {
+        return cursor.next();
+    }
+
+    @Override
+    public byte[] key() {
+        return cursor.key();
+    }
+
+    @Override
+    public byte[] value() {
+        return cursor.value();
+    }
+
+    @Override
+    public void rewind() throws IOException {
         cursor.seek(StoreFormat.META_KEY);
     }
 
-    /** @param what names the reader in the error message */
-    void requireOpen(String what) throws IOException {
+    @Override
+    public void requireOpen(String what) throws IOException {
         if (closed) {
             throw new IOException(what + " of " + handle.directory() + " is closed");
         }

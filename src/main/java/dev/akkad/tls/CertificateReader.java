@@ -24,14 +24,24 @@ import java.util.List;
 public final class CertificateReader extends CertificateFactorySpi {
     private static final String TYPE = "X.509";
 
+    private static volatile boolean isGuest;
+
     private final CertificateFactory jdk;
 
     public CertificateReader() throws GeneralSecurityException {
         jdk = CertificateFactory.getInstance(TYPE, "SUN");
     }
 
+    /** For an embedded engine: the process is somebody else's, so peers' certificates are parsed by the JDK alone. */
+    public static void neverInstall() {
+        isGuest = true;
+    }
+
     /** Installs it for the whole process; idempotent. */
     static void install() {
+        if (isGuest) {
+            return;
+        }
         Provider provider = new Provider("akkad", "1", "certificates without a subject") {};
         provider.put("CertificateFactory." + TYPE, CertificateReader.class.getName());
         Security.insertProviderAt(provider, 1);

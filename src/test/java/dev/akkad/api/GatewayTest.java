@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
 import dev.akkad.Slow;
+import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.ListenAddress;
@@ -240,7 +241,8 @@ final class GatewayTest {
                 fixture.vertx.getOrCreateContext(),
                 fixture.member,
                 ApiSettings.on(new ListenAddress("127.0.0.1", 0)),
-                fixture.metrics);
+                fixture.metrics,
+                AnswerLoss.NONE);
         MethodTable methods = Services.table(new Metrics(ServerVersion.DEFAULT));
         GatewayRoute route = java.util.Objects.requireNonNull(methods.route(PUT));
         return new JsonTransport(loop, route, new HeadersOnly(headers)).header(asked);

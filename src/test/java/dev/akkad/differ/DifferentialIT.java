@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /**
  * akkad against etcd itself.
  *
- * <p>{@code -Dakkad.differ.requests} sets the number of requests, {@code -Dakkad.differ.seed} the first seed. The last
- * round runs akkad as a process of its own, the others in this JVM.
+ * <p>{@code -Dakkad.differ.requests} sets the number of requests, {@code -Dakkad.differ.seed} the first seed. The first
+ * rounds run a whole server in this JVM, the next third an embedded cluster, and the last round a process.
  */
 @SharesTheMachine
 final class DifferentialIT {
@@ -31,13 +31,18 @@ final class DifferentialIT {
     @Test
     void akkadAnswersAsEtcdDoes() {
         Sweep here = new Sweep(Sweep.akkadHere());
+        Sweep embedded = new Sweep(Sweep.akkadEmbedded());
         Sweep process = new Sweep(Sweep.akkadProcess());
 
         long apart = REQUESTS >= 2 * Sweep.ROUND_REQUESTS ? Sweep.ROUND_REQUESTS : 0;
-        here.run(SEED, REQUESTS - apart);
+        long inMemory = REQUESTS / Sweep.ROUND_REQUESTS / 3 * Sweep.ROUND_REQUESTS;
+        long onDisk = REQUESTS - apart - inMemory;
+        here.run(SEED, onDisk);
+        embedded.run(SEED + onDisk / Sweep.ROUND_REQUESTS, inMemory);
         process.run(SEED + REQUESTS / Sweep.ROUND_REQUESTS, apart);
 
         Coverage coverage = here.coverage();
+        coverage.add(embedded.coverage());
         coverage.add(process.coverage());
         System.out.println(coverage);
         assertThat(coverage.succeeded())

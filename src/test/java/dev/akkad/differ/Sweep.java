@@ -36,7 +36,11 @@ final class Sweep {
 
     /** Falsifies akkad's answers. It does not shrink, because each try restarts both servers. */
     static Sweep tampered(Tampering tampering) {
-        return new Sweep(akkadHere(), tampering, 0);
+        return new Sweep(akkadEmbedded(), tampering, 0);
+    }
+
+    static Supplier<SingleMember> akkadEmbedded() {
+        return () -> SingleMember.akkadEmbedded("--watch-progress-notify-interval=" + Judge.NOTIFY_INTERVAL);
     }
 
     static Supplier<SingleMember> akkadHere() {

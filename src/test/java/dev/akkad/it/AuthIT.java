@@ -31,7 +31,7 @@ final class AuthIT {
 
     @BeforeAll
     static void startBoth() {
-        akkad = SingleMember.akkadHere("--bcrypt-cost=4");
+        akkad = SingleMember.akkadEmbedded("--bcrypt-cost=4");
         etcd = SingleMember.etcd("--bcrypt-cost=4");
     }
 

@@ -84,7 +84,7 @@ final class ErrorTextsIT {
     @Test
     void everyErrorOfTheAuthServiceOccurs() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "a shared secret");
-        try (SingleMember member = SingleMember.akkadHere(
+        try (SingleMember member = SingleMember.akkadEmbedded(
                 "--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,priv-key=" + secret + ",ttl=2m")) {
             whileItIsOff(member);
             done(member, NOBODY, "auth/enable", "{}");
@@ -157,7 +157,7 @@ final class ErrorTextsIT {
         Path open = directory.resolve("open.pem");
         Pki.openssl("genrsa", "-out", key.toString(), "2048");
         Pki.openssl("rsa", "-in", key.toString(), "-pubout", "-out", open.toString());
-        try (SingleMember member = SingleMember.akkadHere(
+        try (SingleMember member = SingleMember.akkadEmbedded(
                 "--bcrypt-cost=4", "--auth-token=jwt,sign-method=RS256,pub-key=" + open + ",ttl=2m")) {
             String root = "{\"name\":\"root\",\"password\":\"pw\"}";
             done(member, NOBODY, "auth/user/add", root);
@@ -170,7 +170,7 @@ final class ErrorTextsIT {
 
     @Test
     void theErrorsOfTheMaintenanceServiceOccur() {
-        try (SingleMember member = SingleMember.akkadHere()) {
+        try (SingleMember member = SingleMember.akkadEmbedded()) {
             String put = "{\"key\":\"YQ==\",\"value\":\"YQ==\"}";
             done(member, NOBODY, "kv/put", put);
             done(member, NOBODY, "kv/put", put);

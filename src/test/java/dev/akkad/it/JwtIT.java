@@ -82,7 +82,7 @@ final class JwtIT {
     @ValueSource(strings = {"HS256", "RS256", "PS384", "ES256"})
     void eachAcceptsTheOthersTokens(String method) throws IOException, GeneralSecurityException {
         String flag = "--auth-token=jwt,sign-method=" + method + "," + keys(method) + ",ttl=2m";
-        try (SingleMember akkad = SingleMember.akkadHere("--bcrypt-cost=4", flag);
+        try (SingleMember akkad = SingleMember.akkadEmbedded("--bcrypt-cost=4", flag);
                 SingleMember etcd = SingleMember.etcd("--bcrypt-cost=4", flag)) {
             withUsers(akkad);
             withUsers(etcd);

@@ -1,6 +1,7 @@
 package dev.akkad.it;
 
 import dev.akkad.Ports;
+import dev.akkad.embed.AkkadCluster;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
@@ -29,10 +30,11 @@ public final class SingleMember implements AutoCloseable {
     private static final String NAME = "m1";
 
     private final Path directory;
-    private final int clientPort;
+    private int clientPort;
     private final int peerPort;
     private AutoCloseable running = () -> {};
     private @Nullable ActorMember here;
+    private boolean isEmbedded;
     private @Nullable MemberProcess process;
 
     private SingleMember(boolean isSmall) {
@@ -68,7 +70,18 @@ public final class SingleMember implements AutoCloseable {
         return process(new SingleMember(false), Program.AKKAD, Map.of("AKKAD_JAVA_OPTS", javaOptions), flags);
     }
 
-    /** akkad inside this JVM. */
+    /** akkad-embed: in memory and without a peer port, and much quicker to start. */
+    public static SingleMember akkadEmbedded(String... flags) {
+        AkkadCluster cluster =
+                AkkadCluster.builder().withAdditionalArgs(List.of(flags)).start();
+        SingleMember member = new SingleMember(true);
+        member.clientPort = cluster.clientEndpoints().get(0).getPort();
+        member.isEmbedded = true;
+        member.running = cluster;
+        return member;
+    }
+
+    /** A whole server inside this JVM. */
     public static SingleMember akkadHere(String... flags) {
         SingleMember member = new SingleMember(true);
         List<String> arguments = new ArrayList<>(List.of(
@@ -147,7 +160,7 @@ public final class SingleMember implements AutoCloseable {
     }
 
     public String peerUrl() {
-        return "http://127.0.0.1:" + peerPort;
+        return isEmbedded ? "http://m1.invalid:2380" : "http://127.0.0.1:" + peerPort;
     }
 
     /** The value of a metric without labels, as the member reports it. */

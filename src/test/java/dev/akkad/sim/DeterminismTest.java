@@ -5,19 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,8 +23,6 @@ final class DeterminismTest {
     private static final List<Long> SEEDS = List.of(3L, 5L, 12L);
     private static final long SECONDS = 6;
     private static final long REBUILDS_PER_MINUTE = 30;
-    private static final Path INSTALLED = Path.of("/usr/lib/jvm");
-    private static final Pattern FEATURE = Pattern.compile("^JAVA_VERSION=\"(\\d+)");
 
     /** Includes actor systems that stop, where Akka's hash sets would give each thread a different order. */
     private static Options options(long seed) {
@@ -55,38 +46,12 @@ final class DeterminismTest {
         assertThat(digests()).isEqualTo(digests()).doesNotHaveDuplicates();
     }
 
-    /** The current JDK, and every other suitable one that bin/akkad would find. */
-    static Set<Path> javas() throws IOException {
-        Set<Path> homes = new LinkedHashSet<>(List.of(Path.of(System.getProperty("java.home"))));
-        if (Files.isDirectory(INSTALLED)) {
-            try (Stream<Path> candidates = Files.list(INSTALLED)) {
-                candidates.sorted().filter(DeterminismTest::isNewEnough).forEach(homes::add);
-            }
-        }
-        Set<Path> javas = new LinkedHashSet<>();
-        for (Path home : homes) {
-            javas.add(home.resolve("bin/java").toRealPath());
-        }
-        return javas;
-    }
-
-    private static boolean isNewEnough(Path home) {
-        try (Stream<String> lines = Files.lines(home.resolve("release"))) {
-            return Files.isExecutable(home.resolve("bin/java"))
-                    && lines.map(FEATURE::matcher)
-                            .filter(Matcher::find)
-                            .anyMatch(version -> Integer.parseInt(version.group(1)) >= 17);
-        } catch (IOException | UncheckedIOException e) {
-            return false; // no Java at all
-        }
-    }
-
     /** Other identity hashes, other salts of immutable sets, another order of class loading, another JDK. */
     @ParameterizedTest
-    @MethodSource("javas")
-    void aFreshJvmGivesTheSameRun(Path java) throws IOException, InterruptedException {
+    @MethodSource("dev.akkad.Jdks#all")
+    void aFreshJvmGivesTheSameRun(Path jdk) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
-                java.toString(),
+                jdk.resolve("bin/java").toString(),
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=2",
                 "-XX:+UseSerialGC",

@@ -7,12 +7,17 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +92,43 @@ public abstract class CheckpointStoreContract {
                     .isNull();
             assertThat(store.revision(at(3))).isNull();
             assertThat(scan(store, 0, 10)).containsExactly("2.0 value 2", "2.1t gone");
+        }
+    }
+
+    @Test
+    void oneThreadAppliesOneWritesAndOneReads() throws IOException {
+        int revisions = 3000;
+        ExecutorService writer = Executors.newSingleThreadExecutor();
+        try (CheckpointStore store = open()) {
+            putRange(store, 2, 2);
+            AtomicBoolean isOver = new AtomicBoolean();
+            CompletableFuture<Void> reading = CompletableFuture.runAsync(() -> {
+                while (!isOver.get()) {
+                    assertThat(store.revision(at(2))).isEqualTo(value(2));
+                    assertThat(scan(store, 0, 3)).containsExactly("2.0 value 2");
+                }
+            });
+            CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
+            for (long main = 3; main < revisions; main += 30) {
+                putRange(store, main, main + 29);
+                store.deleteRevision(at(main), false);
+                store.applied(main + 29, 1);
+                CheckpointStore.Sealed batch = store.seal();
+                writing = writing.thenRunAsync(() -> write(store, batch), writer);
+            }
+            writing.whenComplete((done, failure) -> isOver.set(true)).join();
+            reading.join();
+            assertThat(store.pendingBytes()).isZero();
+        } finally {
+            writer.shutdown();
+        }
+    }
+
+    private static void write(CheckpointStore store, CheckpointStore.Sealed batch) {
+        try {
+            store.write(batch);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -405,6 +405,9 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     /** Sends the only message and ends the call. */
     public void complete(MessageLite answer) {
+        if (!ended && !isReadOnlyTxn && loop.answerLoss().takes(method, transport)) {
+            finish(GrpcCode.CANCELLED);
+        }
         if (!ended) {
             method.metrics().onSent();
             loop.metrics().onSentBytes(answer.getSerializedSize());

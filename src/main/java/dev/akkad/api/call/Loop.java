@@ -11,6 +11,7 @@ public final class Loop {
     private final Member member;
     private final ApiSettings settings;
     private final Metrics metrics;
+    private final AnswerLoss answerLoss;
     private final Inbox inbox;
     private final EventProtos events = new EventProtos();
     private final LeaderGuard leaderGuard;
@@ -18,7 +19,9 @@ public final class Loop {
     private final PieceQueue pieces;
     private final Drain drain = new Drain();
 
-    public Loop(Vertx vertx, Context context, Member member, ApiSettings settings, Metrics metrics) {
+    public Loop(
+            Vertx vertx, Context context, Member member, ApiSettings settings, Metrics metrics, AnswerLoss answerLoss) {
+        this.answerLoss = answerLoss;
         this.vertx = vertx;
         this.member = member;
         this.settings = settings;
@@ -45,6 +48,10 @@ public final class Loop {
 
     public Metrics metrics() {
         return metrics;
+    }
+
+    AnswerLoss answerLoss() {
+        return answerLoss;
     }
 
     public EventProtos events() {

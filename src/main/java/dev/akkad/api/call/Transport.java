@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * is served through both.
  */
 public interface Transport {
+    String NO_REMOTE = "No remote client info.";
+
     /** Receives the client's messages and the end of its stream. */
     interface Receiver extends Deframer.Sink {
         /** The client will send nothing more. */
@@ -33,7 +35,7 @@ public interface Transport {
 
     /** Address of the client, for the log. */
     default String remote() {
-        return "No remote client info.";
+        return NO_REMOTE;
     }
 
     /** Sets the receiver; until then, input is discarded. */

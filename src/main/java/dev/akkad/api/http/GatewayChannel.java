@@ -1,5 +1,6 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.Transport;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the text of a gateway call: an HTTP request and its response, or a websocket. */
@@ -19,6 +20,11 @@ public interface GatewayChannel {
     /** The first value of a header of the request. */
     @Nullable
     String header(String name);
+
+    /** Address of the client. */
+    default String remote() {
+        return Transport.NO_REMOTE;
+    }
 
     /** Sets the listener and starts reading. */
     void listen(Listener listener);

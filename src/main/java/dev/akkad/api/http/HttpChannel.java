@@ -32,6 +32,11 @@ final class HttpChannel implements GatewayChannel {
     }
 
     @Override
+    public String remote() {
+        return String.valueOf(request.remoteAddress());
+    }
+
+    @Override
     public void listen(Listener listener) {
         this.listener = listener;
         request.handler(data -> {

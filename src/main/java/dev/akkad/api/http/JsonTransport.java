@@ -165,6 +165,11 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     }
 
     @Override
+    public String remote() {
+        return channel.remote();
+    }
+
+    @Override
     public void receiver(Receiver first) {
         receiver = first;
     }

@@ -6,6 +6,7 @@ import dev.akkad.member.state.Connections;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
+import dev.akkad.raft.RoleName;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,11 @@ final class FirstElection {
         }
         isAwaitingPeers = false;
         return new Input.AdvanceElection(Math.max(0, timing.electionTicks() - 2 * timing.heartbeatTicks()));
+    }
+
+    /** A campaign on request; null while a leader is known, or votes for this member may be on their way. */
+    static @Nullable Input campaign(Raft raft) {
+        return raft.leader() == 0 && raft.role() != RoleName.CANDIDATE ? Input.Campaign.INSTANCE : null;
     }
 
     private long connectedPeers(Raft raft, long nowMillis) {

@@ -246,6 +246,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(AskChange.class, this::onAskChange)
                 .onMessage(MoveLeader.class, this::onMoveLeader)
                 .onMessage(HandOver.class, this::onHandOver)
+                .onMessageEquals(RaftCommand.Campaign.INSTANCE, this::onCampaign)
                 .onMessage(SnapshotOpened.class, opened -> {
                     senders.opened(opened.to(), opened.index(), raft);
                     return this;
@@ -459,6 +460,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         }
         transfers.await(leader -> leader != raft.id(), () -> true, request.done());
         perform(raft.step(new Input.TransferLeadership(heir)));
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onCampaign() {
+        stepIfAny(FirstElection.campaign(raft));
         return settle();
     }
 

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * One member's actors and the state that outlives them, independent of the host: real threads, disk and remoting
- * ({@link MemberSystem}), or the simulation.
+ * ({@link MemberSystem}), an embedded cluster, or the simulation.
  */
 public final class HostedMember {
     /** How often the host must call {@link #refuseOverdue} while there is no ActorSystem. */
@@ -108,6 +108,17 @@ public final class HostedMember {
     public void retire(ActorSystem<GuardianCommand> system) {
         node.endWatches(EtcdError.LEADER_CHANGED);
         system.tell(GuardianCommand.Retire.INSTANCE);
+    }
+
+    /** Refuses all further requests. */
+    public void stopServing() {
+        context.inFlight().stopping = true;
+        context.inFlight().pending.failAll(EtcdError.STOPPED);
+    }
+
+    /** Whether the store is open, so that serializable reads are answered. */
+    public boolean isOpen() {
+        return node.machine() != null;
     }
 
     public MemberNode node() {

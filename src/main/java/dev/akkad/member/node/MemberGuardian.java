@@ -256,6 +256,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessageEquals(Retire.INSTANCE, this::onRetire)
                 .onMessage(Defragment.class, this::onDefragment)
                 .onMessage(OpenSnapshotStream.class, this::onOpenSnapshotStream)
+                .onMessageEquals(GuardianCommand.Campaign.INSTANCE, () -> {
+                    raft.tell(RaftCommand.Campaign.INSTANCE);
+                    return this;
+                })
                 .onMessage(Kill.class, this::onKill)
                 .onSignal(Terminated.class, this::onTerminated)
                 .build();

@@ -34,14 +34,12 @@ import dev.akkad.member.system.Mailboxes;
 import dev.akkad.member.system.RequestIds;
 import dev.akkad.member.system.Secrets;
 import dev.akkad.member.system.SystemClock;
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
 import dev.akkad.store.LevelStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -78,14 +76,12 @@ public final class MemberSystem {
     private final MemberContext member;
     private final MemberNode node;
     private final DataDir directory;
-    private final LevelJournal journal;
+    private final DiskPorts disk;
     private final PortDecorator portDecorator;
     private final SplittableRandom random;
     private final BiConsumer<ExitReason, String> fatal;
     private final Executor rebuilding = new FreshThread("akkad-rebuild");
     private volatile RemoteSettings remote;
-    /** The store opened last, undecorated; the machine may hold a wrapper around it. */
-    private volatile @Nullable LevelStore opened;
 
     private final OwnAddress ownAddress;
     private final PeerPort peerPort;
@@ -110,11 +106,10 @@ public final class MemberSystem {
         this.ownAddress = ownAddress;
         this.remote = remote;
         this.directory = directory;
-        this.journal = journal;
+        this.disk = new DiskPorts(directory, journal, hosted);
         this.portDecorator = portDecorator;
         this.random = random;
         this.fatal = fatal;
-        directory.space().keepRoomFor(this::owedBytes);
         MemberSettings settings = member.env().settings();
         this.peerPort = PeerPort.open(
                 new Greeting(settings.clusterId(), settings.memberId()),
@@ -173,12 +168,6 @@ public final class MemberSystem {
         return new MemberSystem(hosted, ownAddress, first, directory, journal, portDecorator, random, fatal);
     }
 
-    /** A proposal is written twice: to the journal, and to the store. */
-    private long owedBytes() {
-        LevelStore store = opened;
-        return 2 * member.inFlight().pending.bytes() + (store == null ? 0 : store.pendingBytes());
-    }
-
     private ActorSystem<GuardianCommand> boot() {
         ActorSystem<GuardianCommand> booted =
                 ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, peerPort.setup(remote));
@@ -188,8 +177,7 @@ public final class MemberSystem {
         RemoteListener listener = rebuildOnce(isHeard);
         // Set before the guardian, its only user, starts.
         AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
-        MemberPorts ports = portDecorator.ports(
-                new MemberPorts(incoming(), stores(), reclaim(), view(joiner::get, listener), fatal));
+        MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, view(joiner::get, listener), fatal));
         Supervision supervision = hosted.supervision(ports);
         ArteryPeerTransport artery = ArteryPeerTransport.start(
                 booted, supervision, peerPort.traffic(), settings.clusterId(), settings.memberId(), random.nextLong());
@@ -208,7 +196,7 @@ public final class MemberSystem {
                 listener));
         hosted.start(
                 booted,
-                portDecorator.journal(journal),
+                portDecorator.journal(disk.journal()),
                 portDecorator.transport(peerPort.transport(artery, remote)),
                 ports,
                 Secrets.random(),
@@ -262,65 +250,6 @@ public final class MemberSystem {
     /** For tests. */
     ActorSystem<GuardianCommand> actors() {
         return system;
-    }
-
-    private MemberPorts.StoreSource stores() {
-        return new MemberPorts.StoreSource() {
-            @Override
-            public CheckpointStore open() throws IOException {
-                LevelStore store = directory.openStore();
-                opened = store;
-                return store;
-            }
-
-            @Override
-            public void adopt(long index) throws IOException {
-                directory.adopt(index);
-            }
-        };
-    }
-
-    private MemberPorts.Incoming incoming() {
-        return new MemberPorts.Incoming() {
-            @Override
-            public CheckpointStore.Incoming open(long index) throws IOException {
-                return directory.incoming(index);
-            }
-
-            @Override
-            public void discard(Set<Long> wanted) throws IOException {
-                directory.discardReceived(wanted);
-            }
-        };
-    }
-
-    private MemberPorts.Reclaim reclaim() {
-        return new MemberPorts.Reclaim() {
-            @Override
-            public void measure() throws IOException {
-                directory.space().refresh();
-            }
-
-            @Override
-            public void run() throws IOException {
-                try {
-                    journal.reclaim();
-                } finally {
-                    LevelStore store = opened;
-                    if (store != null) {
-                        store.reclaim(member.env().settings().limits().quotaBytes());
-                    }
-                }
-            }
-
-            @Override
-            public void defragment() throws IOException {
-                LevelStore store = opened;
-                if (store != null) {
-                    store.compact();
-                }
-            }
-        };
     }
 
     private RemoteListener rebuildOnce(AtomicBoolean isHeard) {
@@ -489,9 +418,7 @@ public final class MemberSystem {
     private void release() {
         peerPort.close();
         try {
-            journal.close();
-            member.machineState().closeStore();
-            directory.close();
+            disk.close();
         } catch (IOException e) {
             LOG.warn("cannot close the data directory", e);
         }

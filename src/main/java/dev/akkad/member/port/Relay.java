@@ -7,28 +7,31 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
+import java.util.function.BiConsumer;
 
-/** Copies one direction of a connection between a peer and Artery, no faster than the other side reads. */
-final class Relay extends ChannelInboundHandlerAdapter {
-    private final PortContext port;
+/** Copies one direction of a relayed connection, no faster than the other side reads. */
+public final class Relay extends ChannelInboundHandlerAdapter {
+    private final BiConsumer<Channel, Throwable> failed;
     private final Channel other;
 
-    private Relay(PortContext port, Channel other) {
-        this.port = port;
+    /** @param failed closes the channel */
+    public Relay(BiConsumer<Channel, Throwable> failed, Channel other) {
+        this.failed = failed;
         this.other = other;
     }
 
+    /** Relays between a peer and Artery. */
     static void start(PortContext port, Channel peer, InetSocketAddress target) {
         peer.config().setAutoRead(false);
         ChannelFuture attempt = Sockets.client(port.loop(), target)
-                .handler(new Relay(port, peer))
+                .handler(new Relay(port::fail, peer))
                 .connect(target);
         Channel artery = attempt.channel();
         if (!artery.isRegistered()) {
             var unused = peer.close();
             return;
         }
-        peer.pipeline().addLast(new Relay(port, artery));
+        peer.pipeline().addLast(new Relay(port::fail, artery));
         port.await(attempt, () -> {
             if (attempt.isSuccess() && peer.isActive()) {
                 artery.flush();
@@ -71,6 +74,6 @@ final class Relay extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        port.fail(context.channel(), failure);
+        failed.accept(context.channel(), failure);
     }
 }

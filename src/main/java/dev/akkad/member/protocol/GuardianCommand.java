@@ -43,6 +43,11 @@ public sealed interface GuardianCommand {
         INSTANCE
     }
 
+    /** Passed on as {@link RaftCommand.Campaign}. */
+    enum Campaign implements GuardianCommand {
+        INSTANCE
+    }
+
     /** A client's Defragment request. */
     record Defragment(long id) implements GuardianCommand {}
 

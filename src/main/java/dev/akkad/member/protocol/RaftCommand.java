@@ -17,6 +17,11 @@ public sealed interface RaftCommand {
         INSTANCE
     }
 
+    /** Campaign now unless a leader is known: an embedded cluster does not wait for its first election. */
+    enum Campaign implements RaftCommand {
+        INSTANCE
+    }
+
     /** Reads wait in the intake. */
     enum DrainReads implements RaftCommand {
         INSTANCE

@@ -11,7 +11,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.akkad.member.system.BorrowedThread;
-import dev.akkad.member.system.LibraryDefaults;
 import dev.akkad.tls.TlsContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +44,7 @@ public final class RemoteConfig {
                 artery + "bind.port", 0));
         return addresses
                 .withFallback(ConfigFactory.parseResources(loader, "akkad-member.conf"))
-                .withFallback(LibraryDefaults.load(loader))
+                .withFallback(ConfigFactory.defaultReference(loader))
                 .resolve();
     }
 

@@ -25,11 +25,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Configures Logback in code, because parsing an XML file would slow startup.
  *
- * <p>Found by Logback as a service. It defers to Logback's own configuration when the class path has a
- * {@code logback-test.xml}, as tests do.
+ * <p>Found by Logback as a service. It acts only in akkad's own programs: an application that has akkad on its class
+ * path keeps its logging.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class Logging extends ContextAwareBase implements Configurator {
+    /** The system property that akkad's main methods set. A constant, so that setting it loads no class. */
+    public static final String OWN_PROGRAM = "akkad.own-logging";
+
     /** Libraries that are too talkative at info. */
     private static final List<String> QUIET = List.of("akka", "io.netty", "io.vertx", "org.iq80");
 
@@ -40,7 +43,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        if (Logging.class.getClassLoader().getResource("logback-test.xml") != null) {
+        if (!Boolean.getBoolean(OWN_PROGRAM)) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
         try {

@@ -43,6 +43,9 @@ public final class Directories {
 
     /** Forces a directory's entries, or a file's bytes, to disk. */
     public static void sync(Path path) throws IOException {
+        if (!path.getFileSystem().supportedFileAttributeViews().contains("posix") && Files.isDirectory(path)) {
+            return; // Windows cannot open a directory
+        }
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -1,0 +1,114 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Packs akkad-embed from what the main build has made. pom.xml runs it, with the properties that it uses. -->
+<project name="akkad-embed" default="pack">
+  <property name="out" location="${project.build.directory}/embed" />
+  <property name="jar" location="${out}/content" />
+  <property name="inside" location="${jar}/META-INF/akkad" />
+  <!-- Without its zone: a zip entry holds local time, and must be the same everywhere. -->
+  <loadresource property="moment">
+    <string value="${project.build.outputTimestamp}" />
+    <filterchain>
+      <deletecharacters chars="Z" />
+    </filterchain>
+  </loadresource>
+
+  <!-- The same files give the same bytes. -->
+  <macrodef name="pack">
+    <attribute name="from" />
+    <attribute name="to" />
+    <element name="attributes" optional="true" />
+    <sequential>
+      <jar destfile="@{to}" modificationtime="${moment}">
+        <manifest>
+          <attribute name="Created-By" value="akkad" />
+          <attributes />
+        </manifest>
+        <sort>
+          <fileset dir="@{from}" />
+        </sort>
+      </jar>
+    </sequential>
+  </macrodef>
+
+  <target name="engine">
+    <delete dir="${out}" />
+    <copy todir="${inside}" file="${program.directory}/akkad.jar" />
+    <pack from="${basedir}/deploy/maven/engine" to="${inside}/akkad-engine.jar" />
+    <copy todir="${inside}">
+      <fileset dir="${program.directory}/lib">
+        <!-- Members of one JVM need no remoting. -->
+        <exclude name="akka-cluster*" />
+        <exclude name="akka-coordination*" />
+        <exclude name="akka-distributed-data*" />
+        <exclude name="akka-persistence-query*" />
+        <exclude name="akka-pki*" />
+        <exclude name="akka-remote*" />
+        <exclude name="akka-stream*" />
+        <exclude name="agrona*" />
+        <exclude name="asn-one*" />
+        <exclude name="reactive-streams*" />
+        <exclude name="ssl-config*" />
+        <!-- Native code. -->
+        <exclude name="leveldbjni*" />
+        <exclude name="lz4*" />
+        <exclude name="netty*epoll*" />
+        <!-- Only the server and its tools use these. -->
+        <exclude name="HdrHistogram*" />
+        <exclude name="logback*" />
+        <exclude name="snakeyaml*" />
+        <!-- Never loaded. -->
+        <exclude name="*_annotations*" />
+        <exclude name="j2objc*" />
+        <exclude name="jackson-datatype*" />
+        <exclude name="jackson-module-scala*" />
+        <exclude name="jsr305*" />
+        <exclude name="listenablefuture*" />
+        <exclude name="paranamer*" />
+      </fileset>
+    </copy>
+    <!-- See EngineJars. akkad.jar comes first: it replaces classes of the LevelDB driver. -->
+    <echo file="${inside}/index.txt" message="${project.version}${line.separator}" />
+    <apply executable="cksum" dir="${inside}" relative="true" parallel="true" failonerror="true"
+        output="${inside}/index.txt" append="true">
+      <filelist dir="${inside}" files="akkad.jar" />
+      <sort>
+        <fileset dir="${inside}" includes="*.jar" excludes="akkad.jar" />
+      </sort>
+    </apply>
+  </target>
+
+  <target name="licences" depends="engine">
+    <loadfile property="index" srcfile="${inside}/index.txt" />
+    <xslt in="${project.build.directory}/bom.xml" out="${inside}/bom.cdx.xml" style="deploy/maven/bom.xsl">
+      <param name="packed" expression="${index}" />
+      <param name="group" expression="${akkad.embed.group}" />
+    </xslt>
+    <xslt in="${inside}/bom.cdx.xml" out="${inside}/THIRD-PARTY.txt" style="deploy/maven/licences.xsl" />
+    <copy todir="${jar}/META-INF">
+      <filelist dir="${basedir}" files="LICENSE NOTICE" />
+    </copy>
+  </target>
+
+  <target name="pack" depends="licences">
+    <copy todir="${jar}">
+      <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/embed/**" />
+      <fileset dir="${basedir}/deploy/maven/api" />
+    </copy>
+    <pack from="${jar}" to="${out}/akkad-embed.jar">
+      <attributes>
+        <attribute name="Automatic-Module-Name" value="dev.akkad.embed" />
+        <attribute name="Implementation-Version" value="${project.version}" />
+      </attributes>
+    </pack>
+    <pack from="${project.build.sourceDirectory}" to="${out}/akkad-embed-sources.jar" />
+    <pack from="${project.build.directory}/reports/apidocs" to="${out}/akkad-embed-javadoc.jar" />
+    <copy file="${basedir}/deploy/maven/pom.xml" tofile="${out}/akkad-embed.pom">
+      <filterset>
+        <filter token="group" value="${akkad.embed.group}" />
+        <filter token="version" value="${project.version}" />
+        <filter token="url" value="${akkad.url}" />
+        <filter token="git" value="${akkad.git}" />
+      </filterset>
+    </copy>
+  </target>
+</project>

@@ -1,0 +1,180 @@
+package dev.akkad.engine;
+
+import akka.actor.typed.ActorSystem;
+import dev.akkad.api.ClientPort;
+import dev.akkad.api.call.AnswerLoss;
+import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.embed.AkkadException;
+import dev.akkad.member.ExitReason;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.system.Mailboxes;
+import dev.akkad.member.system.Secrets;
+import dev.akkad.server.Certificates;
+import dev.akkad.server.MemberWiring;
+import dev.akkad.server.config.ServerSettings;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a process is to a server: one member's actors and client port, from a start to the next kill. */
+final class Incarnation {
+    private static final Logger LOG = LoggerFactory.getLogger(Incarnation.class);
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
+    private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
+    private static final MemberPorts.ClusterView NO_GOSSIP = new MemberPorts.ClusterView() {
+        @Override
+        public void leaderChanged(long leader, boolean selfLeads) {}
+
+        @Override
+        public void membersChanged(List<MemberInfo> members) {}
+    };
+
+    private final EngineThreads threads;
+    private final Volume.Opened volume;
+    private final Pause pause = new Pause();
+    private final LocalNetwork.Link link;
+    private @Nullable ActorSystem<GuardianCommand> system;
+    private @Nullable Vertx vertx;
+    private volatile boolean isKilled;
+    private volatile boolean isLoopHeld;
+
+    Incarnation(EngineThreads threads, Volume.Opened volume, LocalNetwork network) {
+        this.threads = threads;
+        this.volume = volume;
+        this.link = network.connect(node().status().memberId(), threads, pause);
+    }
+
+    /**
+     * If this fails, {@link #kill} must follow.
+     *
+     * @param fatal called when the member cannot go on, on one of its own threads
+     * @return the port at which it listens
+     */
+    int start(ServerSettings settings, AnswerLoss answerLoss, BiConsumer<ExitReason, String> fatal) {
+        ApiSettings api = MemberWiring.api(
+                        settings, Certificates.open(settings.security()).client(), List.of())
+                .withEventLoops(1);
+        Metrics metrics = MemberWiring.metrics(settings);
+        Vertx loops = ClientPort.embeddedVertx(threads.name() + "-");
+        vertx = loops;
+        // Beside the actors: in a young JVM each half loads a thousand classes or two.
+        CompletableFuture<ClientPort> port = threads.begin(() ->
+                await(ClientPort.start(loops, api, node(), metrics, answerLoss).toCompletionStage()));
+        ActorSystem<GuardianCommand> actors = LocalSystems.create(threads.name());
+        system = actors;
+        MemberPorts ports =
+                new MemberPorts(volume.incoming(), volume.stores(), volume.reclaim(), NO_GOSSIP, fatal, pause);
+        volume.hosted().start(actors, volume.journal(), link, ports, Secrets.random());
+        metrics.bindMailboxes(Mailboxes.of(actors)::waiting);
+        watch(actors, fatal);
+        return EngineThreads.join(port).ports().get(0);
+    }
+
+    /** What the actors cannot report themselves: that they are gone, or stuck in a database that has failed. */
+    private void watch(ActorSystem<?> actors, BiConsumer<ExitReason, String> fatal) {
+        Runnable terminated = () -> {
+            if (!isKilled) {
+                fatal.accept(ExitReason.INVARIANT, "the actor system terminated unexpectedly");
+            }
+        };
+        // Scala's thenRun would start the JDK's common pool.
+        var unused = actors.getWhenTerminated().thenRunAsync(terminated, Runnable::run);
+        Runnable poll = () -> {
+            try {
+                volume.health().require();
+            } catch (IOException e) {
+                fatal.accept(ExitReason.DISK, String.valueOf(e.getMessage()));
+            }
+        };
+        var unusedTimer = actors.scheduler()
+                .scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, poll, actors.executionContext());
+    }
+
+    HostedMember hosted() {
+        return volume.hosted();
+    }
+
+    MemberNode node() {
+        return volume.hosted().node();
+    }
+
+    boolean isPaused() {
+        return pause.isOn();
+    }
+
+    void campaign() {
+        Objects.requireNonNull(system).tell(GuardianCommand.Campaign.INSTANCE);
+    }
+
+    /** Returns once the client port stands still too. */
+    void pause(Duration duration) {
+        pause.hold(duration);
+        Objects.requireNonNull(vertx).runOnContext(nothing -> {
+            isLoopHeld = true;
+            pause.pass();
+            isLoopHeld = false;
+        });
+        while (!isLoopHeld && pause.isOn()) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    void resume() {
+        pause.end();
+    }
+
+    /** The clients' connections must be broken first. Nothing is handed over, and nothing more is said to anybody. */
+    void kill() {
+        isKilled = true;
+        link.close();
+        volume.hosted().stopServing();
+        pause.end();
+        CompletionStage<?> portClosed = vertx == null
+                ? CompletableFuture.completedStage(null)
+                : vertx.close().toCompletionStage();
+        try {
+            if (system != null) {
+                system.terminate();
+                await(system.getWhenTerminated());
+            }
+            await(portClosed);
+        } finally {
+            release();
+        }
+    }
+
+    private void release() {
+        try {
+            volume.release().close();
+        } catch (IOException e) {
+            LOG.warn("cannot close the data directory", e);
+        }
+    }
+
+    private static <T> T await(CompletionStage<T> step) {
+        try {
+            return step.toCompletableFuture().get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            throw new AkkadException("a member could not start or stop: " + e, e);
+        }
+    }
+}

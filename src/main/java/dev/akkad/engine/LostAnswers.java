@@ -1,0 +1,48 @@
+package dev.akkad.engine;
+
+import dev.akkad.api.call.AnswerLoss;
+import dev.akkad.api.call.Transport;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How many answers to writes a cluster has yet to lose. Thread-safe. */
+final class LostAnswers {
+    private static final Logger LOG = LoggerFactory.getLogger(LostAnswers.class);
+
+    /** No two services have a method of the same name. */
+    private static final Set<String> WRITES = Set.of(
+            "Put",
+            "DeleteRange",
+            "Txn",
+            "Compact",
+            "LeaseGrant",
+            "LeaseRevoke",
+            "Lock",
+            "Unlock",
+            "Campaign",
+            "Proclaim",
+            "Resign");
+
+    private final AtomicInteger left = new AtomicInteger();
+
+    void set(int count) {
+        left.set(count);
+    }
+
+    /** For the member behind {@code port}. */
+    AnswerLoss at(StablePort port) {
+        return (method, transport) -> {
+            // A WebSocket does not tell its connection.
+            boolean isLost = WRITES.contains(method.name())
+                    && !transport.remote().equals(Transport.NO_REMOTE)
+                    && left.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
+            if (isLost) {
+                LOG.info("losing the answer to {}", method.name());
+                port.breakConnection(transport.remote());
+            }
+            return isLost;
+        };
+    }
+}

@@ -1,0 +1,76 @@
+package dev.akkad.engine;
+
+import dev.akkad.embed.internal.Engine;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
+import dev.akkad.tls.TlsFiles;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The flags of an embedded member: the test's, and those that the cluster chooses itself. */
+final class MemberFlags {
+    private static final Pattern CHOSEN = Pattern.compile(
+            "--?(name|data-dir|wal-dir|config-file|force-new-cluster|"
+                    + "auto-tls|initial-cluster(-state)?|[a-z-]*-urls?|lab|discovery[a-z-]*)(=.*)?",
+            Pattern.DOTALL);
+    private static final Pattern CERTIFICATE = Pattern.compile("--?cert-file(=.+)?", Pattern.DOTALL);
+
+    private final Engine.Plan plan;
+    private final List<String> common = new ArrayList<>();
+    private final String scheme;
+
+    /** @param made the certificate of {@code withSsl}; null = none */
+    MemberFlags(Engine.Plan plan, @Nullable TlsFiles made) {
+        this.plan = plan;
+        boolean hasOwnCertificate = plan.arguments().stream().anyMatch(CERTIFICATE.asMatchPredicate());
+        for (String argument : plan.arguments()) {
+            if (CHOSEN.matcher(argument).matches()) {
+                throw StartupException.refused(argument + " cannot be set for an embedded cluster");
+            }
+        }
+        if (made != null && hasOwnCertificate) {
+            throw StartupException.refused("withSsl makes its own certificate: leave out either it or --cert-file");
+        }
+        if (made != null) {
+            common.addAll(List.of("--cert-file=" + made.certificate(), "--key-file=" + made.key()));
+        }
+        this.scheme = made != null || hasOwnCertificate ? "https" : "http";
+        common.add(IntStream.range(0, plan.members())
+                .mapToObj(place -> name(place) + "=" + peerUrl(place))
+                .collect(Collectors.joining(",", "--initial-cluster=", "")));
+        common.addAll(plan.arguments());
+    }
+
+    static String name(int place) {
+        return "m" + (place + 1);
+    }
+
+    /** Nothing listens there. It never changes, because ids are derived from it. */
+    private static String peerUrl(int place) {
+        return "http://" + name(place) + ".invalid:2380";
+    }
+
+    URI endpoint(int port) {
+        return URI.create(scheme + "://" + StablePort.HOST + ":" + port);
+    }
+
+    /** Variables such as {@code ETCD_NAME} are not read: they are meant for some other program. */
+    ServerSettings settings(int place, int stablePort) {
+        Path directory = plan.dataDirectory();
+        List<String> flags = new ArrayList<>(List.of(
+                "--name=" + name(place),
+                "--data-dir=" + (directory == null ? "memory" : directory.resolve(name(place))),
+                "--listen-client-urls=" + endpoint(0),
+                "--advertise-client-urls=" + endpoint(stablePort),
+                "--initial-advertise-peer-urls=" + peerUrl(place)));
+        flags.addAll(common);
+        return ServerSettings.of(flags, Map.of());
+    }
+}

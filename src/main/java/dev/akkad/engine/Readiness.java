@@ -1,0 +1,160 @@
+package dev.akkad.engine;
+
+import dev.akkad.embed.AkkadException;
+import dev.akkad.machine.Outcome;
+import dev.akkad.member.Member;
+import dev.akkad.member.auth.Credentials;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for an embedded cluster: for a member to serve, for a leader, for answers. */
+final class Readiness {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int LEADER_TIMEOUTS = 5;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long CAMPAIGN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final List<EmbeddedMember> members;
+    private final LocalNetwork network;
+    private final ClusterLog log;
+    private final BooleanSupplier isClosed;
+    private final AtomicInteger campaigns = new AtomicInteger();
+
+    /** A member that runs and is not paused. */
+    private record Awake(EmbeddedMember member, Incarnation running) {}
+
+    Readiness(List<EmbeddedMember> members, LocalNetwork network, ClusterLog log, BooleanSupplier isClosed) {
+        this.members = members;
+        this.network = network;
+        this.log = log;
+        this.isClosed = isClosed;
+    }
+
+    /** Waits until it is ready; if it cannot reach a majority, until its store is open. */
+    void awaitStarted(EmbeddedMember member) {
+        long[] campaignNanos = {System.nanoTime()};
+        await(member.name() + " does not serve", LIMIT, () -> {
+            Incarnation running = member.running();
+            if (running == null) {
+                if (member.hasFailed() && !member.isRemoved()) {
+                    throw log.failure(member.name() + " ended at its start");
+                }
+                return true; // removed, or killed by another thread of the test
+            }
+            List<Awake> side = sideOf(member);
+            if (running.node().whenReady().isDone() || !isMajority(side, running)) {
+                return running.hosted().isOpen();
+            }
+            if (System.nanoTime() - campaignNanos[0] > CAMPAIGN_NANOS) {
+                campaignNanos[0] = System.nanoTime();
+                hastenElection(side);
+            }
+            return false;
+        });
+    }
+
+    /** Spares the wait for an election time-out when nobody knows a leader. In turn, for some may be unable to win. */
+    private void hastenElection(List<Awake> side) {
+        if (side.stream().allMatch(each -> each.running().hosted().leader() == 0)) {
+            side.get(Math.floorMod(campaigns.getAndIncrement(), side.size()))
+                    .running()
+                    .campaign();
+        }
+    }
+
+    private List<Awake> sideOf(EmbeddedMember member) {
+        List<Awake> side = new ArrayList<>();
+        for (EmbeddedMember other : members) {
+            Incarnation running = other.running();
+            if (running != null && !running.isPaused() && network.connects(member.id(), other.id())) {
+                side.add(new Awake(other, running));
+            }
+        }
+        return side;
+    }
+
+    /** By the membership as {@code judge} knows it, which clients may have changed. */
+    private boolean isMajority(List<Awake> some, Incarnation judge) {
+        long voters =
+                judge.node().members().stream().filter(info -> !info.learner()).count();
+        return some.size() > (voters == 0 ? members.size() : voters) / 2;
+    }
+
+    EmbeddedMember awaitLeader() {
+        return leader(members.get(0).electionTimeout().multipliedBy(LEADER_TIMEOUTS))
+                .member();
+    }
+
+    /** Not a leader that is cut off and does not know it yet. */
+    private Awake leader(Duration limit) {
+        AtomicReference<@Nullable Awake> found = new AtomicReference<>();
+        await("no member leads a majority", limit, () -> {
+            for (EmbeddedMember member : members) {
+                List<Awake> followers = sideOf(member).stream()
+                        .filter(each -> each.running().hosted().leader() == member.id())
+                        .toList();
+                followers.stream()
+                        .filter(each -> each.member() == member && isMajority(followers, each.running()))
+                        .forEach(found::set);
+            }
+            return found.get() != null;
+        });
+        return Objects.requireNonNull(found.get());
+    }
+
+    /** The leader, with every right. */
+    Member root() {
+        return leader(LIMIT).running().node().as(Credentials.SELF);
+    }
+
+    /** The leader and those who hear it, with every right. */
+    List<Member> roots() {
+        return sideOf(leader(LIMIT).member()).stream()
+                .map(each -> each.running().node().as(Credentials.SELF))
+                .toList();
+    }
+
+    /** Waits until the leader's side has applied all that is committed, so that even serializable reads see it. */
+    void awaitCaughtUp() {
+        for (Awake each : sideOf(leader(LIMIT).member())) {
+            await(each.member().name() + " does not catch up", LIMIT, () -> {
+                CompletableFuture<Outcome> answer = new CompletableFuture<>();
+                each.running().node().linearize(answer::complete);
+                return get(answer) instanceof Outcome.Done || each.member().running() != each.running();
+            });
+        }
+    }
+
+    /** The answer of a member, which may have been paused meanwhile. */
+    Outcome get(CompletableFuture<Outcome> answer) {
+        try {
+            return answer.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            throw log.failure("no answer within " + LIMIT.toSeconds() + " s");
+        }
+    }
+
+    private void await(String otherwise, Duration limit, BooleanSupplier condition) {
+        long begin = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (isClosed.getAsBoolean()) {
+                throw new AkkadException("the cluster was closed meanwhile", null);
+            }
+            if (System.nanoTime() - begin > limit.toNanos()) {
+                throw log.failure(otherwise + " after " + limit.toMillis() / 1000.0 + " s");
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+}

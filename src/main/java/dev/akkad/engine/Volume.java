@@ -1,0 +1,45 @@
+package dev.akkad.engine;
+
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.system.RequestIds;
+import dev.akkad.member.system.SystemClock;
+import dev.akkad.store.journal.JournalLog;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+
+/** Where a member keeps its data while incarnations come and go. */
+interface Volume {
+    /** Opens it for one incarnation; the previous one has closed it. */
+    Opened open() throws IOException;
+
+    /** One incarnation's member, with its ports to the volume. */
+    record Opened(
+            HostedMember hosted,
+            JournalLog journal,
+            MemberPorts.Incoming incoming,
+            MemberPorts.StoreSource stores,
+            MemberPorts.Reclaim reclaim,
+            Health health,
+            Closeable release) {}
+
+    @FunctionalInterface
+    interface Health {
+        /** Throws if the volume has failed in the background. */
+        void require() throws IOException;
+    }
+
+    /** A member that has not started yet, on the real clock. */
+    static HostedMember host(MemberSettings settings, BooleanSupplier isSpaceLow) {
+        SystemClock clock = new SystemClock();
+        return new HostedMember(
+                settings,
+                isSpaceLow,
+                clock,
+                new RequestIds(settings.memberId(), clock.wallMillis()),
+                new SplittableRandom(settings.memberId() ^ clock.monotonicNanos()));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.akkad.member.node;
+
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.LevelJournal;
+import dev.akkad.store.LevelStore;
+import dev.akkad.store.journal.JournalLog;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A member's ports to its data directory. */
+public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreSource, MemberPorts.Reclaim, Closeable {
+    private final DataDir directory;
+    private final LevelJournal journal;
+    private final MemberContext member;
+    /** The store opened last, undecorated; the machine may hold a wrapper around it. */
+    private volatile @Nullable LevelStore opened;
+
+    public DiskPorts(DataDir directory, LevelJournal journal, HostedMember hosted) {
+        this.directory = directory;
+        this.journal = journal;
+        this.member = hosted.context();
+        directory.space().keepRoomFor(this::owedBytes);
+    }
+
+    /** A proposal is written twice: to the journal, and to the store. */
+    private long owedBytes() {
+        LevelStore store = opened;
+        return 2 * member.inFlight().pending.bytes() + (store == null ? 0 : store.pendingBytes());
+    }
+
+    public JournalLog journal() {
+        return journal;
+    }
+
+    @Override
+    public CheckpointStore open() throws IOException {
+        LevelStore store = directory.openStore();
+        opened = store;
+        return store;
+    }
+
+    @Override
+    public void adopt(long index) throws IOException {
+        directory.adopt(index);
+    }
+
+    @Override
+    public CheckpointStore.Incoming open(long index) throws IOException {
+        return directory.incoming(index);
+    }
+
+    @Override
+    public void discard(Set<Long> wanted) throws IOException {
+        directory.discardReceived(wanted);
+    }
+
+    @Override
+    public void measure() throws IOException {
+        directory.space().refresh();
+    }
+
+    @Override
+    public void run() throws IOException {
+        try {
+            journal.reclaim();
+        } finally {
+            LevelStore store = opened;
+            if (store != null) {
+                store.reclaim(member.env().settings().limits().quotaBytes());
+            }
+        }
+    }
+
+    @Override
+    public void defragment() throws IOException {
+        LevelStore store = opened;
+        if (store != null) {
+            store.compact();
+        }
+    }
+
+    /** Releases the data directory; call once the actors have stopped. */
+    @Override
+    public void close() throws IOException {
+        journal.close();
+        member.machineState().closeStore();
+        directory.close();
+    }
+}

@@ -1,0 +1,142 @@
+package dev.akkad.store;
+
+import static dev.akkad.base.Checks.require;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.store.bolt.BoltLayout;
+import dev.akkad.store.bolt.BoltWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The durable state as an etcd database file. The file's first pages state its length, so one cursor reads the same
+ * point-in-time view twice: first to count the pages, then to write them. Nothing is copied to disk, and memory holds
+ * only one chunk and the largest record.
+ */
+final class StoreEtcdFile implements CheckpointStore.EtcdFile {
+    private final StoreView view;
+    private final Deque<byte[]> finished = new ArrayDeque<>();
+    private long finishedBytes;
+    private int taken;
+    private EtcdRecords records;
+    private @Nullable BoltLayout layout;
+    private String version = "";
+    private boolean ended;
+
+    StoreEtcdFile(StoreView view) {
+        this.view = view;
+        this.records = new EtcdRecords(BoltWriter.measuring(), view.meta());
+    }
+
+    @Override
+    public long index() {
+        return view.meta().index();
+    }
+
+    @Override
+    public synchronized boolean measure(int recordsMax) {
+        try {
+            view.requireOpen("copy");
+            if (layout != null) {
+                return true;
+            }
+            if (feed(recordsMax)) {
+                return false;
+            }
+            BoltLayout measured = records.finish();
+            version = records.storageVersion();
+            view.rewind();
+            // Readers ignore the transaction id, but it must be at least 1 in both meta pages.
+            records =
+                    new EtcdRecords(BoltWriter.writing(measured, view.meta().index() + 2, this::finished), view.meta());
+            layout = measured;
+            return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** @return whether there are more records */
+    private boolean feed(int recordsMax) throws IOException {
+        for (int i = 0; i < recordsMax; i++) {
+            if (!view.next()) {
+                return false;
+            }
+            records.add(view.key(), view.value());
+        }
+        return true;
+    }
+
+    private void finished(byte[] pages) {
+        finished.add(pages);
+        finishedBytes += pages.length;
+    }
+
+    @Override
+    public long bytes() {
+        return measured().bytes();
+    }
+
+    private BoltLayout measured() {
+        BoltLayout known = layout;
+        if (known == null) {
+            throw new IllegalStateException("not measured yet");
+        }
+        return known;
+    }
+
+    @Override
+    public String storageVersion() {
+        measured();
+        return version;
+    }
+
+    @Override
+    public synchronized @Nullable Bytes next(int bytesMax) {
+        require(bytesMax > 0, "bytesMax: %d (expected: positive)", bytesMax);
+        measured();
+        try {
+            view.requireOpen("copy");
+            while (!ended && finishedBytes < bytesMax) {
+                if (!feed(1)) {
+                    records.finish();
+                    ended = true;
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return finishedBytes == 0 ? null : take((int) Math.min(bytesMax, finishedBytes));
+    }
+
+    private Bytes take(int length) {
+        byte[] piece = new byte[length];
+        int at = 0;
+        while (at < length) {
+            byte[] first = finished.element();
+            int part = Math.min(length - at, first.length - taken);
+            System.arraycopy(first, taken, piece, at, part);
+            at += part;
+            taken += part;
+            if (taken == first.length) {
+                finished.remove();
+                taken = 0;
+            }
+        }
+        finishedBytes -= length;
+        return Bytes.wrap(piece);
+    }
+
+    /** Synchronized: closing the cursor during a read would crash the native driver. */
+    @Override
+    public synchronized void close() {
+        try {
+            view.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

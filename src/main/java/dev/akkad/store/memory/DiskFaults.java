@@ -1,0 +1,42 @@
+package dev.akkad.store.memory;
+
+import java.io.IOException;
+
+/** Fault hooks, called before and after every write. The defaults inject nothing. */
+public interface DiskFaults {
+    DiskFaults NONE = new DiskFaults() {};
+
+    /** What is written. */
+    enum File {
+        JOURNAL,
+        STORE,
+        SNAPSHOT,
+        /** A received snapshot replaces the store; that needs no free space. */
+        ADOPTION
+    }
+
+    /**
+     * Called before a write.
+     *
+     * @throws NoSpaceException if the disk is full; nothing is written
+     */
+    default void begins(File file) throws IOException {}
+
+    /**
+     * Called after a write has reached the disk, before it returns.
+     *
+     * @throws IOException to report a failure although the write is durable
+     */
+    default void ends(File file) throws IOException {}
+
+    /** Called before the store reads one revision. */
+    default void reads() {}
+
+    /** Whether free space is too low for the data to grow. */
+    default boolean isLow() {
+        return false;
+    }
+
+    /** A replay reads this many journal records at once. */
+    default void replays(int records) {}
+}

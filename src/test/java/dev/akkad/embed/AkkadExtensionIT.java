@@ -1,0 +1,155 @@
+package dev.akkad.embed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.akkad.SharesTheMachine;
+import dev.akkad.embed.junit.AkkadExtension;
+import dev.akkad.embed.junit.AkkadTest;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/** Runs small test classes in a JUnit of their own, and looks at the clusters that they got. */
+@SharesTheMachine
+final class AkkadExtensionIT {
+    private static final List<AkkadCluster> SEEN = new CopyOnWriteArrayList<>();
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    private TestExecutionSummary run(Class<?> tests) {
+        SEEN.clear();
+        SummaryGeneratingListener summary = new SummaryGeneratingListener();
+        PrintStream err = System.err;
+        System.setErr(new PrintStream(printed, true, UTF_8));
+        try {
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(selectClass(tests))
+                                    .build(),
+                            summary);
+        } finally {
+            System.setErr(err);
+        }
+        assertThat(SEEN).allSatisfy(cluster -> assertThatThrownBy(cluster::heal).hasMessage("the cluster is closed"));
+        return summary.getSummary();
+    }
+
+    private static void use(AkkadCluster cluster) {
+        cluster.heal();
+        SEEN.add(cluster);
+    }
+
+    @Test
+    void aStaticFieldServesTheClassAndMayBeAskedEarly() {
+        assertThat(run(InAStaticField.class).getFailures()).isEmpty();
+        assertThat(SEEN).hasSize(2).containsOnly(SEEN.get(0));
+        assertThat(printed.toString(UTF_8)).isEmpty();
+    }
+
+    static final class InAStaticField {
+        @RegisterExtension
+        static final AkkadExtension ETCD =
+                AkkadExtension.of(AkkadCluster.builder().withNodes(3));
+
+        private static final String ASKED_EARLY = ETCD.connectString();
+
+        @Test
+        void one(AkkadCluster etcd) {
+            use(etcd);
+            assertThat(etcd.connectString()).isEqualTo(ASKED_EARLY);
+        }
+
+        @Test
+        void restarted() {
+            try (Jetcd client = Jetcd.of(ETCD.cluster())) {
+                client.put("k", "v");
+                ETCD.restart(1, TimeUnit.MILLISECONDS);
+                assertThat(client.all()).containsExactly("k=v");
+            }
+            use(ETCD.cluster());
+        }
+    }
+
+    @Test
+    void anInstanceFieldServesOneTestAndAFailurePrintsTheLog() {
+        assertThat(run(InAnInstanceField.class).getFailures()).hasSize(1);
+        assertThat(SEEN).hasSize(2).doesNotHaveDuplicates();
+        assertThat(printed.toString(UTF_8))
+                .startsWith("akkad's log before fails() failed:")
+                .contains("m1 info raft recovered");
+    }
+
+    static final class InAnInstanceField {
+        @RegisterExtension
+        final AkkadExtension etcd = AkkadExtension.create();
+
+        @Test
+        void passes() {
+            use(etcd.cluster());
+        }
+
+        @Test
+        void fails() {
+            use(etcd.cluster());
+            throw new AssertionError("on purpose");
+        }
+    }
+
+    @Test
+    void theAnnotationServesNestedClassesUnlessTheyHaveTheirOwn() {
+        assertThat(run(Annotated.class).getFailures()).isEmpty();
+        assertThat(SEEN).extracting(cluster -> cluster.members().size()).containsExactlyInAnyOrder(1, 1, 1, 3, 3);
+        assertThat(Set.copyOf(SEEN)).hasSize(2);
+    }
+
+    @AkkadTest
+    static final class Annotated {
+        @BeforeAll
+        static void before(AkkadCluster etcd) {
+            use(etcd);
+        }
+
+        @Test
+        void outer(AkkadCluster etcd) {
+            use(etcd);
+        }
+
+        @Nested
+        final class Sharing {
+            @Test
+            void inner(AkkadCluster etcd) {
+                use(etcd);
+            }
+        }
+
+        @Nested
+        @AkkadTest(members = 3)
+        @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+        final class Apart {
+            Apart(AkkadCluster etcd) {
+                use(etcd);
+            }
+
+            @Test
+            void inner(AkkadCluster etcd) {
+                use(etcd);
+            }
+        }
+    }
+}
