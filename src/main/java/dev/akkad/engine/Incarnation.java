@@ -54,6 +54,7 @@ final class Incarnation {
     private final LocalNetwork.Link link;
     private @Nullable ActorSystem<GuardianCommand> system;
     private @Nullable Vertx vertx;
+    private Runnable closeMetrics = () -> {};
     private volatile boolean isKilled;
     private volatile boolean isLoopHeld;
 
@@ -74,6 +75,7 @@ final class Incarnation {
                         settings, Certificates.open(settings.security()).client(), List.of())
                 .withEventLoops(1);
         Metrics metrics = MemberWiring.metrics(settings);
+        closeMetrics = metrics::close;
         Vertx loops = ClientPort.embeddedVertx(threads.name() + "-");
         vertx = loops;
         // Beside the actors: in a young JVM each half loads a thousand classes or two.
@@ -163,6 +165,7 @@ final class Incarnation {
     }
 
     private void release() {
+        closeMetrics.run();
         try {
             volume.release().close();
         } catch (IOException e) {

@@ -91,6 +91,11 @@ public final class Metrics {
         runtime.listen(member.meters().pauses());
     }
 
+    /** Lets go of the JVM's collectors, for a member that ends before its process. */
+    public void close() {
+        runtime.unsubscribe();
+    }
+
     /** Adds this member's view of the Akka Cluster, for which etcd has no equivalent; call once. */
     public void bindCluster(Supplier<List<ClusterNode>> nodes) {
         sections.add(families -> writeCluster(families, nodes.get()));

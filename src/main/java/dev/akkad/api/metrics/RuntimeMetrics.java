@@ -21,8 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import javax.management.ListenerNotFoundException;
 import javax.management.Notification;
 import javax.management.NotificationEmitter;
+import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,7 @@ public final class RuntimeMetrics {
             new Distributions(() -> Distribution.doubling(FIRST_PAUSE_NANOS, PAUSE_BUCKETS));
     private final Counts allocatedByPool = new Counts();
     private final Map<String, Long> usedAfterLastGc = new ConcurrentHashMap<>();
+    private final Map<NotificationListener, NotificationEmitter> subscriptions = new ConcurrentHashMap<>();
     private final AtomicBoolean isCountingAllocations = new AtomicBoolean();
     private final AtomicBoolean isTimingPauses = new AtomicBoolean();
 
@@ -144,10 +147,22 @@ public final class RuntimeMetrics {
         return !collector.contains("Concurrent") && !collector.endsWith("Cycles");
     }
 
-    private static void subscribe(GarbageCollectorMXBean collector, Consumer<GarbageCollectionNotificationInfo> onGc) {
+    private void subscribe(GarbageCollectorMXBean collector, Consumer<GarbageCollectionNotificationInfo> onGc) {
         if (collector instanceof NotificationEmitter emitter) {
-            emitter.addNotificationListener((event, nothing) -> onNotification(event, onGc), null, null);
+            NotificationListener listener = (event, nothing) -> onNotification(event, onGc);
+            emitter.addNotificationListener(listener, null, null);
+            subscriptions.put(listener, emitter);
         }
+    }
+
+    void unsubscribe() {
+        subscriptions.forEach((listener, emitter) -> {
+            try {
+                emitter.removeNotificationListener(listener);
+            } catch (ListenerNotFoundException removedBefore) {
+                // Closing twice is closing once.
+            }
+        });
     }
 
     private static void onNotification(Notification event, Consumer<GarbageCollectionNotificationInfo> onGc) {
