@@ -221,6 +221,20 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- the page: one file of it, htm with Preact; Assets names the version too -->
+    <dependency>
+      <groupId>org.mvnpm</groupId>
+      <artifactId>htm</artifactId>
+      <version>3.1.1</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+
     <!-- benchmark -->
     <dependency>
       <groupId>io.netty</groupId>

@@ -54,6 +54,7 @@
         <exclude name="netty*epoll*" />
         <!-- Only the server and its tools use these. -->
         <exclude name="HdrHistogram*" />
+        <exclude name="htm-*" />
         <exclude name="logback*" />
         <exclude name="snakeyaml*" />
         <!-- Never loaded. -->

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** What docs/ARCHITECTURE.md says about the code. */
 record ArchitecturePage(String text) {
-    private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| (\\d) \\| `([a-z0-9.]+)` \\|");
+    private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| (\\d+) \\| `([a-z0-9.]+)` \\|");
     private static final Pattern CODE_NAME = Pattern.compile("`([A-Z][a-z]\\w*(?:\\.\\w+)?)`");
 
     static ArchitecturePage read() {

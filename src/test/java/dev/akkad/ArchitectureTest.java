@@ -88,8 +88,8 @@ final class ArchitectureTest {
             "akka..");
 
     @ArchTest
-    static final ArchRule VERTX_STAYS_AT_THE_CLIENT_PORT =
-            only(List.of("api", "server", "engine"), "the client port alone speaks HTTP", "io.vertx..");
+    static final ArchRule VERTX_STAYS_AT_THE_CLIENT_PORT = only(
+            List.of("api", "page", "server", "engine"), "the client port and the page alone speak HTTP", "io.vertx..");
 
     @ArchTest
     static final ArchRule CLUSTER_AND_REMOTING_HIDE_BEHIND_THE_PEER_TRANSPORT =
@@ -108,6 +108,13 @@ final class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAnyPackage(tree("lab")))
             .because("a member without --lab must hold nothing of it");
+
+    @ArchTest
+    static final ArchRule ONE_CLASS_KNOWS_THE_PAGE = noClasses()
+            .that(notIn(tree("page")).and(DescribedPredicate.not(simpleName("PageHook"))))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(tree("page")))
+            .because("a member without --listen-page-url must hold nothing of it");
 
     @ArchTest
     static final ArchRule THE_EMBEDDING_API_BRINGS_NO_LIBRARY = classes()

@@ -74,6 +74,11 @@ public final class Judges {
         return find("AKKAD_NODE", "node");
     }
 
+    /** The browser for the page. */
+    public static Path chromium() {
+        return find("AKKAD_CHROMIUM", "chromium");
+    }
+
     /** Verifies systemd units; systemd's other tools are in the same directory. */
     public static Path systemdAnalyze() {
         Path installed = Path.of("/usr/bin/systemd-analyze");

@@ -5,14 +5,18 @@ import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.http2.ConnectionLimiter;
 import dev.akkad.api.http2.GuardedTransport;
+import dev.akkad.api.http2.RejectionLog;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.RuntimeMetrics;
 import dev.akkad.member.Member;
+import dev.akkad.tls.TlsContext;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.impl.VertxThread;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.spi.VertxThreadFactory;
@@ -21,6 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The port clients connect to: gRPC over HTTP/2 and plain HTTP on each listen address, with TLS or without.
@@ -30,6 +35,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ClientPort {
     private static final long DESCRIPTORS_MILLIS = 600_000;
+    /** An address may name a key. */
+    private static final int LINE_BYTES_MAX = 64 * 1024;
 
     private final Vertx vertx;
     private final long descriptorTimer;
@@ -90,6 +97,16 @@ public final class ClientPort {
                 .setInternalBlockingPoolSize(Math.max(2, eventLoops))
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
+    }
+
+    /** An HTTP server for another port, with this one's TLS and its limits on connections. @param tls null = none */
+    public static HttpServer httpServer(Vertx vertx, @Nullable TlsContext tls) {
+        HttpServerOptions options =
+                new HttpServerOptions().setHttp2ClearTextEnabled(false).setMaxInitialLineLength(LINE_BYTES_MAX);
+        if (tls != null) {
+            PortVerticle.secure(options, tls, new RejectionLog());
+        }
+        return vertx.createHttpServer(options).connectionHandler(PortVerticle::onPageConnection);
     }
 
     /** Starts the port with a new {@link Metrics}. */

@@ -178,14 +178,18 @@ final class PortVerticle extends VerticleBase {
         if (tls != null && bind.listen().has(Option.ALSO_PLAIN)) {
             options.setSslEngineOptions(new ListenTlsOptions(new ListenTls(tls, rejections))); // for FirstBytes
         } else if (tls != null) {
-            options.setSsl(true)
-                    .setUseAlpn(true)
-                    .setSslEngineOptions(new ListenTlsOptions(new ListenTls(tls, rejections)))
-                    .setKeyCertOptions(NOT_USED)
-                    .setEnabledSecureTransportProtocols(
-                            new LinkedHashSet<>(tls.settings().protocols().versions()));
+            secure(options, tls, rejections);
         }
         return vertx.createHttpServer(options).requestHandler(handler);
+    }
+
+    static void secure(HttpServerOptions options, TlsContext tls, RejectionLog rejections) {
+        options.setSsl(true)
+                .setUseAlpn(true)
+                .setSslEngineOptions(new ListenTlsOptions(new ListenTls(tls, rejections)))
+                .setKeyCertOptions(NOT_USED)
+                .setEnabledSecureTransportProtocols(
+                        new LinkedHashSet<>(tls.settings().protocols().versions()));
     }
 
     private HttpServerOptions options() {
@@ -223,7 +227,7 @@ final class PortVerticle extends VerticleBase {
     }
 
     /** For listeners without gRPC, where Vert.x handles HTTP/2 by itself. */
-    private static void onPageConnection(HttpConnection connection) {
+    static void onPageConnection(HttpConnection connection) {
         if (connection instanceof ConnectionBase base) {
             ChannelPipeline pipeline = base.channelHandlerContext().pipeline();
             if (base.channelHandlerContext().handler() instanceof Http2ConnectionHandler) {

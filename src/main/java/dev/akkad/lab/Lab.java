@@ -86,6 +86,12 @@ public final class Lab implements PortDecorator, Closeable {
         return servers.get(0).url();
     }
 
+    /** Answers a request of the fault API that has come another way: the status, and the JSON. */
+    public Map.Entry<Integer, String> answer(String method, String path, String body) {
+        LabServer.Answer answer = new LabApi(this).answer(method, path, body);
+        return Map.entry(answer.status(), answer.body());
+    }
+
     /** The URL of the gofail-only listener, for tests. */
     String gofailUrl() {
         return servers.get(1).url();

@@ -350,6 +350,11 @@ public final class Machine {
 
     // Any thread: permissions.
 
+    /** For the page; it checks no permissions. */
+    public KeyBrowser browser() {
+        return new KeyBrowser(keyspace, leases);
+    }
+
     /** Users and roles as applied here. */
     public Accounts accounts() {
         return auth.accounts();

@@ -25,7 +25,9 @@ public enum Protocol {
     SECOND("3.7.0"),
 
     /** Adds permissions of unknown types. */
-    THIRD("3.7.0");
+    THIRD("3.7.0"),
+    /** Adds the pictures that a member's page asks the others for. */
+    FOURTH("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];
@@ -54,9 +56,9 @@ public enum Protocol {
         return number > CURRENT.number() ? Optional.empty() : Optional.of(values()[Math.max(number, 1) - 1]);
     }
 
-    /** The protocol to record in the log. THIRD is rarely needed, and recording it would prevent every rollback. */
+    /** The protocol to record in the log. The later ones are rarely needed, and recording them prevents rollbacks. */
     public Protocol logged() {
-        return this == THIRD ? SECOND : this;
+        return includes(THIRD) ? SECOND : this;
     }
 
     public boolean includes(Protocol other) {

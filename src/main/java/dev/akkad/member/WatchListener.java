@@ -12,6 +12,11 @@ public interface WatchListener {
     /** The session cannot continue (no leader for too long on a stream that requires one, member stopping). */
     void onError(dev.akkad.machine.EtcdError error);
 
+    /** The client's address, for the page; empty = unknown. */
+    default String client() {
+        return "";
+    }
+
     /**
      * One response, fields as in etcd's WatchResponse.
      *

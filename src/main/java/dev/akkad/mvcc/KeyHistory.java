@@ -1,7 +1,9 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,6 +146,19 @@ final class KeyHistory {
         long[] seen = cells;
         int slot = find(seen, atMain);
         return slot >= 0 && !isTombstone(seen, slot);
+    }
+
+    /** Its last {@code limit} changes up to {@code atMain}, newest first; a deletion has version 0. */
+    List<KeyVersion> changes(long atMain, int limit) {
+        long[] seen = cells;
+        List<KeyVersion> changes = new ArrayList<>();
+        for (int slot = find(seen, atMain); slot >= 0 && changes.size() < limit; slot--) {
+            changes.add(
+                    isTombstone(seen, slot)
+                            ? new KeyVersion(key, revisionOf(seen, slot), 0, 0)
+                            : versionAt(seen, slot));
+        }
+        return changes;
     }
 
     /** Whether the key is live at {@code atMain}, and was not deleted in that very revision before it was put again. */

@@ -1,6 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.util.Arrays;
 
 /**
  * A key interval as in etcd's requests: an empty {@code end} means the single key, one zero byte means all keys from
@@ -12,6 +13,18 @@ public record KeyRange(Bytes key, Bytes end) {
 
     public static KeyRange single(Bytes key) {
         return new KeyRange(key, Bytes.EMPTY);
+    }
+
+    /** The keys that begin with {@code prefix}; all keys if it is empty. */
+    public static KeyRange prefixed(Bytes prefix) {
+        byte[] end = prefix.toByteArray();
+        int last = end.length - 1;
+        while (last >= 0 && ++end[last] == 0) {
+            last--;
+        }
+        return new KeyRange(
+                prefix.isEmpty() ? Bytes.of(0) : prefix,
+                last < 0 ? OPEN_END : Bytes.wrap(Arrays.copyOf(end, last + 1)));
     }
 
     public boolean isSingle() {

@@ -86,6 +86,12 @@ public final class Keyspace {
         return history == null ? null : history.versionAt(revision);
     }
 
+    /** The last {@code limit} changes of a key up to {@code revision}, newest first; a deletion has version 0. */
+    public List<KeyVersion> changes(Bytes key, long revision, int limit) {
+        KeyHistory history = index.find(key);
+        return history == null ? List.of() : history.changes(revision, limit);
+    }
+
     /** Visits the versions of {@code range} at {@code revision} in key order, until the visitor returns false. */
     public void visit(KeyRange range, long revision, VersionVisitor visitor) {
         index.visit(range, revision, visitor);

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,17 +39,23 @@ public final class ActorMember implements RunningMember {
     private final long memberId;
     private final MemberSystem member;
     private final Vertx vertx;
-    private final LabHook lab;
+    /** Closes the lab and the page. */
+    private final Runnable closeExtras;
+
     private final CompletableFuture<ClientPort> port = new CompletableFuture<>();
     private final CompletableFuture<Integer> termination;
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     private ActorMember(
-            long memberId, MemberSystem member, Vertx vertx, LabHook lab, CompletableFuture<Integer> termination) {
+            long memberId,
+            MemberSystem member,
+            Vertx vertx,
+            Runnable closeExtras,
+            CompletableFuture<Integer> termination) {
         this.memberId = memberId;
         this.member = member;
         this.vertx = vertx;
-        this.lab = lab;
+        this.closeExtras = closeExtras;
         this.termination = termination;
     }
 
@@ -70,7 +77,9 @@ public final class ActorMember implements RunningMember {
             DataDir directory = DataDir.open(settings.dataDir(), settings.walDir(), MemberWiring.directory(settings));
             try {
                 Certificates certificates = Certificates.open(settings.security());
-                ApiSettings api = MemberWiring.api(settings, certificates.client(), lab.notices());
+                List<String> notices = Stream.concat(lab.notices().stream(), PageHook.notices(settings).stream())
+                        .toList();
+                ApiSettings api = MemberWiring.api(settings, certificates.client(), notices);
                 RemoteSettings remote = RemoteSettings.ofUrls(
                                 settings.peer().advertiseUrls().get(0).text(),
                                 EtcdUrl.texts(settings.peer().listenUrls()).toArray(String[]::new))
@@ -95,7 +104,9 @@ public final class ActorMember implements RunningMember {
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
                 Vertx vertx = ClientPort.vertx(api.eventLoops());
-                ActorMember running = new ActorMember(identity.memberId(), member, vertx, lab, termination);
+                Runnable closePage = PageHook.start(settings, member.inspection(), certificates.client(), lab);
+                Runnable closeExtras = () -> List.of(closePage, lab.close()).forEach(Runnable::run);
+                ActorMember running = new ActorMember(identity.memberId(), member, vertx, closeExtras, termination);
                 running.serve(api, metrics);
                 return running;
             } catch (IOException | RuntimeException e) {
@@ -221,7 +232,7 @@ public final class ActorMember implements RunningMember {
             if (failure != null) {
                 LOG.warn("did not stop cleanly", failure);
             }
-            lab.close().run();
+            closeExtras.run();
             vertx.close().onComplete(closed -> termination.complete(ExitCode.STOPPED));
         });
     }

@@ -8,17 +8,31 @@ import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * The server's only link to the fault-injection lab. Without {@code --lab} it does nothing and loads no lab class.
  *
  * @param notices shown in the member's status
+ * @param api for the page; null without a lab
  * @param started called once with the running member
  */
-record LabHook(PortDecorator portDecorator, List<String> notices, Consumer<MemberNode> started, Runnable close) {
-    private static final LabHook NONE = new LabHook(PortDecorator.NONE, List.of(), node -> {}, () -> {});
+record LabHook(
+        PortDecorator portDecorator,
+        List<String> notices,
+        @Nullable Api api,
+        Consumer<MemberNode> started,
+        Runnable close) {
+    /** The lab's requests without its port. */
+    interface Api {
+        /** @return the status and the JSON */
+        Map.Entry<Integer, String> answer(String method, String path, String body);
+    }
+
+    private static final LabHook NONE = new LabHook(PortDecorator.NONE, List.of(), null, node -> {}, () -> {});
 
     /** @throws StartupException when the lab cannot listen, or a failpoint cannot be set */
     static LabHook of(ServerSettings settings) {
@@ -30,7 +44,7 @@ record LabHook(PortDecorator portDecorator, List<String> notices, Consumer<Membe
         try {
             Lab lab = Lab.open(new Lab.Settings(name, flags.address(), flags.gofailAddress(), flags.failpoints()));
             String notice = "lab: faults can be injected at " + lab.url();
-            return new LabHook(lab, List.of(notice), node -> started(lab, node, notice), lab::close);
+            return new LabHook(lab, List.of(notice), lab::answer, node -> started(lab, node, notice), lab::close);
         } catch (IOException e) {
             throw StartupException.refused("--lab: cannot listen at " + flags.listenUrl()
                     + (flags.gofailHttp().isEmpty() ? "" : " and " + flags.gofailHttp()) + ": " + e.getMessage());

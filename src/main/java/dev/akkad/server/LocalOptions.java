@@ -15,7 +15,7 @@ import java.util.StringJoiner;
  * The options of {@code akkad local}.
  *
  * <p>Without a base port, member i (from 0) serves clients on 2379, 22379, 32379, 42379, 52379, 62379, 12379 and its
- * peers one port higher; with {@code --base-port P} on P + 10 × i and one higher.
+ * peers one port higher; with {@code --base-port P} on P + 10 × i and one higher. Its page is three ports higher.
  *
  * @param members 1..7
  * @param basePort 0 = the ports above
@@ -29,6 +29,9 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
 
     private static final String DATA_DIR_DEFAULT = "akkad.local";
     private static final List<Integer> CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
+    /** Two higher is where kubeadm puts etcd's metrics. */
+    private static final int PAGE_ABOVE_CLIENTS = 3;
+
     private static final int PORTS_APART = 10;
     private static final int BASE_PORT_MAX = 65_535 - PORTS_APART * MEMBERS_MAX;
     private static final List<String> OWN_FLAGS = List.of("members", "base-port", "data-dir");
@@ -83,6 +86,7 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
                     "--advertise-client-urls=" + clientUrl(i),
                     "--listen-peer-urls=" + peerUrl(i),
                     "--initial-advertise-peer-urls=" + peerUrl(i),
+                    "--listen-page-url=http://127.0.0.1:" + (clientPort(i) + PAGE_ABOVE_CLIENTS),
                     "--initial-cluster=" + initialCluster(),
                     "--initial-cluster-token=akkad-local"));
             arguments.addAll(others);

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,7 @@ final class LocalProgram {
         members.forEach(stopper::add);
         writeCluster(directory);
         out.println("endpoints: " + options.endpoints());
+        Optional.ofNullable(all.get(0).client().pageUrl()).ifPresent(page -> out.println("page: " + page));
         CompletableFuture<?>[] ready = new CompletableFuture<?>[members.size()];
         for (int i = 0; i < ready.length; i++) {
             ServerSettings settings = all.get(i);

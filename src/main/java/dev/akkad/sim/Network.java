@@ -33,6 +33,15 @@ final class Network {
     /** One direction between two members. */
     record Link(long from, long to) {}
 
+    /** Is told what happens, for a trace. A packet that is lost is never delivered. */
+    interface Observer {
+        default void sent(long packet, Link link, Bytes payload) {}
+
+        default void delivered(long packet, Link link, Bytes payload) {}
+
+        default void changed(Link link, boolean isCut) {}
+    }
+
     private record Track(Link link, PeerTransport.Lane lane) {}
 
     /** One process. That of a former release has no links: it sends and receives as by Artery alone. */
@@ -122,6 +131,8 @@ final class Network {
     private final Map<Link, Long> frozenUntil = new HashMap<>();
     private final Map<Link, List<Runnable>> clogged = new HashMap<>();
     private Consumer<Link> whenReplayed = link -> {};
+    private Observer observer = new Observer() {};
+    private long packets;
     private boolean isCalm;
 
     Network(Loop loop, Host wire, Options options, Tally tally) {
@@ -137,6 +148,10 @@ final class Network {
     /** @param listener called when a packet arrives a second time, late */
     void whenReplayed(Consumer<Link> listener) {
         whenReplayed = listener;
+    }
+
+    void observe(Observer next) {
+        observer = next;
     }
 
     /** The transport of one process, which outlives its actor systems. */
@@ -191,12 +206,13 @@ final class Network {
     void send(Host sender, Link link, PeerTransport.Lane lane, Bytes payload, boolean byArtery) {
         loop.digest().add(payload.unsafeArray());
         tally.count("packets");
+        observer.sent(++packets, link, payload);
         Endpoint target = listening(link.to());
         if (happens(Setting.LOSS_PERMILLE)) {
             tally.count("packets lost");
             return;
         }
-        Packet packet = new Packet(sender, target, new Track(link, lane), payload, byArtery);
+        Packet packet = new Packet(packets, sender, target, new Track(link, lane), payload, byArtery);
         dispatch(packet, delay(random));
         if (happens(Setting.DUPLICATE_PERMILLE) && !isProposal(payload)) {
             tally.count("packets doubled");
@@ -230,7 +246,8 @@ final class Network {
     }
 
     /** @param target the process that the sender was connected to; null if there was none */
-    private record Packet(Host sender, @Nullable Endpoint target, Track track, Bytes payload, boolean byArtery) {}
+    private record Packet(
+            long number, Host sender, @Nullable Endpoint target, Track track, Bytes payload, boolean byArtery) {}
 
     private long delay(SplittableRandom source) {
         long mean = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MEAN_MICROS));
@@ -288,13 +305,16 @@ final class Network {
             }
             tally.count("packets of the dead");
         }
+        observer.delivered(packet.number(), link, packet.payload());
         port.deliver(link.from(), packet);
     }
 
     /** Some cuts are a firewall's that forgets the connections: they stay silent after the link is mended. */
     void cut(long from, long to) {
         Link link = new Link(from, to);
-        cut.putIfAbsent(link, new ArrayList<>());
+        if (cut.putIfAbsent(link, new ArrayList<>()) == null) {
+            observer.changed(link, true);
+        }
         if (chance.nextInt(PERCENT) < options.of(Setting.FREEZE_PERCENT)) {
             freezes.merge(link, 1, Integer::sum);
             frozenUntil.put(link, Long.MAX_VALUE);
@@ -307,6 +327,7 @@ final class Network {
         if (held == null) {
             return;
         }
+        observer.changed(link, false);
         // An idle connection is pinged after dialMillis, and given up within two election time-outs of that.
         long noticeNanos = TimeUnit.MILLISECONDS.toNanos(timing.dialMillis() + 2 * timing.electionMillis());
         frozenUntil.replace(link, Long.MAX_VALUE, loop.nowNanos() + noticeNanos);

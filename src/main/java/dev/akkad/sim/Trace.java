@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Receives a run's events as they happen. The text is built only if the receiver asks for it. */
@@ -13,4 +14,12 @@ public interface Trace {
      * @param who member or client
      */
     void tell(long nanos, String what, String who, Supplier<String> text);
+
+    /** Whether it wants every message and every change of a log, which are many. */
+    default boolean showsRaft() {
+        return false;
+    }
+
+    /** One such event. @param fields numbers, texts and lists of numbers */
+    default void show(long nanos, String what, String who, Map<String, Object> fields) {}
 }

@@ -5,6 +5,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** A trace as lines of JSON, in the schema that docs/SIMULATION.md describes. */
@@ -24,6 +26,26 @@ public final class TraceFile implements Trace, Closeable {
     public void tell(long nanos, String what, String who, Supplier<String> text) {
         line("{\"at\":%d,\"what\":%s,\"who\":%s,\"text\":%s}"
                 .formatted(nanos, JsonStrings.quote(what), JsonStrings.quote(who), JsonStrings.quote(text.get())));
+    }
+
+    @Override
+    public boolean showsRaft() {
+        return true;
+    }
+
+    @Override
+    public void show(long nanos, String what, String who, Map<String, Object> fields) {
+        StringBuilder json = new StringBuilder("{\"at\":%d,\"what\":%s,\"who\":%s,\"text\":\"\""
+                .formatted(nanos, JsonStrings.quote(what), JsonStrings.quote(who)));
+        new TreeMap<>(fields)
+                .forEach((name, value) -> json.append(",\"")
+                        .append(name)
+                        .append("\":")
+                        .append(
+                                value instanceof String text
+                                        ? JsonStrings.quote(text)
+                                        : value.toString().replace(" ", "")));
+        line(json.append('}').toString());
     }
 
     private void line(String json) {

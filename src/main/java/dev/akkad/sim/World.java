@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One simulated cluster with its clients, faults and checks, for the length of one run. */
 final class World implements AutoCloseable {
@@ -22,6 +23,7 @@ final class World implements AutoCloseable {
     private final Findings findings = new Findings();
     private final Tally tally = new Tally();
     private final Trace trace;
+    private final @Nullable RaftTrace raftTrace;
     private final Loop loop;
     private final Host wire;
     private final Network network;
@@ -56,6 +58,10 @@ final class World implements AutoCloseable {
                 text -> findings.add(Findings.Kind.INTERNAL, text));
         this.wire = loop.host("world");
         this.network = new Network(loop, wire, options, tally);
+        this.raftTrace = trace.showsRaft() ? new RaftTrace(this, trace) : null;
+        if (raftTrace != null) {
+            network.observe(raftTrace);
+        }
         this.revisions = new RevisionHistory(findings, loop::nowNanos);
         this.bounds = new Bounds(options, findings);
         this.consensus = new ConsensusWatch(findings, tally, bounds);
@@ -93,6 +99,9 @@ final class World implements AutoCloseable {
             SimMember.Process process = member.process();
             if (process != null && process.host() == host) {
                 member.checkAfterStep();
+                if (raftTrace != null) {
+                    raftTrace.stepped(member.name(), process.hosted());
+                }
                 return;
             }
         }

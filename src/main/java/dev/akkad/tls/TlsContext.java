@@ -113,6 +113,12 @@ public final class TlsContext {
         }
     }
 
+    /** Whether the certificate that this side presented is valid for {@code host}. */
+    public static boolean isOwnName(SSLSession session, String host) {
+        Certificate[] chain = session.getLocalCertificates();
+        return chain != null && chain[0] instanceof X509Certificate own && HostNames.matches(own, host);
+    }
+
     /** The common name of the peer's verified certificate; empty if it presented none. */
     public static String commonName(SSLSession session) {
         try {

@@ -90,6 +90,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return caller == Credentials.NOBODY && name != null ? Credentials.NAMELESS : caller;
     }
 
+    /** Address of the client. */
+    public String remote() {
+        return transport.remote();
+    }
+
     public boolean isEnded() {
         return ended;
     }

@@ -33,10 +33,12 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final GrpcCall call;
     private final WatchStream session;
     private final WatchSendMeter meter;
+    private final String client;
     private int heldCredit;
 
     public WatchCall(GrpcCall call) {
         this.call = call;
+        this.client = call.remote();
         this.meter = new WatchSendMeter(call.loop().member().meters().watches());
         this.session = call.member().openWatch(this);
         session.request(CREDIT);
@@ -74,6 +76,11 @@ public final class WatchCall implements GrpcStream, WatchListener {
             waiting.add(new Waiting(response, System.nanoTime() - sinceNanos));
             flush();
         });
+    }
+
+    @Override
+    public String client() {
+        return client;
     }
 
     @Override

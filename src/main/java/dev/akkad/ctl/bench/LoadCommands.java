@@ -8,7 +8,10 @@ import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.ctl.cli.Ticker;
 import dev.akkad.ctl.cli.Values;
 import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** The commands that run one load against running servers and print its report. */
 public final class LoadCommands {
@@ -86,6 +89,16 @@ public final class LoadCommands {
                                     MixLoad.OBJECTS,
                                     "objects under bench-registry/, of 2048 bytes unless --value-size is given"))
                     .examples("bench apiserver --rate 200 --seconds 60", "a busy small cluster")
+                    .with(LoadOptions.FLAGS),
+            Command.<Invocation>of(
+                            "page",
+                            "",
+                            "Put with and without viewers of akkad's page in turn, and compare",
+                            call -> new LoadCommands(call).page(),
+                            Flag.text("page-url", "http://127.0.0.1:2382", "the page, without TLS or authentication"),
+                            Flag.integer("viewers", 5, "how many look at it"),
+                            Flag.integer("rounds", 5, "pairs of runs"))
+                    .examples("bench page --clients 1000", "what five viewers cost akkad local")
                     .with(LoadOptions.FLAGS));
 
     private final Invocation call;
@@ -102,6 +115,48 @@ public final class LoadCommands {
         Workload puts = UnaryLoad.put(load.space(KEYS), load.valueLength(0));
         boolean lists = flags.isSet("beside-lists");
         run(lists ? new BesideLists(puts, load.endpoint(), load.space(KEYS)) : puts, load.clients(), lists);
+    }
+
+    private void page() throws IOException, InterruptedException, BenchException {
+        LoadSettings.atLeast("--rounds", flags.count("rounds"), 1);
+        List<Double> ratios = new ArrayList<>();
+        try (LoadRun run = LoadRun.connect(load.settings(LoadOptions.connectionsFor(load.clients())))) {
+            for (int round = 1; round <= flags.count("rounds"); round++) {
+                // Each goes first in every other round, so that a drift favours neither.
+                double[] perSecond = new double[2];
+                for (int viewed : round % 2 == 0 ? List.of(0, 1) : List.of(1, 0)) {
+                    perSecond[viewed] = putsPerSecond(run, viewed * flags.count("viewers"));
+                }
+                ratios.add(perSecond[1] / perSecond[0]);
+                call.out()
+                        .printf(
+                                Locale.ROOT,
+                                "round %d: %.0f puts/s unseen, %.0f with viewers%n",
+                                round,
+                                perSecond[0],
+                                perSecond[1]);
+                call.out().flush();
+            }
+        }
+        ratios.sort(null);
+        call.out()
+                .printf(
+                        Locale.ROOT,
+                        "with viewers : without = %.3f (median; %.3f to %.3f)%n",
+                        ratios.get(ratios.size() / 2),
+                        ratios.get(0),
+                        ratios.get(ratios.size() - 1));
+    }
+
+    private double putsPerSecond(LoadRun run, int viewers) throws InterruptedException, BenchException {
+        PageViewers looking = new PageViewers(URI.create(flags.text("page-url")), viewers);
+        try (looking) {
+            Report report = run.run(UnaryLoad.put(load.space(KEYS), load.valueLength(0)), Probe.NONE);
+            if (report.errorCount() > 0) {
+                throw new BenchException("puts failed: " + ReportText.plain(report));
+            }
+            return report.count() / report.seconds();
+        }
     }
 
     private void range() throws Failure, IOException, InterruptedException {

@@ -61,6 +61,8 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.YouAreRemoved.class, "removed"),
             Map.entry(PeerMessage.HashQuestion.class, "hash"),
             Map.entry(PeerMessage.HashAnswer.class, "hashed"),
+            Map.entry(PeerMessage.PictureAsked.class, "picture"),
+            Map.entry(PeerMessage.PictureTold.class, "pictured"),
             Map.entry(PeerMessage.SnapshotChunk.class, "chunk"),
             Map.entry(PeerMessage.SnapshotAck.class, "chunkAck"));
 
@@ -77,7 +79,11 @@ final class CborModule extends SimpleModule {
         kinds(Message.class, MESSAGES);
         kinds(PeerMessage.class, PEER_MESSAGES);
         for (Class<?> plain : Arrays.asList(
-                HardState.class, Membership.class, EventCodec.Envelope.class, AuthChange.TokenIssued.class)) {
+                HardState.class,
+                Membership.class,
+                EventCodec.Envelope.class,
+                AuthChange.TokenIssued.class,
+                Picture.class)) {
             setMixInAnnotation(plain, Positional.class);
         }
         addSerializer(Bytes.class, new ValueCodecs.BytesWriter());

@@ -142,6 +142,11 @@ public sealed interface PeerMessage {
             @LaterField long wallMillis)
             implements PeerMessage {}
 
+    /** Sent once a second while somebody looks at the sender's page. Needs the fourth protocol. */
+    record PictureAsked() implements PeerMessage {}
+
+    record PictureTold(Picture picture) implements PeerMessage {}
+
     /** The follower has written the chunks before {@code nextOffset}, or rejects the transfer. */
     record SnapshotAck(long index, long nextOffset, boolean rejected) implements PeerMessage {}
 }

@@ -37,6 +37,8 @@ public final class JournalMeter implements JournalLogs.WriteListener {
         meters.journalBytes.add(payloadBytes);
         meters.journalWrites.add(encodingNanos + nanos);
         meters.journalSyncs.add(nanos);
-        env.meters().pauses().note("journal write", env.clock().monotonicNanos(), nanos);
+        long now = env.clock().monotonicNanos();
+        meters.recentSyncs.add(now, nanos);
+        env.meters().pauses().note("journal write", now, nanos);
     }
 }

@@ -3,6 +3,7 @@ package dev.akkad.member.consensus;
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Defect;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.meter.Pauses;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -103,7 +104,7 @@ final class LeadershipLog {
             leaderlessSinceMillis = now;
         } else if (leaderlessSinceMillis != 0) {
             long nanos = Duration.ofMillis(now - leaderlessSinceMillis).toNanos();
-            env.meters().pauses().note("without a leader", env.clock().monotonicNanos(), nanos);
+            env.meters().pauses().note(Pauses.LEADERLESS, env.clock().monotonicNanos(), nanos);
             leaderlessSinceMillis = 0;
         }
     }
@@ -114,6 +115,7 @@ final class LeadershipLog {
      * @return whether a new leader became known
      */
     boolean observe(Raft raft) {
+        raftState.tail = raftState.tail.next(raft);
         RaftView old = raftState.view;
         boolean learner = raft.membership().learners().contains(raft.id());
         boolean changed = old.leader() != raft.leader();
@@ -138,6 +140,7 @@ final class LeadershipLog {
         }
         if (changed) {
             noteLeader(raft.leader());
+            env.meters().raft().leaderListener.accept(raft.leader(), raft.term());
             LOG.info(
                     "member {} at term {}: leader {} (was {}); {} leader",
                     Long.toHexString(raft.id()),

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -16,11 +17,14 @@ public final class Pauses {
     /** Shorter pauses are not recorded. */
     public static final long WORTH_NOTING_NANOS = 20_000_000;
 
+    public static final String LEADERLESS = "without a leader";
+
     private static final int KEPT_MAX = 64;
 
     private record Pause(String what, long endNanos, long nanos) {}
 
     private final Deque<Pause> pauses = new ArrayDeque<>();
+    private volatile BiConsumer<String, Long> listener = (what, nanos) -> {};
 
     /** @param endNanos by the monotonic clock of this process */
     public void note(String what, long endNanos, long nanos) {
@@ -33,6 +37,12 @@ public final class Pauses {
             }
             pauses.addLast(new Pause(what, endNanos, nanos));
         }
+        listener.accept(what, nanos);
+    }
+
+    /** @param next is told each recorded pause and its nanoseconds, on the thread that was held up */
+    public void listen(BiConsumer<String, Long> next) {
+        listener = next;
     }
 
     /**

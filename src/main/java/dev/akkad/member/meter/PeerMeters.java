@@ -12,6 +12,8 @@ public final class PeerMeters {
 
     public final Distributions roundTrips = new Distributions(() -> Distribution.doubling(FIRST_NANOS, 16));
 
+    /** The latest of each. */
+    public final Map<String, Long> lastRoundTrips = new ConcurrentHashMap<>();
     /** Probes that were not answered in time. */
     public final Counts sendFailures = new Counts();
 
@@ -71,6 +73,7 @@ public final class PeerMeters {
     /** Drops a removed member from {@link #active()}. */
     public void forget(String peer) {
         active.remove(peer);
+        lastRoundTrips.remove(peer);
     }
 
     /** The known peers, and whether each answers probes. */

@@ -1,6 +1,7 @@
 package dev.akkad.member.meter;
 
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /** Consensus and its journal. Durations in nanoseconds. */
@@ -28,6 +29,10 @@ public final class RaftMeters {
     /** Synced journal writes, without the time for encoding. */
     public final Distribution journalSyncs = Distribution.doubling(1_000_000, 14);
 
+    /** The same, of the last minute. */
+    public final RecentDurations recentSyncs = new RecentDurations();
+    /** Told the new leader (0 = none) and the term, on Raft's thread. */
+    public volatile BiConsumer<Long, Long> leaderListener = (leader, term) -> {};
     /** Proposals that timed out, or whose client gave up. */
     public final LongAdder proposalsFailed = new LongAdder();
 }

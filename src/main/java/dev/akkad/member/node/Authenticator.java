@@ -111,6 +111,38 @@ final class Authenticator {
     }
 
     private void compare(String name, String password, int tries, Reply<Outcome> reply) {
+        ifMatches(
+                name,
+                password,
+                reply,
+                (machine, accounts, user) -> issue(machine, accounts, user, outcome -> {
+                    boolean again = outcome instanceof Outcome.Done
+                            && machine.accounts().revision() != accounts.revision();
+                    if (!again) {
+                        reply.complete(outcome);
+                    } else if (tries > 1) {
+                        compare(name, password, tries - 1, reply);
+                    } else {
+                        reply.complete(new Outcome.Refused(EtcdError.AUTH_OLD_REVISION));
+                    }
+                }));
+    }
+
+    /** Like a login, but needs no leader and issues no token: the users are as applied here. */
+    void verify(String name, String password, Reply<Outcome> reply) {
+        ifMatches(
+                name,
+                password,
+                reply,
+                (machine, accounts, user) -> reply.complete(
+                        new Outcome.Done(new Response.AuthStatus(machine.revision(), true, accounts.revision()))));
+    }
+
+    private interface Matched {
+        void accept(Machine machine, Accounts accounts, User user);
+    }
+
+    private void ifMatches(String name, String password, Reply<Outcome> reply, Matched then) {
         Machine machine = machineState.machine;
         if (machine == null) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
@@ -127,17 +159,7 @@ final class Authenticator {
                 boolean matches = Passwords.match(password, user == null ? dummyHash : user.hash());
                 // A user with an empty password can authenticate by certificate only.
                 if (matches && user != null && !password.isEmpty()) {
-                    issue(machine, accounts, user, outcome -> {
-                        boolean again = outcome instanceof Outcome.Done
-                                && machine.accounts().revision() != accounts.revision();
-                        if (!again) {
-                            reply.complete(outcome);
-                        } else if (tries > 1) {
-                            compare(name, password, tries - 1, reply);
-                        } else {
-                            reply.complete(new Outcome.Refused(EtcdError.AUTH_OLD_REVISION));
-                        }
-                    });
+                    then.accept(machine, accounts, user);
                 } else {
                     reply.complete(new Outcome.Refused(EtcdError.AUTH_FAILED));
                 }

@@ -11,8 +11,10 @@ import dev.akkad.member.consensus.JournalMeter;
 import dev.akkad.member.journal.JournalLogs;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.system.Mailboxes;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.journal.JournalLog;
 import java.time.Duration;
@@ -90,6 +92,7 @@ public final class HostedMember {
                         new JournalMeter(context.env()));
         context.peerState().transport(transport);
         node.attach(system, secrets);
+        node.pictures.mailboxes(() -> Mailboxes.of(system).waiting());
         system.tell(new MemberGuardian.Start(context, ports, node, supervision));
     }
 
@@ -108,6 +111,10 @@ public final class HostedMember {
     public void retire(ActorSystem<GuardianCommand> system) {
         node.endWatches(EtcdError.LEADER_CHANGED);
         system.tell(GuardianCommand.Retire.INSTANCE);
+    }
+
+    public Inspection inspection() {
+        return new Inspection(context, node);
     }
 
     /** Refuses all further requests. */
@@ -133,6 +140,11 @@ public final class HostedMember {
     /** The leader as known to this member; 0 = none. */
     public long leader() {
         return context.raftState().view.leader();
+    }
+
+    /** Its role and the end of its log, as last published. */
+    public LogTail tail() {
+        return context.raftState().tail;
     }
 
     /** Times out overdue requests between two actor systems, when {@link Timeouts} is not running. */

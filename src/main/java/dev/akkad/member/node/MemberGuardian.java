@@ -115,6 +115,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<CheckCommand> checks;
     private final ActorRef<ForwarderCommand> forwarder;
     private final PeerRouter router;
+    private final Pictures pictures;
     private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
     private Optional<Long> adopting = Optional.empty();
@@ -142,6 +143,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.inFlight = member.inFlight();
         this.peerState = member.peerState();
         this.ports = ports;
+        this.pictures = node.pictures;
         this.supervision = supervision;
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         WatchSettings watchSettings = WatchSettings.of(
@@ -418,6 +420,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             checks.tell(new CheckCommand.Asked(peer.from(), question));
         } else if (peer.message() instanceof PeerMessage.HashAnswer answer) {
             checks.tell(new CheckCommand.Answered(peer.from(), answer));
+        } else if (peer.message() instanceof PeerMessage.PictureAsked) {
+            pictures.onAsked(peer.from());
+        } else if (peer.message() instanceof PeerMessage.PictureTold told) {
+            pictures.onTold(peer.from(), told.picture());
         } else {
             leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
         }

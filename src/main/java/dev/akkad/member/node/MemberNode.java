@@ -57,6 +57,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,6 +73,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberNode implements Member {
     private static final Logger LOG = LoggerFactory.getLogger(MemberNode.class);
 
+    final Pictures pictures;
     private final MemberContext member;
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -89,6 +91,7 @@ public final class MemberNode implements Member {
 
     public MemberNode(MemberContext member) {
         this.member = member;
+        this.pictures = new Pictures(member);
         this.env = member.env();
         this.raftState = member.raftState();
         this.machineState = member.machineState();
@@ -558,7 +561,7 @@ public final class MemberNode implements Member {
                 : 0;
     }
 
-    private void withReaders(long id, java.util.function.Consumer<Readers> use) {
+    private void withReaders(long id, Consumer<Readers> use) {
         Readers pool = readers;
         if (pool == null) {
             inFlight.refuse(id, EtcdError.STOPPED);

@@ -363,6 +363,10 @@ public final class MemberSystem {
         };
     }
 
+    public Inspection inspection() {
+        return hosted.inspection();
+    }
+
     public MemberNode node() {
         return node;
     }

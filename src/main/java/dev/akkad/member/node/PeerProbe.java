@@ -138,6 +138,7 @@ final class PeerProbe {
         if (link != null
                 && link.answered(echo, env.clock().monotonicNanos(), env.clock().wallMillis())) {
             env.meters().peers().roundTrips.of(Long.toHexString(echo.from())).add(link.roundTripNanos());
+            env.meters().peers().lastRoundTrips.put(Long.toHexString(echo.from()), link.roundTripNanos());
             peerState.connections.heard(echo.from(), env.clock().monotonicMillis());
             setActive(echo.from(), true);
         }

@@ -4,6 +4,7 @@ import dev.akkad.member.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -40,6 +41,12 @@ public final class Connections {
     /** Forgets removed members. */
     public void keepOnly(Collection<Long> peers) {
         heard.keySet().retainAll(peers);
+    }
+
+    /** When {@code peer} last answered; empty if it never has. */
+    public OptionalLong lastHeardMillis(long peer) {
+        Heard last = heard.get(peer);
+        return last == null ? OptionalLong.empty() : OptionalLong.of(last.lastMillis());
     }
 
     public boolean isConnected(long peer, long nowMillis) {

@@ -8,6 +8,7 @@ public final class RaftState {
 
     public volatile RaftView view = new RaftView(0, 0, 0, 0, 0, false);
 
+    public volatile LogTail tail = LogTail.NONE;
     /** Size of the log in memory. */
     public volatile long logBytes;
 

@@ -2,6 +2,7 @@ package dev.akkad.member.watch;
 
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchStream;
+import java.util.function.Consumer;
 
 /** Messages to a {@link WatchSession}: client requests, hub replies, history results and timers. */
 public sealed interface SessionCommand permits SessionCommand.Local, HubReply, HubStarted {
@@ -24,6 +25,8 @@ public sealed interface SessionCommand permits SessionCommand.Local, HubReply, H
     enum Recheck implements Local {
         INSTANCE
     }
+
+    record Describe(Consumer<StreamSummary> to) implements Local {}
 
     record AddCredit(int responses) implements Local {}
 

@@ -21,4 +21,9 @@ interface SessionPorts {
 
     /** Reports changes in the numbers of watchers, catching-up watchers and queued events. */
     default void changed(int watchers, int slowWatchers, int pendingEvents) {}
+
+    /** The client's address. */
+    default String client() {
+        return "";
+    }
 }

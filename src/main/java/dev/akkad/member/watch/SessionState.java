@@ -60,6 +60,7 @@ final class SessionState {
                     .on(SessionCommand.Cancel.class, SessionState::onCancel)
                     .on(SessionCommand.RequestProgress.class, SessionState::onRequestProgress)
                     .on(SessionCommand.Recheck.class, SessionState::onRecheck)
+                    .on(SessionCommand.Describe.class, SessionState::onDescribe)
                     .on(SessionCommand.AddCredit.class, SessionState::onAddCredit)
                     .on(SessionCommand.Close.class, SessionState::onClose)
                     .on(SessionCommand.Fail.class, SessionState::onFail)
@@ -296,6 +297,11 @@ final class SessionState {
         return watcher.mode == Watcher.Mode.SYNCED
                 && revision >= watcher.startRevision
                 && revision >= watcher.nextRevision - 1;
+    }
+
+    private Next onDescribe(SessionCommand.Describe command) {
+        command.to().accept(StreamSummary.of(ports.client(), watchers.values(), outbox.queuedEvents()));
+        return Next.GO_ON;
     }
 
     private Next onAddCredit(SessionCommand.AddCredit command) {

@@ -2,12 +2,14 @@ package dev.akkad.member.watch;
 
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener;
+import java.util.function.Consumer;
 
 /** Messages to {@link WatchSessions}. */
 public sealed interface SessionsCommand
         permits SessionsCommand.Open,
                 SessionsCommand.EndAll,
                 SessionsCommand.Recheck,
+                SessionsCommand.Describe,
                 SessionsCommand.Crash,
                 SessionsCommand.CrashSessions,
                 HubStarted {
@@ -22,6 +24,9 @@ public sealed interface SessionsCommand
     enum Recheck implements SessionsCommand {
         INSTANCE
     }
+
+    /** Every session describes its stream to {@code to}. */
+    record Describe(Consumer<StreamSummary> to) implements SessionsCommand {}
 
     /** Fault injection: kills this actor. Its supervisor restarts it. */
     record Crash(String reason) implements SessionsCommand {}

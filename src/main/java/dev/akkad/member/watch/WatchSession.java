@@ -107,6 +107,11 @@ public final class WatchSession extends AbstractBehavior<SessionCommand> {
         }
 
         @Override
+        public String client() {
+            return parts.listener().client();
+        }
+
+        @Override
         public void fail(EtcdError error) {
             parts.listener().onError(error);
         }

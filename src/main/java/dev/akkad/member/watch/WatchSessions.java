@@ -35,6 +35,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
                     .on(HubStarted.class, WatchSessions::onHubStarted)
                     .on(EndAll.class, WatchSessions::onEndAll)
                     .on(Recheck.class, WatchSessions::onRecheck)
+                    .on(SessionsCommand.Describe.class, WatchSessions::onDescribe)
                     .on(Crash.class, WatchSessions::onCrash)
                     .on(CrashSessions.class, WatchSessions::onCrashSessions)
                     .build();
@@ -147,6 +148,11 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
 
     private Behavior<Next> onRecheck(Recheck recheck) {
         tellAll(SessionCommand.Recheck.INSTANCE);
+        return this;
+    }
+
+    private Behavior<Next> onDescribe(SessionsCommand.Describe describe) {
+        tellAll(new SessionCommand.Describe(describe.to()));
         return this;
     }
 

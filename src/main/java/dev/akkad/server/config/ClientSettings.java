@@ -2,6 +2,7 @@ package dev.akkad.server.config;
 
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of the client port.
@@ -11,6 +12,7 @@ import java.util.List;
  * @param advertiseUrls what MemberList shows
  * @param metricsUrls /metrics and /health alone; usually none
  * @param maxConcurrentStreams per connection, 1..4294967295
+ * @param pageUrl where the page is served; null = nowhere
  * @param keepalive of gRPC connections
  * @param jsonGateway whether /v3 is served
  * @param corsOrigins origins allowed to browsers; {@code *} = all
@@ -23,6 +25,7 @@ public record ClientSettings(
         List<EtcdUrl> httpUrls,
         List<EtcdUrl> advertiseUrls,
         List<EtcdUrl> metricsUrls,
+        @Nullable EtcdUrl pageUrl,
         long maxConcurrentStreams,
         Keepalive keepalive,
         boolean jsonGateway,

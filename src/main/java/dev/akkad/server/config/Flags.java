@@ -220,6 +220,7 @@ final class Flags {
                 ignored("enable-pprof", BOOL, "false", "There are no Go profiles."),
                 honoured("metrics", TEXT, "basic", "basic, or extensive: durations of calls by method too."),
                 honoured("listen-metrics-urls", URLS, "", "Where else to serve /metrics and /health."),
+                honoured("listen-page-url", URLS, "", "Where to serve a page that shows the cluster in a browser."),
                 ignored("enable-distributed-tracing", BOOL, "false", "Nothing is traced.")
                         .orExperimental(),
                 ignored("distributed-tracing-address", TEXT, "localhost:4317", "Nothing is traced.")

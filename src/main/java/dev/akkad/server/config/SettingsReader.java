@@ -312,6 +312,15 @@ public final class SettingsReader {
         urls.stream().filter(url -> !url.isUnix()).forEach(url -> PeerAddress.ofUrl(url.text()));
     }
 
+    private @Nullable EtcdUrl pageUrl() {
+        List<EtcdUrl> urls = bindable("listen-page-url");
+        if (urls.size() > 1 || urls.stream().anyMatch(EtcdUrl::isUnix)) {
+            throw StartupException.settings(
+                    "--listen-page-url=" + values.text("listen-page-url") + " (expected: one http or https URL)");
+        }
+        return urls.isEmpty() ? null : urls.get(0);
+    }
+
     private ClientSettings client(List<EtcdUrl> listenUrls, List<EtcdUrl> advertiseUrls) {
         for (EtcdUrl url : values.urls("listen-client-http-urls")) {
             if (url.port() != 0
@@ -329,6 +338,7 @@ public final class SettingsReader {
                 bindable("listen-client-http-urls"),
                 advertiseUrls,
                 bindable("listen-metrics-urls"),
+                pageUrl(),
                 values.number("max-concurrent-streams"),
                 new ClientSettings.Keepalive(
                         values.duration("grpc-keepalive-min-time"),

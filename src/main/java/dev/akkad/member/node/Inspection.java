@@ -1,0 +1,79 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.KeyBrowser;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.member.Clock;
+import dev.akkad.member.Member;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.Reply;
+import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.watch.SessionsCommand;
+import dev.akkad.member.watch.StreamSummary;
+import dev.akkad.mvcc.KeyRange;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * What the page may see of a member beyond {@link Member}. Nothing here needs a leader, and nothing changes the
+ * cluster. Thread-safe.
+ */
+public final class Inspection {
+    private final MemberContext member;
+    private final MemberNode node;
+
+    Inspection(MemberContext member, MemberNode node) {
+        this.member = member;
+        this.node = node;
+    }
+
+    public Member member() {
+        return node;
+    }
+
+    public Pictures pictures() {
+        return node.pictures;
+    }
+
+    public Clock clock() {
+        return member.env().clock();
+    }
+
+    public MemberSettings settings() {
+        return member.env().settings();
+    }
+
+    /** When a peer last answered a ping, by {@link #clock}. */
+    public OptionalLong lastHeardMillis(long peer) {
+        return member.peerState().connections.lastHeardMillis(peer);
+    }
+
+    /** Rises with every change of users, roles or passwords; 0 until the store is open. */
+    public long authRevision() {
+        Machine machine = node.machine();
+        return machine == null ? 0 : machine.accounts().revision();
+    }
+
+    /** Checks a password against the users as applied here: {@code Response.AuthStatus}, with their revision. */
+    public void verify(String name, String password, Reply<Outcome> reply) {
+        node.authenticator().verify(name, password, reply);
+    }
+
+    /** Gives the keys to {@code then} if the caller may read all of {@code range}; refuses otherwise. */
+    public void browse(Credentials caller, KeyRange range, Reply<Outcome> refusal, Consumer<KeyBrowser> then) {
+        node.identified(caller, refusal, (machine, principal) -> {
+            EtcdError error = machine.watchRefusal(principal, range);
+            if (error == null) {
+                then.accept(machine.browser());
+            } else {
+                refusal.complete(new Outcome.Refused(error));
+            }
+        });
+    }
+
+    /** Has every watch stream describe itself, each on its own thread. For root's eyes only. */
+    public void describeWatches(Consumer<StreamSummary> to) {
+        member.watches().tell(new SessionsCommand.Describe(to));
+    }
+}

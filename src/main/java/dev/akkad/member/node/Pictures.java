@@ -1,0 +1,128 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.Protocol;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.codec.Picture;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.LogTail;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.RaftView;
+import dev.akkad.store.CheckpointStore;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Takes this member's {@link Picture}, and keeps the last one that each peer has told. Thread-safe. */
+public final class Pictures {
+    /** Pings go once a second, so an answer older than this means that one was missed. */
+    public static final long HEARD_MILLIS = 1750;
+
+    private static final int TEXT_CHARS_MAX = 500;
+    private static final int HEARD_MAX = 64;
+    private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** @param atMillis when it arrived, by the member's monotonic clock */
+    public record Told(Picture picture, long atMillis) {}
+
+    private final MemberContext member;
+    private final Map<Long, Told> told = new ConcurrentHashMap<>();
+    private volatile Supplier<Map<String, Long>> mailboxes = Map::of;
+    private volatile String pageUrl = "";
+
+    Pictures(MemberContext member) {
+        this.member = member;
+    }
+
+    void mailboxes(Supplier<Map<String, Long>> current) {
+        mailboxes = current;
+    }
+
+    /** Tells the others' pages where this member's is. */
+    public void pageUrl(String url) {
+        pageUrl = url;
+    }
+
+    public Picture take() {
+        MemberEnvironment env = member.env();
+        MachineState machine = member.machineState();
+        RaftView view = member.raftState().view;
+        LogTail tail = member.raftState().tail;
+        CheckpointStore store = machine.store();
+        long now = env.clock().monotonicNanos();
+        return new Picture(
+                machine.machine == null ? Picture.STARTING : tail.roleText(view.learner()),
+                view.term(),
+                view.leader(),
+                view.committed(),
+                machine.appliedIndex,
+                tail.durable(),
+                tail.lastIndex(),
+                tail.lastTerms(),
+                machine.revision(),
+                store == null ? 0 : store.sizeBytes(),
+                env.settings().limits().quotaBytes(),
+                machine.spaceLow(),
+                TimeUnit.NANOSECONDS.toMicros(env.meters().raft().recentSyncs.percentile99(now)),
+                mailboxes.get().values().stream().reduce(0L, Math::max),
+                env.meters().watches().slowWatchers.sum(),
+                peers().filter(this::isHeard).limit(HEARD_MAX).toList(),
+                cut(env.meters().pauses().during(now, STALLS_NANOS)),
+                cut(pageUrl));
+    }
+
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
+    }
+
+    private Stream<Long> peers() {
+        Machine machine = member.machineState().machine;
+        long self = member.env().settings().memberId();
+        return machine == null
+                ? Stream.empty()
+                : machine.members().stream().map(MemberRecord::id).filter(id -> id != self);
+    }
+
+    private boolean isHeard(long peer) {
+        OptionalLong last = member.peerState().connections.lastHeardMillis(peer);
+        return last.isPresent() && member.env().clock().monotonicMillis() - last.getAsLong() <= HEARD_MILLIS;
+    }
+
+    /** Whether a peer's release can be asked. */
+    public boolean canTell(long peer) {
+        return member.peerState().protocols.speaks(peer, Protocol.FOURTH);
+    }
+
+    /** Asks every peer that can be asked. The first call of a process loads Jackson: not for an event loop. */
+    public void askPeers() {
+        List<Long> peers = peers().toList();
+        told.keySet().retainAll(peers);
+        peers.stream().filter(this::canTell).forEach(peer -> send(peer, new PeerMessage.PictureAsked()));
+    }
+
+    void onAsked(long from) {
+        send(from, new PeerMessage.PictureTold(take()));
+    }
+
+    private void send(long to, PeerMessage message) {
+        member.peerState().transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
+    }
+
+    void onTold(long from, Picture picture) {
+        if (peers().anyMatch(peer -> peer == from)) {
+            told.put(from, new Told(picture, member.env().clock().monotonicMillis()));
+        }
+    }
+
+    public @Nullable Told of(long peer) {
+        return told.get(peer);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.akkad.page;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** The page's static files, from the class path. Each is compressed when it is first asked for. Used on the loop. */
+final class Assets {
+    /** htm with Preact, from the jar in which it is published. */
+    private static final String LIBRARY = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
+
+    private static final Pattern NAME = Pattern.compile("/((?:stories/)?[a-z-]+\\.(html|css|js|jsonl))");
+    private static final Map<String, String> TYPES =
+            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "jsonl", "application/x-ndjson");
+    private static final int NOT_MODIFIED = 304;
+
+    private record Asset(String type, String tag, Buffer plain, Buffer compressed) {}
+
+    private final Map<String, Asset> loaded = new HashMap<>();
+    private final boolean hasLab;
+
+    Assets(boolean hasLab) {
+        this.hasLab = hasLab;
+    }
+
+    void serve(HttpServerRequest request) {
+        HttpServerResponse response = request.response();
+        Asset asset = loaded.computeIfAbsent(request.path().equals("/") ? "/index.html" : request.path(), this::load);
+        if (asset == null) {
+            var unused = response.setStatusCode(Exchange.NOT_FOUND)
+                    .putHeader("Content-Type", "text/plain")
+                    .end("Not found.\n");
+            return;
+        }
+        response.putHeader("ETag", asset.tag())
+                .putHeader("Cache-Control", "no-cache")
+                .putHeader("Vary", "Accept-Encoding");
+        if (asset.tag().equals(request.getHeader("If-None-Match"))) {
+            var unused = response.setStatusCode(NOT_MODIFIED).end();
+            return;
+        }
+        boolean compresses =
+                String.valueOf(request.getHeader("Accept-Encoding")).contains("gzip");
+        if (compresses) {
+            response.putHeader("Content-Encoding", "gzip");
+        }
+        var unused = response.putHeader("Content-Type", asset.type() + "; charset=utf-8")
+                .end(compresses ? asset.compressed() : asset.plain());
+    }
+
+    private @Nullable Asset load(String path) {
+        Matcher name = NAME.matcher(path);
+        if (!name.matches() || path.equals("/lab.js") && !hasLab) {
+            return null;
+        }
+        try (InputStream in = Assets.class.getResourceAsStream(path.equals("/preact.js") ? LIBRARY : name.group(1))) {
+            if (in == null) {
+                return null;
+            }
+            byte[] plain = in.readAllBytes();
+            ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+            try (OutputStream out = new GZIPOutputStream(compressed)) {
+                out.write(plain);
+            }
+            CRC32C sum = new CRC32C();
+            sum.update(plain);
+            return new Asset(
+                    Objects.requireNonNull(TYPES.get(name.group(2))),
+                    "W/\"" + Long.toHexString(sum.getValue()) + "\"",
+                    Buffer.buffer(plain),
+                    Buffer.buffer(compressed.toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.akkad.page;
+
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberStatus;
+import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.meter.Pauses;
+import dev.akkad.member.node.Inspection;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The last things that happened to a member, noted where they happen and so never missed by sampling. Thread-safe. */
+final class EventLog {
+    private static final int EVENTS_MAX = 500;
+    private static final long ELECTIONS_MILLIS = TimeUnit.MINUTES.toMillis(10);
+    /** Shorter pauses would crowd out what matters. */
+    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** @param number counts from 1 */
+    record Event(long number, long at, String text) {}
+
+    private final Inspection member;
+    private final Deque<Event> events = new ArrayDeque<>();
+    private final Deque<Situation.Election> elections = new ArrayDeque<>();
+    private long leaderlessSince;
+    private long leaderTerm;
+    private long count;
+
+    EventLog(Inspection member) {
+        this.member = member;
+        this.leaderlessSince = member.clock().wallMillis();
+    }
+
+    void listen() {
+        MemberMeters meters = member.member().meters();
+        meters.raft().leaderListener = this::onLeader;
+        meters.pauses().listen((what, nanos) -> {
+            if (nanos >= PAUSE_NANOS_MIN && !what.equals(Pauses.LEADERLESS)) {
+                note("one " + what + " took " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms");
+            }
+        });
+        MemberStatus status = member.member().status();
+        if (status.leaderId() != 0) {
+            onLeader(status.leaderId(), status.raft().term());
+        }
+    }
+
+    private synchronized void onLeader(long leader, long term) {
+        long now = member.clock().wallMillis();
+        String cause = stalls();
+        if (leader == 0) {
+            leaderlessSince = now;
+            note("no leader any more. Before: " + (cause.isEmpty() ? "nothing held this process up" : cause));
+            return;
+        }
+        if (leaderTerm != 0 && term != leaderTerm) { // neither the first leader, nor the same one heard again
+            elections.add(new Situation.Election(now, leader, cause));
+            if (elections.size() > EVENTS_MAX) {
+                elections.remove();
+            }
+        }
+        leaderTerm = term;
+        note(member.member().members().stream()
+                        .filter(info -> info.id() == leader && !info.name().isEmpty())
+                        .map(MemberInfo::name)
+                        .findFirst()
+                        .orElse(Long.toHexString(leader))
+                + " leads in term " + term);
+    }
+
+    /** What held this process up while an election could ripen. */
+    private String stalls() {
+        long window =
+                member.settings().timing().electionTimeout().multipliedBy(3).toNanos();
+        return Arrays.stream(member.member()
+                        .meters()
+                        .pauses()
+                        .during(member.clock().monotonicNanos(), window)
+                        .split("; ", -1))
+                .filter(stall -> !stall.startsWith(Pauses.LEADERLESS))
+                .collect(Collectors.joining("; "));
+    }
+
+    synchronized void note(String text) {
+        if (events.size() == EVENTS_MAX) {
+            events.remove();
+        }
+        events.add(new Event(++count, member.clock().wallMillis(), text));
+    }
+
+    synchronized List<Event> after(long number) {
+        return number == count
+                ? List.of()
+                : events.stream().filter(event -> event.number() > number).toList();
+    }
+
+    synchronized long leaderlessSince() {
+        return leaderlessSince;
+    }
+
+    /** Those of the last ten minutes. */
+    synchronized List<Situation.Election> elections() {
+        long from = member.clock().wallMillis() - ELECTIONS_MILLIS;
+        elections.removeIf(election -> election.at() < from);
+        return List.copyOf(elections);
+    }
+}

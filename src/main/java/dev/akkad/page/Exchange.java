@@ -1,0 +1,186 @@
+package dev.akkad.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.Bytes;
+import dev.akkad.base.Checks;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Reply;
+import dev.akkad.member.auth.Credentials;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.Base64;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One request to {@code /api} and its answer. The answering methods may be called on any thread. */
+final class Exchange {
+    static final int BAD_REQUEST = 400;
+    static final int UNAUTHORIZED = 401;
+    static final int FORBIDDEN = 403;
+    static final int NOT_FOUND = 404;
+    static final int UNAVAILABLE = 503;
+
+    private static final int OK = 200;
+    private static final int GONE = 410;
+    private static final int BODY_BYTES_MAX = 4096;
+
+    private static final Map<EtcdError, Integer> STATUS = Map.of(
+            EtcdError.USER_EMPTY,
+            UNAUTHORIZED,
+            EtcdError.INVALID_TOKEN,
+            UNAUTHORIZED,
+            EtcdError.AUTH_OLD_REVISION,
+            UNAUTHORIZED,
+            EtcdError.AUTH_FAILED,
+            UNAUTHORIZED,
+            EtcdError.USER_NOT_FOUND,
+            UNAUTHORIZED,
+            EtcdError.PERMISSION_DENIED,
+            FORBIDDEN,
+            EtcdError.COMPACTED,
+            GONE,
+            EtcdError.FUTURE_REVISION,
+            NOT_FOUND,
+            EtcdError.EMPTY_KEY,
+            BAD_REQUEST);
+
+    private final HttpServerRequest request;
+    private final Context loop;
+    private final Supplier<Credentials> caller;
+    private volatile boolean isOver;
+    private Runnable onEnd = () -> {};
+
+    /** @param caller is asked anew for each check, so that a stream ends with its login */
+    Exchange(HttpServerRequest request, Context loop, Supplier<Credentials> caller) {
+        this.request = request;
+        this.loop = loop;
+        this.caller = caller;
+        request.response().closeHandler(closed -> over()).putHeader("Cache-Control", "no-store");
+    }
+
+    Credentials caller() {
+        return caller.get();
+    }
+
+    HttpServerRequest request() {
+        return request;
+    }
+
+    /** A parameter in base64url; empty if it is absent. @throws IllegalArgumentException if it is malformed */
+    Bytes bytes(String name) {
+        return Bytes.wrap(Base64.getUrlDecoder().decode(request.getParam(name, "")));
+    }
+
+    /** 0 if it is absent. @throws IllegalArgumentException if it is malformed or negative */
+    long number(String name) {
+        long number = Long.parseLong(request.getParam(name, "0"));
+        Checks.require(number >= 0, "%s: %d (expected: not negative)", name, number);
+        return number;
+    }
+
+    /** Reads a short JSON body. Another site's form cannot send that type without the browser asking us first. */
+    void withBody(Consumer<String> then) {
+        String length = String.valueOf(request.getHeader("Content-Length"));
+        if (!"application/json".equals(request.getHeader("Content-Type"))
+                || !length.matches("\\d{1,4}")
+                || Integer.parseInt(length) > BODY_BYTES_MAX) {
+            fail(BAD_REQUEST, "expected: application/json of at most " + BODY_BYTES_MAX + " bytes, with its length");
+        } else {
+            request.body().onSuccess(body -> then.accept(body.toString(UTF_8)));
+        }
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    /** Call on the loop; {@code task} runs there once, when the answer is complete or the viewer is gone. */
+    void onEnd(Runnable task) {
+        Runnable before = onEnd;
+        onEnd = () -> {
+            before.run();
+            task.run();
+        };
+    }
+
+    private void over() {
+        if (!isOver) {
+            isOver = true;
+            onEnd.run();
+        }
+    }
+
+    /** Runs {@code work} on the loop, unless the exchange is over by then. */
+    void later(Runnable work) {
+        loop.runOnContext(nothing -> {
+            if (!isOver) {
+                work.run();
+            }
+        });
+    }
+
+    /** A reply of the member that goes on on the loop, or ends the exchange with its refusal. */
+    Reply<Outcome> then(Consumer<Response> next) {
+        return outcome -> {
+            if (outcome instanceof Outcome.Done done) {
+                later(() -> next.accept(done.response()));
+            } else {
+                refuse(((Outcome.Refused) outcome).error());
+            }
+        };
+    }
+
+    void answer(ObjectNode json) {
+        answer(OK, json.toString());
+    }
+
+    void answer(int status, String json) {
+        later(() -> {
+            HttpServerResponse response = request.response();
+            if (!response.headWritten()) {
+                response.setStatusCode(status).putHeader("Content-Type", "application/json");
+            }
+            var unused = response.end(json + "\n");
+            over();
+        });
+    }
+
+    void download(Bytes content) {
+        later(() -> {
+            var unused = request.response()
+                    .putHeader("Content-Type", "application/octet-stream")
+                    .putHeader("Content-Disposition", "attachment")
+                    .end(Buffer.buffer(content.unsafeArray()));
+            over();
+        });
+    }
+
+    /** One line of a stream; call on the loop. @return false if it was left out, because the viewer does not read */
+    boolean line(String json) {
+        HttpServerResponse response = request.response();
+        if (isOver || response.writeQueueFull()) {
+            return false;
+        }
+        if (!response.headWritten()) {
+            response.setChunked(true).putHeader("Content-Type", "application/x-ndjson");
+        }
+        var unused = response.write(json + "\n");
+        return true;
+    }
+
+    void refuse(EtcdError error) {
+        fail(STATUS.getOrDefault(error, UNAVAILABLE), error.text());
+    }
+
+    /** In a stream this is its last line. */
+    void fail(int status, String text) {
+        answer(status, Json.object().put("error", text).put("status", status).toString());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.akkad.page;
+
+import dev.akkad.tls.TlsContext;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps other sites out, and has the browser enforce that nothing on the page runs or leaves. */
+final class Gate {
+    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
+            + " img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+            + " require-trusted-types-for 'script'; trusted-types 'none'";
+
+    /** An address cannot be rebound to this member, as a name can. */
+    private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-f:.]+]");
+
+    private final Set<String> hosts;
+
+    /** @param listed the names of {@code --host-whitelist}; its {@code *} counts for nothing here */
+    Gate(Collection<String> listed) {
+        this.hosts = listed.stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .filter(name -> !name.equals("*"))
+                .collect(Collectors.toSet());
+    }
+
+    /** Answers a request that may not pass. */
+    boolean admits(HttpServerRequest request) {
+        request.response()
+                .putHeader("Content-Security-Policy", POLICY)
+                .putHeader("X-Content-Type-Options", "nosniff")
+                .putHeader("Referrer-Policy", "no-referrer");
+        String refusal = refusal(request);
+        if (refusal != null) {
+            var unused = request.response()
+                    .setStatusCode(Exchange.FORBIDDEN)
+                    .putHeader("Content-Type", "text/plain; charset=utf-8")
+                    .end(refusal + "\n");
+        }
+        return refusal == null;
+    }
+
+    private @Nullable String refusal(HttpServerRequest request) {
+        HostAndPort authority = request.authority();
+        String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
+        boolean isOurs = host.equals("localhost")
+                || ADDRESS.matcher(host).matches()
+                || hosts.contains(host)
+                || request.isSSL() && TlsContext.isOwnName(request.sslSession(), host);
+        if (!isOurs) {
+            return "This host name is not allowed. Use localhost or an address, or add the name to --host-whitelist.";
+        }
+        String site = request.getHeader("Sec-Fetch-Site");
+        // A link may lead here from anywhere: the document holds no data, and the other site cannot read it.
+        boolean isLink = HttpMethod.GET.equals(request.method())
+                && "/".equals(request.path())
+                && "navigate".equals(request.getHeader("Sec-Fetch-Mode"));
+        return site == null || site.equals("same-origin") || site.equals("none") || isLink
+                ? null
+                : "Requests from other sites are refused.";
+    }
+}

@@ -1,0 +1,83 @@
+package dev.akkad.page;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.machine.Response;
+import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.node.Inspection;
+import dev.akkad.tls.TlsContext;
+import io.vertx.core.http.HttpServerRequest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds out who asks: by a token or a client certificate, as on the client port, or by a login of the page's own. An
+ * etcd token is issued through the log, so nobody could get one just when the cluster has lost its majority. Used on
+ * the loop.
+ */
+final class Logins {
+    private static final int LOGINS_MAX = 1000;
+    private static final int TOKEN_BYTES = 24;
+    private static final long IDLE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
+
+    /** It ends with any change of users, roles or passwords. */
+    private record Login(String user, long authRevision, long usedMillis) {}
+
+    private final Inspection member;
+    private final boolean certificatesNameUsers;
+    private final SecureRandom random = new SecureRandom();
+    /** The one used longest ago comes first. */
+    private final Map<String, Login> logins = new LinkedHashMap<>();
+
+    Logins(Inspection member, boolean certificatesNameUsers) {
+        this.member = member;
+        this.certificatesNameUsers = certificatesNameUsers;
+    }
+
+    Credentials of(HttpServerRequest request) {
+        String token = request.getHeader("Authorization");
+        Login login = token == null ? null : logins.remove(token);
+        long now = member.clock().monotonicMillis();
+        if (token != null
+                && login != null
+                && login.authRevision() == member.authRevision()
+                && now - login.usedMillis() < IDLE_MILLIS_MAX) {
+            logins.put(token, new Login(login.user(), login.authRevision(), now));
+            return Credentials.of(null, login.user());
+        }
+        return Credentials.of(
+                token, certificatesNameUsers && request.isSSL() ? TlsContext.commonName(request.sslSession()) : "");
+    }
+
+    /** {@code POST /api/login}. */
+    void login(Exchange exchange) {
+        exchange.withBody(body -> {
+            try {
+                JsonNode given = new ObjectMapper().readTree(body);
+                String name = given.path("name").asText();
+                member.verify(
+                        name,
+                        given.path("password").asText(),
+                        exchange.then(users ->
+                                exchange.answer(Json.object().put("token", issue(name, (Response.AuthStatus) users)))));
+            } catch (JsonProcessingException e) {
+                exchange.fail(Exchange.BAD_REQUEST, "expected: a JSON object with name and password");
+            }
+        });
+    }
+
+    private String issue(String user, Response.AuthStatus users) {
+        byte[] secret = new byte[TOKEN_BYTES];
+        random.nextBytes(secret);
+        String token = HexFormat.of().formatHex(secret);
+        if (logins.size() == LOGINS_MAX) {
+            logins.remove(logins.keySet().iterator().next());
+        }
+        logins.put(token, new Login(user, users.authRevision(), member.clock().monotonicMillis()));
+        return token;
+    }
+}

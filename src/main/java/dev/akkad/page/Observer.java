@@ -1,0 +1,116 @@
+package dev.akkad.page;
+
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberStatus;
+import dev.akkad.member.codec.Picture;
+import dev.akkad.member.node.Inspection;
+import dev.akkad.member.node.Pictures;
+import dev.akkad.page.Situation.Sighting;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Puts a {@link Situation} together once a second, and remembers since when things have been so. One thread. */
+final class Observer {
+    private static final long FRESH_MILLIS = 2500;
+    /** Longer than a round, which is a second. */
+    private static final long ROUND_MILLIS_MAX = 1250;
+
+    /** The positions at which a member was first seen with unfinished work. */
+    private record Stuck(long durable, long applied, long since) {}
+
+    private final Inspection member;
+    private final EventLog events;
+    private final Map<Long, Stuck> stuck = new HashMap<>();
+    private long lastMillis;
+    private long committedBefore;
+    private long slowWatchersSince;
+
+    Observer(Inspection member, EventLog events) {
+        this.member = member;
+        this.events = events;
+        this.lastMillis = member.clock().monotonicMillis();
+    }
+
+    Situation look() {
+        long now = member.clock().wallMillis();
+        long monotonic = member.clock().monotonicMillis();
+        // If this process stood still, the others' silence meanwhile says nothing about them.
+        long judged = Math.min(monotonic, lastMillis + ROUND_MILLIS_MAX);
+        lastMillis = monotonic;
+        Picture own = member.pictures().take();
+        MemberStatus status = member.member().status();
+        List<MemberInfo> others = member.member().members().stream()
+                .filter(info -> info.id() != status.memberId())
+                .sorted(Comparator.comparing(MemberInfo::name))
+                .toList();
+        // The others' pictures are of the last round, so they are compared with what was committed then.
+        long committed = others.stream()
+                .map(info -> member.pictures().of(info.id()))
+                .mapToLong(told -> told == null ? 0 : told.picture().committed())
+                .reduce(committedBefore, Math::max);
+        committedBefore = own.committed();
+        stuck.keySet().removeIf(id -> id != status.memberId() && others.stream().noneMatch(info -> info.id() == id));
+        slowWatchersSince = own.slowWatchers() == 0 ? 0 : slowWatchersSince == 0 ? now : slowWatchersSince;
+        return new Situation(
+                now,
+                member.settings().timing().electionTimeout().toMillis(),
+                new Sighting(
+                        status.memberId(),
+                        member.settings().name(),
+                        !status.learner(),
+                        true,
+                        now,
+                        false,
+                        0,
+                        own,
+                        true,
+                        Math.max(0, committed - own.applied()),
+                        stuckSince(status.memberId(), own, now)),
+                others.stream()
+                        .map(info -> sighting(info, now, judged, committed))
+                        .toList(),
+                status.alarms(),
+                own.leader() == 0 ? events.leaderlessSince() : 0,
+                events.elections(),
+                slowWatchersSince);
+    }
+
+    private Sighting sighting(MemberInfo peer, long now, long judged, long committed) {
+        OptionalLong heard = member.lastHeardMillis(peer.id());
+        boolean isHeard = heard.isPresent() && judged - heard.getAsLong() <= Pictures.HEARD_MILLIS;
+        Pictures.Told told = member.pictures().of(peer.id());
+        Picture fresh = told != null && isHeard && lastMillis - told.atMillis() <= FRESH_MILLIS ? told.picture() : null;
+        Long roundTrip = member.member().meters().peers().lastRoundTrips.get(Long.toHexString(peer.id()));
+        return new Sighting(
+                peer.id(),
+                peer.name().isEmpty() ? Long.toHexString(peer.id()) : peer.name(),
+                !peer.learner(),
+                isHeard,
+                heard.isPresent() ? now - (lastMillis - heard.getAsLong()) : 0,
+                roundTrip != null && !member.pictures().canTell(peer.id()),
+                roundTrip == null ? 0 : TimeUnit.NANOSECONDS.toMicros(roundTrip),
+                told == null ? null : told.picture(),
+                fresh != null,
+                fresh == null ? 0 : Math.max(0, committed - fresh.applied()),
+                stuckSince(peer.id(), fresh, now));
+    }
+
+    private long stuckSince(long id, @Nullable Picture picture, long now) {
+        if (picture == null || picture.applied() >= picture.lastIndex()) {
+            stuck.remove(id);
+            return 0;
+        }
+        Stuck before = stuck.get(id);
+        boolean goesOn = before != null
+                && before.applied() == picture.applied()
+                && (before.durable() == picture.durable() || picture.durable() == picture.lastIndex());
+        long since = before != null && goesOn ? before.since() : now;
+        stuck.put(id, new Stuck(picture.durable(), picture.applied(), since));
+        return since;
+    }
+}

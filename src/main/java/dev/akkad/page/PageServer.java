@@ -1,0 +1,179 @@
+package dev.akkad.page;
+
+import dev.akkad.api.ClientPort;
+import dev.akkad.machine.Privilege;
+import dev.akkad.member.node.Inspection;
+import dev.akkad.tls.TlsContext;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The page's port: its routes, and the timer of its samples. */
+public final class PageServer {
+    private static final long SAMPLE_MILLIS = 1000;
+    private static final int METHOD_NOT_ALLOWED = 405;
+
+    /** The faults that the page offers. Ending the process is not among them, for nothing here could bring it back. */
+    private static final List<String> FAULTS = List.of("kill", "pause", "disk", "link", "heal");
+
+    /**
+     * @param tls null = none
+     * @param hosts the names that may be used for this member, beside localhost
+     * @param lab null without {@code --lab}
+     */
+    public record Settings(
+            String host,
+            int port,
+            @Nullable TlsContext tls,
+            List<String> hosts,
+            @Nullable LabRelay lab) {}
+
+    private final Vertx vertx;
+    private final Context loop;
+    private final Inspection member;
+    private final Gate gate;
+    private final Assets assets;
+    private final Logins logins;
+    private final Workers workers = new Workers();
+    private final Recorder recorder;
+    private final Viewers viewers;
+    /** By method and path. */
+    private final Map<String, Consumer<Exchange>> routes = new HashMap<>();
+
+    private final CompletableFuture<Integer> port = new CompletableFuture<>();
+
+    private PageServer(Inspection member, Settings settings) {
+        TlsContext tls = settings.tls();
+        this.vertx = ClientPort.vertx(1);
+        this.loop = vertx.getOrCreateContext();
+        this.member = member;
+        this.gate = new Gate(settings.hosts());
+        this.assets = new Assets(settings.lab() != null);
+        this.logins = new Logins(member, tls != null && tls.settings().namesUsers());
+        this.recorder = new Recorder(member);
+        this.viewers = new Viewers(member, recorder, settings.lab() != null);
+        KeyRoutes keys = new KeyRoutes(member, workers);
+        routes.put("POST /api/login", logins::login);
+        route("GET /api/now", Privilege.AUTHENTICATED, this::now);
+        route("GET /api/follow", Privilege.AUTHENTICATED, viewers::follow);
+        route("GET /api/folders", Privilege.AUTHENTICATED, keys::folders);
+        route("GET /api/value", Privilege.AUTHENTICATED, keys::value);
+        route("GET /api/download", Privilege.AUTHENTICATED, keys::download);
+        route("GET /api/history", Privilege.AUTHENTICATED, keys::history);
+        route("GET /api/size", Privilege.AUTHENTICATED, keys::size);
+        route("GET /api/largest", Privilege.AUTHENTICATED, keys::largest);
+        route("GET /api/watches", Privilege.ROOT, new WatchRoutes(member, vertx)::watches);
+        route("GET /api/leases", Privilege.ROOT, new LeaseRoutes(member, workers)::leases);
+        if (settings.lab() != null) {
+            routeLab(settings.lab());
+        }
+    }
+
+    /** Returns at once; see {@link #port}. */
+    public static PageServer start(Inspection member, Settings settings) {
+        PageServer page = new PageServer(member, settings);
+        page.loop.runOnContext(nothing -> page.listen(settings));
+        return page;
+    }
+
+    private void listen(Settings settings) {
+        ClientPort.httpServer(vertx, settings.tls())
+                .requestHandler(this::serve)
+                .listen(settings.port(), settings.host())
+                .onFailure(port::completeExceptionally)
+                .onSuccess(server -> {
+                    vertx.setPeriodic(SAMPLE_MILLIS, id -> sample());
+                    port.complete(server.actualPort());
+                });
+    }
+
+    /** Completes when it listens, or fails with the reason why it cannot. */
+    public CompletionStage<Integer> port() {
+        return port;
+    }
+
+    private void sample() {
+        recorder.sample();
+        viewers.sampled();
+        if (viewers.isAnybodyLooking()) {
+            askPeers();
+        }
+    }
+
+    private void askPeers() {
+        var unused = vertx.executeBlocking(Executors.callable(member.pictures()::askPeers));
+    }
+
+    private void now(Exchange exchange) {
+        if (!recorder.hasSample()) {
+            recorder.sample();
+        }
+        if (!viewers.isAnybodyLooking()) {
+            askPeers();
+        }
+        viewers.now(exchange);
+    }
+
+    private void route(String name, Privilege privilege, Consumer<Exchange> handler) {
+        routes.put(name, exchange -> authorized(exchange, privilege, () -> handler.accept(exchange)));
+    }
+
+    private void authorized(Exchange exchange, Privilege privilege, Runnable then) {
+        member.member().as(exchange.caller()).authorize(privilege, exchange.then(allowed -> {
+            try {
+                then.run();
+            } catch (IllegalArgumentException malformed) {
+                exchange.fail(Exchange.BAD_REQUEST, "malformed parameter: " + malformed.getMessage());
+            }
+        }));
+    }
+
+    private void routeLab(LabRelay lab) {
+        route("GET /api/lab", Privilege.ROOT, exchange -> relay(exchange, lab.answer("GET", "", "")));
+        for (String fault : FAULTS) {
+            routes.put(
+                    "POST /api/lab/" + fault,
+                    exchange -> exchange.withBody(body -> authorized(
+                            exchange, Privilege.ROOT, () -> relay(exchange, lab.answer("POST", "/" + fault, body)))));
+        }
+    }
+
+    private static void relay(Exchange exchange, LabRelay.Answer answer) {
+        exchange.answer(answer.status(), answer.json().strip());
+    }
+
+    private void serve(HttpServerRequest request) {
+        if (!gate.admits(request)) {
+            return;
+        }
+        String path = String.valueOf(request.path());
+        boolean isGet = HttpMethod.GET.equals(request.method());
+        if (isGet && !path.startsWith("/api/")) {
+            assets.serve(request);
+            return;
+        }
+        Exchange exchange = new Exchange(request, loop, () -> logins.of(request));
+        Consumer<Exchange> route = routes.get(request.method() + " " + path);
+        if (route == null) {
+            exchange.fail(isGet || path.startsWith("/api/") ? Exchange.NOT_FOUND : METHOD_NOT_ALLOWED, "no such route");
+        } else if (member.authRevision() == 0) { // until then it is unknown who may see what
+            exchange.fail(Exchange.UNAVAILABLE, "This member is starting: it is still opening its data.");
+        } else {
+            route.accept(exchange);
+        }
+    }
+
+    public void close() {
+        workers.close();
+        var unused = vertx.close();
+    }
+}

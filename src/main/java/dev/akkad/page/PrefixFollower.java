@@ -1,0 +1,77 @@
+package dev.akkad.page;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.member.Member;
+import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchStream;
+import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.KeyRange;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Streams the changes below a prefix to one viewer: a line a second, with the first 50 and the number of the rest. */
+final class PrefixFollower implements WatchListener {
+    private static final int EVENTS_A_SECOND = 50;
+    /** For one second: a busier watch falls behind, at no cost to anybody else. */
+    private static final int CREDIT = 4096;
+
+    private static final int KEY_BYTES_MAX = 256;
+
+    private final Exchange exchange;
+    private final WatchStream watch;
+    private final List<Event> kept = new ArrayList<>();
+    private long more;
+    private int spent;
+
+    PrefixFollower(Member member, Exchange exchange) {
+        KeyRange range = KeyRange.prefixed(exchange.bytes("prefix"));
+        this.exchange = exchange;
+        this.watch = member.as(exchange.caller()).openWatch(this);
+        exchange.onEnd(watch::close);
+        watch.request(CREDIT);
+        watch.create(new WatchStream.Create(0, range, 0, false, false, false, false, false));
+    }
+
+    @Override
+    public synchronized void onResponse(WatchResponse response) {
+        if (response.canceled()) {
+            exchange.fail(
+                    Exchange.FORBIDDEN,
+                    response.compactRevision() != 0 ? EtcdError.COMPACTED.text() : response.cancelReason());
+        }
+        spent += response.credit();
+        int room = Math.min(EVENTS_A_SECOND - kept.size(), response.events().size());
+        response.events().subList(0, room).forEach(each -> kept.add(each.event()));
+        more += response.events().size() - room;
+    }
+
+    @Override
+    public void onError(EtcdError error) {
+        exchange.refuse(error);
+    }
+
+    @Override
+    public String client() {
+        return "a viewer of the page";
+    }
+
+    /** Call once a second, on the loop. */
+    synchronized void flush() {
+        ObjectNode line = Json.object().put("more", more);
+        ArrayNode events = line.putArray("events");
+        kept.forEach(event -> events.addObject()
+                .put("key", Json.bytes(event.kv().key(), KEY_BYTES_MAX))
+                .put("revision", event.kv().modRevision())
+                .put("deleted", event.type() != Event.Type.PUT)
+                .put("size", event.kv().value().length()));
+        boolean isSent = exchange.line(line.toString());
+        more = isSent ? 0 : more + kept.size();
+        kept.clear();
+        if (spent > 0) {
+            watch.request(spent);
+            spent = 0;
+        }
+    }
+}

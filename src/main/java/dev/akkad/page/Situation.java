@@ -1,0 +1,91 @@
+package dev.akkad.page;
+
+import dev.akkad.machine.Response;
+import dev.akkad.member.codec.Picture;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a verdict follows from. Times are milliseconds of this member's wall clock.
+ *
+ * @param peers every other member
+ * @param leaderlessSince when it last lost a leader, or started; 0 = it knows one
+ * @param elections the changes of leader in the last ten minutes
+ * @param slowWatchersSince since when some watcher has been behind without a break; 0 = none is
+ */
+record Situation(
+        long now,
+        long electionMillis,
+        Sighting self,
+        List<Sighting> peers,
+        List<Response.AlarmMember> alarms,
+        long leaderlessSince,
+        List<Election> elections,
+        long slowWatchersSince) {
+
+    /**
+     * One member, as this one sees it.
+     *
+     * @param heardAt its last answer to a ping; 0 = never
+     * @param isOlder whether it answers pings but its release tells no picture
+     * @param picture the last that it told, however old; null = none
+     * @param isFresh whether that picture is of the last two rounds
+     * @param behind committed entries that it has not applied
+     * @param stuckSince since when it has had work and finished none; 0 = it is not stuck
+     */
+    record Sighting(
+            long id,
+            String name,
+            boolean isVoter,
+            boolean isHeard,
+            long heardAt,
+            boolean isOlder,
+            long roundTripMicros,
+            @Nullable Picture picture,
+            boolean isFresh,
+            long behind,
+            long stuckSince) {
+
+        Optional<Picture> current() {
+            return isFresh ? Optional.ofNullable(picture) : Optional.empty();
+        }
+    }
+
+    /** @param cause what held this member up before it; empty = nothing */
+    record Election(long at, long leader, String cause) {}
+
+    Picture own() {
+        return Objects.requireNonNull(self.picture());
+    }
+
+    Stream<Sighting> all() {
+        return Stream.concat(Stream.of(self), peers.stream());
+    }
+
+    /** The id in hexadecimal, if it names no member. */
+    String name(long id) {
+        return all().filter(member -> member.id() == id)
+                .map(Sighting::name)
+                .findFirst()
+                .orElse(Long.toHexString(id));
+    }
+
+    long voters() {
+        return all().filter(Sighting::isVoter).count();
+    }
+
+    long votersHeard() {
+        return all().filter(member -> member.isVoter() && member.isHeard()).count();
+    }
+
+    long quorum() {
+        return voters() / 2 + 1;
+    }
+
+    List<Sighting> silentVoters() {
+        return peers.stream().filter(peer -> peer.isVoter() && !peer.isHeard()).toList();
+    }
+}

@@ -1,0 +1,75 @@
+// The frame of the page. Views are functions of state, and whatever users wrote reaches the document as text only.
+import { html, render, useEffect, useState } from './preact.js';
+import { logIn, useWork } from './api.js';
+import { Leases, Watches } from './clients.js';
+import { Help, onKey } from './keyboard.js';
+import { Keys } from './keys.js';
+import { useLive } from './live.js';
+import { Now } from './now.js';
+import { Raft } from './raft.js';
+import { link, useRoute } from './route.js';
+import { visible } from './text.js';
+import { Verdict } from './verdict.js';
+
+function Lab(props) {
+  const { data } = useWork([], async (set) => set(await import('./lab.js')));
+  return data && html`<${data.Lab} ...${props} />`;
+}
+
+const SCREENS = { Now, Keys, Watches, Leases, Raft };
+const root = document.documentElement;
+
+function changeTheme() {
+  const isDark = root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+  root.dataset.theme = isDark ? 'light' : 'dark';
+  localStorage.setItem('theme', root.dataset.theme);
+}
+
+function Login({ onDone }) {
+  const [failure, setFailure] = useState('');
+  const submit = (event) => {
+    event.preventDefault();
+    const { user, password } = event.target.elements;
+    logIn(user.value, password.value).then(onDone, ({ message }) => setFailure(message));
+  };
+  return html`<form class="login" onSubmit=${submit} aria-labelledby="login">
+    <h2 id="login">Log in as a user of this cluster</h2>
+    <label>Name <input name="user" autocomplete="username" required /></label>
+    <label>Password <input name="password" type="password" autocomplete="current-password" required /></label>
+    <button>Log in</button>
+    <p class="failing" role="alert">${failure}</p>
+  </form>`;
+}
+
+function App() {
+  const route = useRoute();
+  const [logins, setLogins] = useState(0);
+  const [isHelped, setHelped] = useState(false);
+  const live = useLive(logins);
+  const { now } = live;
+  const screens = Object.entries(live.lab ? { ...SCREENS, Lab } : SCREENS);
+  const [title, Screen] = screens.find(([name]) => name.toLowerCase() === route.screen) ?? screens[0];
+  const state = live.broken ? 'No news' : now?.verdict.title;
+  useEffect(() => {
+    document.title = now ? `${state} · ${now.self} · akkad` : 'akkad';
+  }, [state, now?.self]);
+  return html`<header>
+      <h1>akkad</h1>
+      ${now && html`<nav aria-label="Screens">${screens.map(([name]) =>
+        html`<a href=${link(name.toLowerCase())} aria-current=${name === title ? 'page' : undefined}>${name}</a>`)}</nav>`}
+      <span class="muted">${now && `asked: ${visible(now.self)}`}${live.user && `, as ${visible(live.user)}`}</span>
+      <button data-key="t" onClick=${changeTheme}>Theme</button>
+      <button data-key="?" aria-pressed=${isHelped} onClick=${() => setHelped(!isHelped)}>Keyboard</button>
+    </header>
+    <main>
+      ${isHelped && html`<${Help} />`}
+      ${live.broken?.status === 401
+        ? html`<${Login} onDone=${() => setLogins(logins + 1)} />`
+        : (now || live.broken) && html`<${Verdict} live=${live} isWhole=${title === 'Now' || title === 'Lab'} />`}
+      ${now && html`<${Screen} live=${live} route=${route} />`}
+    </main>`;
+}
+
+root.dataset.theme = localStorage.getItem('theme') ?? '';
+addEventListener('keydown', onKey);
+render(html`<${App} />`, document.getElementById('app'));

@@ -1,0 +1,52 @@
+// Keys and values are "binary strings" here: one character for each byte.
+
+/** @param {string} encoded base64url, as the member sends it */
+export const decode = (encoded) => atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+export const encode = (binary) => btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+
+const bytesOf = (binary) => Uint8Array.from(binary, (char) => char.charCodeAt(0));
+export const binaryOf = (text) => Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join('');
+const hex = (number, digits) => number.toString(16).padStart(digits, '0');
+export const hexOf = (binary) => Array.from(binary, (char) => hex(char.charCodeAt(0), 2)).join(' ');
+
+/** @returns {string | null} null if the bytes are not UTF-8 */
+export function utf8(binary) {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytesOf(binary));
+  } catch {
+    return null;
+  }
+}
+
+// Characters that would hide themselves, or reorder the text around them.
+const UNSEEN = /[\0-\x1f\x7f-\x9f\xad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g;
+
+/** Text in which every character can be seen. @param {string} kept control characters that stay as they are */
+export function visible(text, kept = '') {
+  return text.replace(UNSEEN, (char) => {
+    const code = char.charCodeAt(0);
+    if (kept.includes(char)) return char;
+    return code < 0x20 ? String.fromCharCode(0x2400 + code) : `⟨U+${hex(code, 4).toUpperCase()}⟩`;
+  });
+}
+
+/** Bytes as they were typed; if they are not UTF-8, those beyond ASCII as \xNN. */
+export function shown(binary, kept = '') {
+  return visible(utf8(binary) ?? binary.replace(/[\x80-\xff]/g, (char) => `\\x${hex(char.charCodeAt(0), 2)}`), kept);
+}
+
+export const number = (value) => value.toLocaleString('en-US');
+export const count = (value, one, many = `${one}s`) => `${number(value)} ${value === 1 ? one : many}`;
+export const clock = (millis) => new Date(millis).toLocaleTimeString('en-GB');
+export const millis = (micros) => `${(micros / 1000).toFixed(micros < 10_000 ? 1 : 0)} ms`;
+
+export function size(bytes) {
+  const unit = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return unit === 0 ? count(bytes, 'byte') : `${(bytes / 1024 ** unit).toFixed(1)} ${' KMGT'[unit]}iB`;
+}
+
+export function span(millis) {
+  const seconds = Math.max(0, Math.floor(millis / 1000));
+  if (seconds < 120) return `${seconds} s`;
+  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`;
+}
