@@ -46,14 +46,14 @@ public final class Ports {
         return ports;
     }
 
-    /** A base port for {@code akkad local}: it, the next one, and both 10, 20, … above, {@code count} pairs in all. */
+    /** A base port for {@code akkad local}: the ports of {@code count} members follow from it, ten apart. */
     public static synchronized int freePairs(int count) {
         int bound = firstEphemeral() - 10 * count;
         for (int tries = 0; tries < 10_000; tries++) {
             int base = anyBelow(bound);
             List<Integer> wanted = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                wanted.addAll(List.of(base + 10 * i, base + 10 * i + 1));
+                wanted.addAll(List.of(base + 10 * i, base + 10 * i + 1, base + 10 * i + 3));
             }
             if (wanted.stream().allMatch(port -> reserve(port) && isFree(port))) {
                 return base;

@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of one member for as long as the cluster lives. It is bound once, so nobody can take it between a kill and
- * a restart. It relays to the client port of the current incarnation, and resets connections while there is none.
+ * The address of one member for as long as the cluster lives. It is bound once, so nobody can take it between a kill
+ * and a restart. It relays to the client port of the current incarnation, and resets connections while there is none.
  */
 final class StablePort {
     static final String HOST = "127.0.0.1";

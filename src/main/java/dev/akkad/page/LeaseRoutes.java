@@ -23,7 +23,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The screen Leases: 50 leases at a time, and the locks and elections in which they have seats. Only root gets here. */
+/**
+ * The screen Leases: 50 leases at a time, and the locks and elections in which they have seats. Only root gets here.
+ */
 final class LeaseRoutes {
     private static final int LEASES_SHOWN = 50;
     private static final int KEYS_SHOWN = 5;

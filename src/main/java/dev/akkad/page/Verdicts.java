@@ -146,9 +146,9 @@ final class Verdicts {
                 elsewhere
                         .map(leader -> "Look at the network between " + self + " and " + seen.name(leader)
                                 + ". Clients can use the others.")
-                        .orElse(
-                                "Elections fail when disks, processors or the network are slower than the election time-out of "
-                                        + Words.span(seen.electionMillis()) + "."),
+                        .orElse("Elections fail when disks, processors or the network are"
+                                + " slower than the election time-out of "
+                                + Words.span(seen.electionMillis()) + "."),
                 STALE_READS);
     }
 

@@ -24,8 +24,8 @@ function Find({ rev }) {
     go(link('keys', spell(binaryOf(prefix.value)), { rev: revision.value }));
   };
   return html`<form class="controls" onSubmit=${find}>
-    <label>Begins with <input name="prefix" data-key="/" size="16" autocomplete="off" spellcheck=${false} /></label>
-    <label>at revision <input name="revision" size="6" inputmode="numeric" pattern="[0-9]*" placeholder="now"
+    <label>Begins with <input name="prefix" data-key="/" size="12" autocomplete="off" spellcheck=${false} /></label>
+    <label>at revision <input name="revision" size="5" inputmode="numeric" pattern="[0-9]*" placeholder="now"
       key=${rev} defaultValue=${rev} /></label>
     <button>Find</button>
   </form>`;

@@ -13,9 +13,11 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,6 +55,13 @@ final class Bulk implements AutoCloseable {
                 .withDeadlineAfter(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .put(request);
         Futures.addCallback(answer, new Answered(), MoreExecutors.directExecutor());
+    }
+
+    /** Puts empty values in one transaction, and waits for it. */
+    void putAll(List<String> keys) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        keys.forEach(key -> txn.addSuccessBuilder().getRequestPutBuilder().setKey(ByteString.copyFromUtf8(key)));
+        KVGrpc.newBlockingStub(channel).txn(txn.build());
     }
 
     /** Waits for all responses, requires that all succeeded, and returns the current revision. */

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The samples of {@code src/it}, and a build that starts 120 members beside other versions of the engine's libraries. */
+/**
+ * The samples of {@code src/it}, and a build that starts 120 members beside other versions of the engine's libraries.
+ */
 final class EmbedSamplesIT {
     private static final Path PARALLEL = Path.of("src/test/resources/embed/parallel");
     private static final int MODULES = 4;

@@ -46,6 +46,7 @@ final class LocalIT {
         try (LocalProcess local =
                 LocalProcess.start(directory.resolve("a"), basePort, "--members", Integer.toString(members))) {
             local.awaitReady(members);
+            assertThat(local.stdout()).containsPattern("(?m)^page: http://127.0.0.1:\\d+$");
             assertThat(local.stdout().lines().filter(line -> line.startsWith("endpoints: ")))
                     .containsExactly(
                             "endpoints: http://" + local.endpoints(members).replace(",", ",http://"));

@@ -124,7 +124,9 @@ class HashKvTest {
         assertThat(kit.hashKv(0)).isEqualTo(new Response.HashKv(7, expected, 5, 7));
     }
 
-    /** The one way to delete and put a key in one revision. etcd finds the tombstone first and takes the key for gone. */
+    /**
+     * The one way to delete and put a key in one revision. etcd finds the tombstone first and takes the key for gone.
+     */
     @Test
     void aKeyThatIsDeletedAndPutAgainInTheRevisionItselfCountsAsNotVisible() {
         fill();

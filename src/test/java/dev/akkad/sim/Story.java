@@ -18,7 +18,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The five stories of the page's Raft screen. The real members play them, and each caption waits for what it claims. */
+/**
+ * The five stories of the page's Raft screen. The real members play them, and each caption waits for what it claims.
+ */
 @SuppressWarnings("ImmutableEnumChecker") // stateless functions
 enum Story {
     ELECTION(3, Story::election),
@@ -96,7 +98,8 @@ enum Story {
         say(
                 stage,
                 old.name()
-                        + " dies. The heartbeats stop, and each follower waits for a random time of one to two seconds.");
+                        + " dies. The heartbeats stop, and each follower waits for a random"
+                        + " time of one to two seconds.");
         SimMember first = awaitOne(stage, RoleName.PRE_CANDIDATE, others);
         say(
                 stage,
@@ -135,7 +138,8 @@ enum Story {
         stage.expect("the vote is split", stage.world.consensus().isVoteSplit());
         say(
                 stage,
-                "A member has one vote in a term, so both refuse (✕). Nobody leads this term. Each waits for a new random time.");
+                "A member has one vote in a term, so both refuse (✕). Nobody leads this term."
+                        + " Each waits for a new random time.");
         SimMember winner = awaitOne(stage, RoleName.LEADER, two);
         say(
                 stage,
@@ -162,7 +166,8 @@ enum Story {
         say(
                 stage,
                 "A client writes to " + old.name()
-                        + ". Two of five have the entry. That is no majority, so it stays dashed and the client waits.");
+                        + ". Two of five have the entry. That is no majority, so it stays"
+                        + " dashed and the client waits.");
         SimMember next = awaitOne(stage, RoleName.LEADER, many);
         say(stage, "The three are a majority, and elect " + next.name() + ".");
         stage.ask(next, Stage.put("k", 2, 0));
@@ -170,18 +175,21 @@ enum Story {
         say(
                 stage,
                 "A write to " + next.name()
-                        + " reaches three of five, and is committed. The old leader, unheard by a majority, steps down.");
+                        + " reaches three of five, and is committed. The old leader, unheard"
+                        + " by a majority, steps down.");
         stage.await("the old leader steps down", () -> !old.leads());
         stage.pass(MOMENT);
         stage.world.network().mend();
         say(
                 stage,
-                "The network heals. The new leader's entries replace the dashed one, which nobody was ever told had succeeded.");
+                "The network heals. The new leader's entries replace the dashed one, which"
+                        + " nobody was ever told had succeeded.");
         stage.response(early);
         say(
                 stage,
                 old.name()
-                        + " knows that its client's write was dropped, and has proposed it again. All five logs agree.");
+                        + " knows that its client's write was dropped, and has proposed it"
+                        + " again. All five logs agree.");
     }
 
     private static void staleRead(Stage stage) {
@@ -201,11 +209,13 @@ enum Story {
         say(
                 stage,
                 old.name()
-                        + " wakes, still believing that it leads, and a client asks it for the value. Its own copy is stale.");
+                        + " wakes, still believing that it leads, and a client asks it for the"
+                        + " value. Its own copy is stale.");
         stage.pass(MOMENT);
         say(
                 stage,
-                "It does not answer. First a majority must confirm by heartbeats that it still leads: that is ReadIndex. None does.");
+                "It does not answer. First a majority must confirm by heartbeats that it still"
+                        + " leads: that is ReadIndex. None does.");
         stage.await("it steps down", () -> !old.leads());
         stage.expect("the read waits", read.isEmpty());
         stage.world.network().mend();

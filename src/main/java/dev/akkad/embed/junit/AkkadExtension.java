@@ -22,8 +22,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * A cluster for JUnit 5, with the method names of jetcd's {@code EtcdClusterExtension}. In a static field marked
- * {@code @RegisterExtension} it lives as long as the class; in an instance field, as long as one test. A test that fails
- * prints the members' last 50 log lines.
+ * {@code @RegisterExtension} it lives as long as the class; in an instance field, as long as one test. A test that
+ * fails prints the members' last 50 log lines.
  */
 public final class AkkadExtension
         implements BeforeAllCallback,
@@ -35,7 +35,9 @@ public final class AkkadExtension
     private static final ExtensionContext.Namespace ANNOTATED = ExtensionContext.Namespace.create(AkkadExtension.class);
     private static final int LINES_ON_FAILURE = 50;
 
-    /** Null in the instance that JUnit makes for {@link AkkadTest}: each annotated class gets an extension of its own. */
+    /**
+     * Null in the instance that JUnit makes for {@link AkkadTest}: each annotated class gets an extension of its own.
+     */
     private final AkkadCluster.@Nullable Builder builder;
 
     /** The classes and tests that have begun and not ended. A static field of a base class serves many. */

@@ -1,0 +1,78 @@
+package dev.akkad.machine;
+
+import static dev.akkad.machine.MachineKit.b;
+import static dev.akkad.machine.MachineKit.delete;
+import static dev.akkad.machine.MachineKit.key;
+import static dev.akkad.machine.MachineKit.keys;
+import static dev.akkad.machine.MachineKit.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.KeyBrowser.Row;
+import dev.akkad.mvcc.KeyVersion;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class KeyBrowserTest {
+    private final MachineKit kit = new MachineKit();
+
+    private KeyBrowser browser() {
+        return kit.machine.browser();
+    }
+
+    private void store(String... keys) {
+        Stream.of(keys).forEach(key -> kit.done(put(key, "v")));
+    }
+
+    private KeyBrowser.Page list(String prefix) {
+        return browser().list(b(prefix), Bytes.EMPTY, browser().revision());
+    }
+
+    @Test
+    void listsWhatLiesRightBelowAPrefixAtARevision() {
+        store("a", "a/", "a/b", "a/c/d", "a/c/e", "a0");
+        long before = browser().revision();
+        kit.done(delete(keys("a/c/", "a/c0")));
+
+        assertThat(list("").rows())
+                .containsExactly(new Row(b("a"), 0, false), new Row(b("a/"), 2, false), new Row(b("a0"), 0, false));
+        assertThat(browser().list(b("a/"), Bytes.EMPTY, before).rows())
+                .containsExactly(new Row(b("a/"), 0, false), new Row(b("a/b"), 0, false), new Row(b("a/c/"), 2, false));
+    }
+
+    @Test
+    void pagesLeaveNoFolderOutWhileCountingIsBounded() {
+        for (int i = 0; i < 210 * 60; i++) {
+            store("%03d/%d".formatted(i / 60, i));
+        }
+
+        KeyBrowser.Page first = list("");
+        KeyBrowser.Page second =
+                browser().list(Bytes.EMPTY, first.next(), browser().revision());
+
+        assertThat(first.rows()).hasSize(200).allMatch(Row::hasMore);
+        assertThat(first.rows().stream().mapToLong(Row::keys).sum()).isEqualTo(KeyBrowser.VISITS_MAX);
+        assertThat(second.rows()).hasSize(10).startsWith(new Row(b("200/"), 60, false));
+        assertThat(second.next()).isNull();
+    }
+
+    @Test
+    void tellsTheHistoryOfAKeyNewestFirst() {
+        store("k", "k");
+        kit.done(delete(key("k")));
+        store("k");
+
+        assertThat(browser().history(b("k"), browser().revision(), 3))
+                .extracting(KeyVersion::version)
+                .containsExactly(1L, 0L, 2L);
+    }
+
+    @Test
+    void countsOldRevisionsAmongWhatFillsTheStore() {
+        store("/r/pods/a", "/r/pods/b", "/r/jobs/a", "/r/jobs/a", "/r/jobs/a", "k");
+
+        assertThat(browser().largestFolders(2))
+                .containsExactly(Map.entry(b("/r/jobs/"), 30L), Map.entry(b("/r/pods/"), 20L));
+    }
+}
