@@ -3,9 +3,11 @@ package dev.akkad.lease;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -112,6 +114,12 @@ public final class Leases {
     public List<Bytes> keys(long id) {
         Holder holder = holders.get(id);
         return holder == null ? List.of() : List.copyOf(holder.keys());
+    }
+
+    /** The same without a copy; it changes with the lease. */
+    public Set<Bytes> keysView(long id) {
+        Holder holder = holders.get(id);
+        return holder == null ? Set.of() : Collections.unmodifiableSet(holder.keys());
     }
 
     private Holder holder(long id) {

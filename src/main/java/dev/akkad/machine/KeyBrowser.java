@@ -14,12 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads keys as a tree, for people. The work of a call is bounded whatever the store holds, except for {@link
- * #largestFolders}. Any thread may use it; a compaction that overtakes a call makes its result incomplete.
+ * Reads keys as a tree, for people. A call visits a bounded number of keys, except for {@link #largestFolders};
+ * it also steps over those that do not exist at its revision. Any thread may use it; a compaction that overtakes a call
+ * makes its result incomplete.
  */
 public final class KeyBrowser {
     public static final int ROWS_MAX = 200;
@@ -181,8 +183,9 @@ public final class KeyBrowser {
         return leases.find(id);
     }
 
-    public List<Bytes> leaseKeys(long id) {
-        return leases.keys(id);
+    /** A live view. */
+    public Set<Bytes> leaseKeys(long id) {
+        return leases.keysView(id);
     }
 
     /** The name of the lock or election in which a key of this lease is a seat; null if it is none. */
@@ -194,10 +197,15 @@ public final class KeyBrowser {
                 : null;
     }
 
-    /** The seats below a lock's or an election's prefix, the holder first. @param queues how many share the visits */
-    public List<KeyVersion> seats(Bytes prefix, int queues) {
-        List<KeyVersion> seats = some(prefix, Bytes.EMPTY, keyspace.revision(), VISITS_MAX / queues);
+    /**
+     * The seats below a lock's or an election's prefix, the holder first; null if they are too many to tell the holder.
+     *
+     * @param queues how many share the visits
+     */
+    public @Nullable List<KeyVersion> seats(Bytes prefix, int queues) {
+        int share = VISITS_MAX / queues;
+        List<KeyVersion> seats = some(prefix, Bytes.EMPTY, keyspace.revision(), share + 1);
         seats.sort(Comparator.comparingLong(KeyVersion::createRevision));
-        return seats;
+        return seats.size() > share ? null : seats;
     }
 }

@@ -30,6 +30,7 @@ final class Exchange {
     private static final int OK = 200;
     private static final int GONE = 410;
     private static final int BODY_BYTES_MAX = 4096;
+    private static final int LINES_MISSED_MAX = 30;
 
     private static final Map<EtcdError, Integer> STATUS = Map.of(
             EtcdError.USER_EMPTY,
@@ -55,6 +56,7 @@ final class Exchange {
     private final Context loop;
     private final Supplier<Credentials> caller;
     private volatile boolean isOver;
+    private int linesMissed;
     private Runnable onEnd = () -> {};
 
     /** @param caller is asked anew for each check, so that a stream ends with its login */
@@ -164,8 +166,16 @@ final class Exchange {
 
     /** One line of a stream; call on the loop. @return false if it was left out, because the viewer does not read */
     boolean line(String json) {
+        if (isOver) {
+            return false;
+        }
         HttpServerResponse response = request.response();
-        if (isOver || response.writeQueueFull()) {
+        linesMissed = response.writeQueueFull() ? linesMissed + 1 : 0;
+        if (linesMissed == LINES_MISSED_MAX) { // its place is needed
+            var unused = response.reset();
+            over();
+        }
+        if (linesMissed > 0) {
             return false;
         }
         if (!response.headWritten()) {

@@ -162,12 +162,17 @@ final class KeyRoutes {
                 KeyRange.prefixed(Bytes.EMPTY),
                 (keys, revision) -> workers.lengthy(exchange, () -> {
                     if (largest == null || member.clock().monotonicMillis() - largestMillis > LARGEST_KEPT_MILLIS) {
+                        long compacted = keys.compactRevision();
                         ObjectNode json = Json.object();
                         ArrayNode rows = json.putArray("folders");
                         keys.largestFolders(LARGEST)
                                 .forEach(folder -> rows.addObject()
                                         .put("name", Json.key(folder.getKey()))
                                         .put("bytes", folder.getValue()));
+                        if (keys.compactRevision() != compacted) {
+                            exchange.refuse(EtcdError.COMPACTED);
+                            return;
+                        }
                         largest = json;
                         largestMillis = member.clock().monotonicMillis();
                     }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The screen Leases: 50 leases at a time, and the locks and elections in which they have seats. Only root gets here.
@@ -34,9 +35,12 @@ final class LeaseRoutes {
     private static final long LEADER_MILLIS = 500;
 
     private static final long UNKNOWN = -2;
+    private static final int LEASES_PER_MILLI_KEPT = 5;
 
     private final Inspection member;
     private final Workers workers;
+    private List<Long> sorted = List.of();
+    private long sortedMillis;
 
     LeaseRoutes(Inspection member, Workers workers) {
         this.member = member;
@@ -45,10 +49,9 @@ final class LeaseRoutes {
 
     void leases(Exchange exchange) {
         long skip = exchange.number("skip");
-        // As the member itself: the caller is root, and checking him against every leased key would read them all.
+        // As the member itself: the caller is root, and checking it against every leased key would read them all.
         Member root = member.member();
-        root.leases(exchange.then(response -> {
-            List<Long> all = ((Response.LeaseLeases) response).ids();
+        withIds(exchange, all -> {
             Map<Long, CompletableFuture<Long>> left = new LinkedHashMap<>();
             all.stream().skip(skip).limit(LEASES_SHOWN).forEach(id -> left.put(id, secondsLeft(root, id)));
             var unused = CompletableFuture.allOf(left.values().toArray(CompletableFuture<?>[]::new))
@@ -59,6 +62,19 @@ final class LeaseRoutes {
                             keys -> workers.brief(
                                     exchange,
                                     () -> exchange.answer(json(keys, left).put("total", all.size())))));
+        });
+    }
+
+    /** Sorting takes the actor that renews leases some time, so the more there are, the longer their order is kept. */
+    private void withIds(Exchange exchange, Consumer<List<Long>> then) {
+        if (member.clock().monotonicMillis() - sortedMillis < sorted.size() / LEASES_PER_MILLI_KEPT) {
+            then.accept(sorted);
+            return;
+        }
+        member.member().leases(exchange.then(response -> {
+            sorted = ((Response.LeaseLeases) response).ids();
+            sortedMillis = member.clock().monotonicMillis();
+            then.accept(sorted);
         }));
     }
 
@@ -86,7 +102,7 @@ final class LeaseRoutes {
                 .toList()) {
             Lease lease = keys.lease(id);
             if (lease != null) {
-                List<Bytes> attached = keys.leaseKeys(id);
+                Set<Bytes> attached = keys.leaseKeys(id);
                 long seconds = Objects.requireNonNull(left.get(id)).join();
                 ArrayNode shown = rows.addObject()
                         .put("id", Long.toHexString(id))
@@ -94,7 +110,7 @@ final class LeaseRoutes {
                         .put("left", seconds < 0 ? null : Long.valueOf(seconds))
                         .put("count", attached.size())
                         .putArray("keys");
-                for (Bytes key : attached.subList(0, Math.min(KEYS_SHOWN, attached.size()))) {
+                for (Bytes key : attached.stream().limit(KEYS_SHOWN).toList()) {
                     shown.add(Json.key(key));
                     Optional.ofNullable(KeyBrowser.queueOf(key, id)).ifPresent(queues::add);
                 }
@@ -102,7 +118,7 @@ final class LeaseRoutes {
         }
         ArrayNode named = json.putArray("queues");
         for (Bytes queue : queues) {
-            List<KeyVersion> seats = keys.seats(queue, queues.size());
+            List<KeyVersion> seats = Objects.requireNonNullElse(keys.seats(queue, queues.size()), List.of());
             ArrayNode shown = named.addObject()
                     .put("name", Json.key(queue))
                     .put("count", seats.size())

@@ -40,7 +40,7 @@ final class Observer {
         long now = member.clock().wallMillis();
         long monotonic = member.clock().monotonicMillis();
         // If this process stood still, the others' silence meanwhile says nothing about them.
-        long judged = Math.min(monotonic, lastMillis + ROUND_MILLIS_MAX);
+        long judged = monotonic - lastMillis > ROUND_MILLIS_MAX ? lastMillis : monotonic;
         lastMillis = monotonic;
         Picture own = member.pictures().take();
         MemberStatus status = member.member().status();
@@ -70,7 +70,7 @@ final class Observer {
                         own,
                         true,
                         Math.max(0, committed - own.applied()),
-                        stuckSince(status.memberId(), own, now)),
+                        stuckSince(status.memberId(), own, committed, now)),
                 others.stream()
                         .map(info -> sighting(info, now, judged, committed))
                         .toList(),
@@ -97,11 +97,12 @@ final class Observer {
                 told == null ? null : told.picture(),
                 fresh != null,
                 fresh == null ? 0 : Math.max(0, committed - fresh.applied()),
-                stuckSince(peer.id(), fresh, now));
+                stuckSince(peer.id(), fresh, 0, now));
     }
 
-    private long stuckSince(long id, @Nullable Picture picture, long now) {
-        if (picture == null || picture.applied() >= picture.lastIndex()) {
+    /** @param due an index that it should reach, even if its own log ends earlier */
+    private long stuckSince(long id, @Nullable Picture picture, long due, long now) {
+        if (picture == null || picture.applied() >= Math.max(due, picture.lastIndex())) {
             stuck.remove(id);
             return 0;
         }

@@ -14,7 +14,6 @@ import java.util.List;
 /** Streams the changes below a prefix to one viewer: a line a second, with the first 50 and the number of the rest. */
 final class PrefixFollower implements WatchListener {
     private static final int EVENTS_A_SECOND = 50;
-    /** For one second: a busier watch falls behind, at no cost to anybody else. */
     private static final int CREDIT = 4096;
 
     private static final int KEY_BYTES_MAX = 256;
@@ -42,6 +41,10 @@ final class PrefixFollower implements WatchListener {
                     response.compactRevision() != 0 ? EtcdError.COMPACTED.text() : response.cancelReason());
         }
         spent += response.credit();
+        if (spent >= CREDIT / 2) { // counting is cheap, and a watch that lags would read its events from the store
+            watch.request(spent);
+            spent = 0;
+        }
         int room = Math.min(EVENTS_A_SECOND - kept.size(), response.events().size());
         response.events().subList(0, room).forEach(each -> kept.add(each.event()));
         more += response.events().size() - room;
@@ -69,9 +72,5 @@ final class PrefixFollower implements WatchListener {
         boolean isSent = exchange.line(line.toString());
         more = isSent ? 0 : more + kept.size();
         kept.clear();
-        if (spent > 0) {
-            watch.request(spent);
-            spent = 0;
-        }
     }
 }

@@ -90,12 +90,10 @@ final class Verdicts {
 
     private Optional<Verdict> noMajority() {
         // A leader that is heard has a majority of its own, or soon steps down.
-        boolean hearsLeader =
-                seen.peers().stream().anyMatch(peer -> peer.id() == seen.own().leader() && peer.isHeard());
-        if (hearsLeader || seen.votersHeard() >= seen.quorum()) {
+        List<Sighting> silent = seen.silentVoters();
+        if (hearsLeader() || silent.isEmpty() || seen.votersHeard() >= seen.quorum()) {
             return Optional.empty();
         }
-        List<Sighting> silent = seen.silentVoters();
         List<Sighting> heard = seen.peers().stream().filter(Sighting::isHeard).toList();
         List<Long> times = silent.stream().map(Sighting::heardAt).sorted().toList();
         boolean isTogether =
@@ -115,6 +113,10 @@ final class Verdicts {
                                 + " first, then at whether they run."
                         : "Start " + namesOf(silent) + ", or mend the network in between. Writes resume by themselves.",
                 STALE_READS);
+    }
+
+    private boolean hearsLeader() {
+        return seen.peers().stream().anyMatch(peer -> peer.id() == seen.own().leader() && peer.isHeard());
     }
 
     private String lastHeard(Sighting peer) {
@@ -168,6 +170,13 @@ final class Verdicts {
         List<Sighting> full = seen.all()
                 .filter(member -> member.current().map(Picture::diskFull).orElse(false))
                 .toList();
+        List<String> because = new ArrayList<>();
+        if (!alarmed.isEmpty()) {
+            because.add(names(alarmed) + " raised the NOSPACE alarm.");
+        }
+        seen.all()
+                .filter(member -> alarmed.contains(member.id()) || full.contains(member))
+                .forEach(member -> member.current().ifPresent(picture -> because.add(usage(member.name(), picture))));
         return verdict(
                 Kind.NO_SPACE,
                 (full.isEmpty()
@@ -175,17 +184,14 @@ final class Verdicts {
                                 : "The disk of " + namesOf(full) + " is nearly full")
                         + ". Puts are refused; reads and deletes work.",
                 0,
-                List.of(
-                        names(alarmed.isEmpty() ? List.of(seen.self().id()) : alarmed) + " raised the NOSPACE alarm.",
-                        usage()),
+                because,
                 full.isEmpty() ? MAKE_ROOM + "." : "Free space on that disk, or stop that member.",
-                "The alarm stays until you run akkadctl alarm disarm.");
+                "Once raised, the alarm stays until you run akkadctl alarm disarm.");
     }
 
-    private String usage() {
-        Picture own = seen.own();
-        return self + " stores " + Words.bytes(own.sizeBytes()) + " with old revisions"
-                + (own.quotaBytes() > 0 ? "; the quota is " + Words.bytes(own.quotaBytes()) + "." : ".");
+    private static String usage(String name, Picture picture) {
+        return name + " stores " + Words.bytes(picture.sizeBytes()) + " with old revisions"
+                + (picture.quotaBytes() > 0 ? "; the quota is " + Words.bytes(picture.quotaBytes()) + "." : ".");
     }
 
     private Optional<Verdict> stuck() {
@@ -219,6 +225,14 @@ final class Verdicts {
                     List.of("Entry %d is committed, and it has applied up to %d."
                             .formatted(picture.committed(), picture.applied())),
                     "Look at the log of " + name + " for a large request or a slow disk. Restarting it is safe.");
+        }
+        if (picture.committed() >= picture.lastIndex()) {
+            return verdict(
+                    Kind.STUCK,
+                    name + " gets none of the writes that the others agree on.",
+                    member.stuckSince(),
+                    List.of("Its log ends at entry " + picture.lastIndex() + ", and the others have committed more."),
+                    "Unless its log says that it receives a snapshot, restart it. Clients can use the others.");
         }
         return verdict(
                 Kind.STUCK,
@@ -290,15 +304,25 @@ final class Verdicts {
         if (silent.isEmpty()) {
             return Optional.empty();
         }
-        long spare = seen.votersHeard() - seen.quorum();
         return verdict(
                 Kind.MEMBER_GONE,
-                namesOf(silent) + (silent.size() == 1 ? " does" : " do") + " not answer. Writes work, "
-                        + (spare > 0 ? "and " + spare + " more may fail." : "but one more failure would stop them."),
+                namesOf(silent) + (silent.size() == 1 ? " does" : " do") + " not answer. " + outlook(),
                 silent.stream().mapToLong(Sighting::heardAt).min().orElse(0),
                 silent.stream().map(this::lastHeard).toList(),
                 "Start " + namesOf(silent)
                         + ", or mend the network in between. A member that has lost its disk must be replaced.");
+    }
+
+    private String outlook() {
+        long spare = seen.votersHeard() - seen.quorum();
+        if (!hearsLeader() && seen.own().leader() != seen.self().id()) {
+            return "Writes wait for the election of a leader.";
+        }
+        if (spare < 0) {
+            return "Writes work as long as the leader hears a majority, which " + self + " does not.";
+        }
+        return "Writes work, "
+                + (spare > 0 ? "and " + spare + " more may fail." : "but one more failure would stop them.");
     }
 
     private Optional<Verdict> nearQuota() {
@@ -309,7 +333,7 @@ final class Verdicts {
                         Kind.NEAR_QUOTA,
                         "Puts will be refused when the data reach their quota.",
                         0,
-                        List.of(usage()),
+                        List.of(usage(self, own)),
                         MAKE_ROOM + ".");
     }
 
@@ -331,7 +355,7 @@ final class Verdicts {
         return new Verdict(
                 Kind.HEALTHY,
                 "%d of %d voting members; %s may fail."
-                        .formatted(seen.votersHeard(), seen.voters(), spare == 0 ? "none" : Long.toString(spare)),
+                        .formatted(seen.votersHeard(), seen.voters(), spare <= 0 ? "none" : Long.toString(spare)),
                 0,
                 List.of(leader == 0 ? "A leader is being elected." : seen.name(leader) + " leads."),
                 List.of());

@@ -51,7 +51,9 @@ function Queue({ queue: { name, seats, count: all } }) {
   const rows = seats.map(({ key, since }, place) => ({
     cells: [place === 0 ? '◆ holds' : `waits, number ${place}`, keyRow(key), number(since)],
   }));
-  return html`<h3><${Key} bytes=${decode(name).slice(0, -1)} />: ${number(all - 1)} waiting</h3>
+  const title = html`<${Key} bytes=${decode(name).slice(0, -1)} />`;
+  if (all === 0) return html`<h3>${title}: too many wait to tell who holds it</h3>`;
+  return html`<h3>${title}: ${number(all - 1)} waiting</h3>
     <${Table} columns=${['seat', 'key', 'since revision']} rows=${rows} />`;
 }
 

@@ -14,7 +14,7 @@ function OtherPages({ now }) {
 }
 
 function Largest() {
-  const { data } = useAnswer('largest', {}, 60_000);
+  const { data } = useAnswer('largest', {});
   return data && html`<dt>Largest</dt>
     <dd>${data.folders.map(({ name, bytes }) =>
       html`<p>${name ? html`<${Key} bytes=${decode(name)} />` : 'all the rest'} ${size(bytes)}</p>`)}</dd>`;

@@ -58,6 +58,14 @@ final class KeyBrowserTest {
     }
 
     @Test
+    void namesNoHolderOfALockRatherThanAWrongOne() {
+        store("lock/c", "lock/b", "lock/a");
+
+        assertThat(browser().seats(b("lock/"), 1)).extracting(KeyVersion::key).startsWith(b("lock/c"));
+        assertThat(browser().seats(b("lock/"), KeyBrowser.VISITS_MAX / 2)).isNull();
+    }
+
+    @Test
     void tellsTheHistoryOfAKeyNewestFirst() {
         store("k", "k");
         kit.done(delete(key("k")));

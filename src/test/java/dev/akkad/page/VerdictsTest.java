@@ -141,5 +141,23 @@ final class VerdictsTest {
         says(Kind.STUCK, "m2 does not apply");
         m2.committed = 9;
         says(Kind.STUCK, "Too few members confirm");
+        m1.stuckSince = NOW - 4000;
+        says(Kind.STUCK, "m1 gets none of the writes");
+    }
+
+    @Test
+    void writesAreNotSaidToWorkWhileTheLeaderIsSilent() {
+        m2.heardAt = NOW - 2000;
+
+        says(Kind.MEMBER_GONE, "Writes wait for the election");
+    }
+
+    @Test
+    void aLearnerThatKnowsNoVoterYetIsJudgedToo() {
+        List.of(m1, m2, m3).forEach(member -> member.isVoter = false);
+        m1.leader = 0;
+        leaderlessSince = NOW - 2000;
+
+        says(Kind.NO_LEADER, "knows no leader");
     }
 }

@@ -29,13 +29,17 @@ public final class Pictures {
     private static final int TEXT_CHARS_MAX = 500;
     private static final int HEARD_MAX = 64;
     private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long COUNT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     /** @param atMillis when it arrived, by the member's monotonic clock */
     public record Told(Picture picture, long atMillis) {}
 
+    private record Counted(long longest, long atNanos) {}
+
     private final MemberContext member;
     private final Map<Long, Told> told = new ConcurrentHashMap<>();
     private volatile Supplier<Map<String, Long>> mailboxes = Map::of;
+    private volatile @Nullable Counted counted;
     private volatile String pageUrl = "";
 
     Pictures(MemberContext member) {
@@ -72,11 +76,21 @@ public final class Pictures {
                 env.settings().limits().quotaBytes(),
                 machine.spaceLow(),
                 TimeUnit.NANOSECONDS.toMicros(env.meters().raft().recentSyncs.percentile99(now)),
-                mailboxes.get().values().stream().reduce(0L, Math::max),
+                longestMailbox(now),
                 env.meters().watches().slowWatchers.sum(),
                 peers().filter(this::isHeard).limit(HEARD_MAX).toList(),
                 cut(env.meters().pauses().during(now, STALLS_NANOS)),
                 cut(pageUrl));
+    }
+
+    /** Counting visits every actor, so it is not repeated for each peer that asks. */
+    private long longestMailbox(long nowNanos) {
+        Counted last = counted;
+        if (last == null || nowNanos - last.atNanos() > COUNT_KEPT_NANOS) {
+            last = new Counted(mailboxes.get().values().stream().reduce(0L, Math::max), nowNanos);
+            counted = last;
+        }
+        return last.longest();
     }
 
     private static String cut(String text) {
