@@ -5,7 +5,7 @@ FROM debian:12-slim AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless curl unzip ca-certificates
 COPY . /akkad
 WORKDIR /akkad
-RUN ./mvnw --quiet -DskipTests verify
+RUN --mount=type=cache,target=/root/.m2 ./mvnw --quiet -DskipTests verify
 
 FROM debian:12-slim
 # A fixed uid, so that volumes keep their owner; the package reuses this user. curl is for the health check.
@@ -15,7 +15,8 @@ RUN --mount=type=bind,from=build,source=/akkad/target/akkad.deb,target=/tmp/akka
     apt-get update \
     && apt-get install --yes --no-install-recommends curl systemd-standalone-sysusers /tmp/akkad.deb \
     && rm -rf /var/lib/apt/lists/* \
-    && install -d -o akkad -g akkad -m 0700 /var/lib/akkad /var/cache/akkad
+    && install -d -o akkad -g akkad -m 0700 /var/lib/akkad /var/cache/akkad \
+    && for name in etcd etcdctl etcdutl; do ln -s /usr/bin/akkad /usr/local/bin/$name; done
 
 USER 10001:10001
 ENV AKKAD_CACHE_DIR=/var/cache/akkad

@@ -5,9 +5,7 @@ name: akkad
 
 x-member: &member
   image: akkad:0.1.0
-  build:
-    context: ../..
-    dockerfile: deploy/docker/Dockerfile
+  pull_policy: never
   restart: on-failure
   # On SIGTERM a member transfers leadership and exits within two seconds.
   stop_grace_period: 10s
@@ -28,6 +26,10 @@ x-environment: &environment
 services:
   n1:
     <<: *member
+    # One service builds the image of all: three builds of one tag at once can fail.
+    build:
+      context: ../..
+      dockerfile: deploy/docker/Dockerfile
     environment:
       <<: *environment
       ETCD_NAME: n1

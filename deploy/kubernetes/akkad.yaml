@@ -83,6 +83,7 @@ spec:
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/akkad/data
             - --initial-cluster=akkad-0=http://akkad-0.akkad:2380,akkad-1=http://akkad-1.akkad:2380,akkad-2=http://akkad-2.akkad:2380
+            # Change this to `existing` once the cluster runs: after a lost volume the restart would cost the majority.
             - --initial-cluster-state=new
             - --initial-cluster-token=akkad-$(POD_NAMESPACE)
             - --initial-advertise-peer-urls=http://$(POD_NAME).akkad:2380
@@ -135,7 +136,8 @@ spec:
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: tmp
-          emptyDir: {sizeLimit: 64Mi}
+          # Room for a snapshot at the default quota: a pod that exceeds the limit is evicted.
+          emptyDir: {sizeLimit: 4Gi}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -6,11 +6,11 @@ groups:
       - alert: MembersDown
         # A member that cannot be scraped, or that does not answer its peers.
         expr: |
-          max without (endpoint) (
-            sum without (instance) (up{job="akkad"} == bool 0)
+          max by (job, namespace) (
+            sum by (job, namespace) (up{job="akkad"} == bool 0)
             or
-            count without (To) (
-              sum without (instance) (rate(etcd_network_peer_sent_failures_total{job="akkad"}[2m])) > 0.01
+            count by (job, namespace) (
+              sum by (job, namespace, To) (rate(etcd_network_peer_sent_failures_total{job="akkad"}[2m])) > 0.01
             )
           ) > 0
         for: 10m
@@ -20,8 +20,8 @@ groups:
           summary: "{{ $value }} member(s) of {{ $labels.job }} are down"
       - alert: InsufficientMembers
         expr: |
-          sum without (instance) (up{job="akkad"} == bool 1)
-            < ((count without (instance) (up{job="akkad"}) + 1) / 2)
+          sum by (job, namespace) (up{job="akkad"} == bool 1)
+            < ((count by (job, namespace) (up{job="akkad"}) + 1) / 2)
         for: 3m
         labels:
           severity: critical
@@ -38,7 +38,7 @@ groups:
         expr: |
           increase(
             (
-              max without (instance) (etcd_server_leader_changes_seen_total{job="akkad"})
+              max by (job, namespace) (etcd_server_leader_changes_seen_total{job="akkad"})
               or 0 * absent(etcd_server_leader_changes_seen_total{job="akkad"})
             )[15m:1m]
           ) >= 4
@@ -232,7 +232,8 @@ groups:
           summary: "{{ $labels.actor }} of {{ $labels.instance }} was started {{ $value }} times within 15 minutes"
       - alert: AnswerMemoryFull
         expr: |
-          akkad_answer_memory_bytes{job="akkad"} / jvm_memory_max_bytes{job="akkad", area="heap"} > 0.35
+          akkad_answer_memory_bytes{job="akkad"}
+            / ignoring (area) jvm_memory_max_bytes{job="akkad", area="heap"} > 0.35
         for: 1m
         labels:
           severity: warning

@@ -14,3 +14,12 @@ scrape_configs:
           - 127.0.0.1:2379
           - 127.0.0.1:22379
           - 127.0.0.1:32379
+    # For deploy/kubernetes/akkad.yaml, in place of static_configs. The rules need this job's name and the namespace.
+    #kubernetes_sd_configs:
+    #  - role: pod
+    #relabel_configs:
+    #  - source_labels: [__meta_kubernetes_pod_label_app_kubernetes_io_name, __meta_kubernetes_pod_container_port_name]
+    #    regex: akkad;metrics
+    #    action: keep
+    #  - source_labels: [__meta_kubernetes_namespace]
+    #    target_label: namespace

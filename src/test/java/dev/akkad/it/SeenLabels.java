@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /** All labels and label values ever seen on the samples of each metric. */
 final class SeenLabels {
     /** What Prometheus adds to every sample, and its operator on Kubernetes. */
-    private static final Set<String> ADDED = Set.of("job", "instance", "endpoint");
+    private static final Set<String> ADDED = Set.of("job", "namespace", "instance", "endpoint");
 
     private final Map<String, Map<String, Set<String>>> valuesByMetric = new HashMap<>();
 

@@ -66,14 +66,37 @@ class LauncherScriptTest {
         assertThat(run(second, 0, "--help")).isEqualTo(Help.text());
     }
 
-    @Test
-    void theYoungGenerationBeginsSmallUnlessTheUserSizedIt() throws Exception {
+    /** A checkout whose Java prints its arguments. */
+    private Path echoingLauncher() throws IOException {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
         Files.createFile(Files.createDirectory(directory.resolve("target")).resolve("akkad.jar"));
         Path script = Files.copy(SCRIPT, bin.resolve("akkad"));
         environment.put("AKKAD_NO_BUILD", "1");
+        return script;
+    }
+
+    @Test
+    void aLinkWithOneOfEtcdsNamesIsThatProgram() throws Exception {
+        Path script = echoingLauncher();
+
+        assertThat(run(Files.createSymbolicLink(directory.resolve("etcdctl"), script), 0))
+                .contains(".Akkadctl");
+        assertThat(run(Files.createSymbolicLink(directory.resolve("etcd"), script), 0))
+                .contains(" -jar ");
+    }
+
+    @Test
+    void underSystemdNettyDoesNotUnpackIntoTmp() throws Exception {
+        environment.put("NOTIFY_SOCKET", directory.resolve("notify").toString());
+
+        assertThat(run(echoingLauncher(), 0)).contains("-Dio.netty.native.workdir=" + directory.toRealPath());
+    }
+
+    @Test
+    void theYoungGenerationBeginsSmallUnlessTheUserSizedIt() throws Exception {
+        Path script = echoingLauncher();
 
         environment.put("AKKAD_JAVA_OPTS", "-Xmx256m");
         assertThat(run(script, 0)).contains("-XX:NewSize=12m");
