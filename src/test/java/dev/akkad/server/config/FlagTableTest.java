@@ -35,6 +35,7 @@ class FlagTableTest {
             "client-cert-allowed-cn",
             "lab",
             "listen-lab-url",
+            "listen-page-url",
             "discovery-insecure-skip-tls-verify",
             "discovery-cert",
             "discovery-key",
