@@ -37,6 +37,10 @@ public final class LevelJournal implements JournalLog {
     private static final int DELETES_PER_BATCH = 2_000;
     /** Tables are compacted after this many bytes have been deleted. */
     private static final long COMPACT_AFTER_BYTES = 16L * 1024 * 1024;
+    /** The journal is busy if this much was appended between two calls of {@link #reclaim}. */
+    private static final long BUSY_BYTES = 1024 * 1024;
+    /** What a busy journal's tables may hold beside the live records, if the disk has the room. */
+    private static final long BUSY_GARBAGE_BYTES = 256L * 1024 * 1024;
 
     private final StoreHandle handle;
     private final JournalMark markFile;
@@ -52,6 +56,7 @@ public final class LevelJournal implements JournalLog {
     private volatile long first;
     private volatile long last;
     private final AtomicLong droppedBytes = new AtomicLong();
+    private final AtomicLong freshBytes = new AtomicLong();
     private volatile boolean closed;
 
     private long reclaimedTo;
@@ -141,6 +146,7 @@ public final class LevelJournal implements JournalLog {
             batch.put(JournalFormat.markKey(), mark);
         });
         boolean firstEver = last == 0;
+        freshBytes.addAndGet(bytes);
         remember(records, values, newFirst, newBefore);
         // Sync the first mark: from then on, an empty journal is known to have lost its records.
         writeMark(firstEver || compactedTo > 0);
@@ -256,6 +262,7 @@ public final class LevelJournal implements JournalLog {
      */
     public void reclaim() throws IOException {
         synchronized (reclaiming) {
+            boolean isBusy = freshBytes.getAndSet(0) >= BUSY_BYTES;
             long end = first;
             boolean any = reclaimedTo < end;
             if (any && !mayRemoveBefore(end)) {
@@ -275,11 +282,21 @@ public final class LevelJournal implements JournalLog {
                 reclaimedTo = to;
             }
             long dropped = droppedBytes.get();
-            if (dropped - compactedAtBytes >= (space.low() ? LevelStore.SCARCE_BYTES : COMPACT_AFTER_BYTES)) {
+            boolean isDue = dropped - compactedAtBytes >= (space.low() ? LevelStore.SCARCE_BYTES : COMPACT_AFTER_BYTES);
+            if (isDue && !(isBusy && mayKeepGarbage())) {
                 compact(end);
                 compactedAtBytes = dropped;
             }
         }
+    }
+
+    /**
+     * Under load LevelDB compacts by itself and drops deleted records as it goes. A rewrite on top of that would copy
+     * the live ones over and over, on the one thread that the store needs too.
+     */
+    private boolean mayKeepGarbage() throws IOException {
+        long garbage = handle.read(LevelDb::tableBytes) - kept.bytes();
+        return !space.low() && garbage < Math.min(BUSY_GARBAGE_BYTES, space.checkRewrite());
     }
 
     /** Updates or deletes the history. Returns whether the records before {@code end} may now be deleted. */
@@ -321,7 +338,6 @@ public final class LevelJournal implements JournalLog {
     }
 
     private void compact(long end) throws IOException {
-
         LevelDb db = handle.retain();
         try {
             db.compact(JournalFormat.key(0), JournalFormat.key(end), space::checkRewrite);

@@ -400,10 +400,11 @@ public final class LevelStore implements CheckpointStore {
         try {
             AtomicBoolean hasBegun = new AtomicBoolean(); // the first step deletes what is no longer pinned
             db.compact(StoreFormat.META_KEY, LevelDb.endKey(), () -> {
-                space.checkRewrite();
+                long roomBytes = space.checkRewrite();
                 if (hasBegun.getAndSet(true) && space.low() && db.pinnedBytes() > PINNED_BYTES_MAX) {
                     throw new NoSpaceException("no space to rewrite " + db.directory() + " while it is being copied");
                 }
+                return roomBytes;
             });
             done = true;
         } finally {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ final class LevelJournalTest {
                 journal.append(List.of(new Record(journal.lastSequence() + 1, 0, Bytes.EMPTY)), journal.lastSequence());
                 assertThat(journal.lastSequence() - journal.firstSequence()).isLessThan(3);
                 journal.reclaim();
+                journal.reclaim(); // nothing was appended since, so the journal is no longer busy
                 biggest = Math.max(biggest, journal.fileBytes());
             }
             assertThat(biggest).as("120 MiB were written").isLessThan(60L * MIB);
@@ -50,6 +52,27 @@ final class LevelJournalTest {
         }
         try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
             assertThat(JournalLogContract.replayAll(open.journal())).hasSize(1);
+        }
+    }
+
+    @Test
+    void aBusyJournalLeavesItsTablesToLevelDb() throws IOException {
+        Random random = new Random(1);
+        Path log = root.resolve("journal/LOG");
+        try (JournalUnderTest open =
+                JournalUnderTest.open(root, LevelSettings.journal().withDriver(LevelDriver.NATIVE))) {
+            LevelJournal journal = open.journal();
+            for (int round = 0; round < 8; round++) {
+                append(journal, 512, random);
+                journal.append(List.of(new Record(journal.lastSequence() + 1, 0, Bytes.EMPTY)), journal.lastSequence());
+                journal.reclaim();
+            }
+            assertThat(log).content().doesNotContain("Manual compaction");
+
+            journal.reclaim();
+
+            assertThat(log).content().contains("Manual compaction");
+            assertThat(journal.fileBytes()).isLessThan(8L * MIB);
         }
     }
 

@@ -47,6 +47,7 @@ public final class LevelDb implements Closeable {
     private final LevelSettings settings;
     private final Manifest manifest;
     private final NativeLog nativeLog;
+    private final RewriteBrake brake;
     private final ReadOptions point = new ReadOptions().verifyChecksums(true).fillCache(true);
     private final ReadOptions bulk = new ReadOptions().verifyChecksums(true).fillCache(false);
 
@@ -58,6 +59,7 @@ public final class LevelDb implements Closeable {
         this.settings = settings;
         this.manifest = Manifest.current(directory);
         this.nativeLog = new NativeLog(directory);
+        this.brake = new RewriteBrake(manifest);
     }
 
     /** Opens a directory without monitoring free space. */
@@ -180,6 +182,7 @@ public final class LevelDb implements Closeable {
             if (db instanceof DbImpl) {
                 db.write(batch, options);
             } else {
+                brake.awaitTurn();
                 NativeWork.PROCESS.whileResumed(() -> db.write(batch, options));
             }
         } catch (RuntimeException e) {
@@ -194,7 +197,7 @@ public final class LevelDb implements Closeable {
             if (db instanceof DbImpl java) {
                 rewrite.byTables(java);
             } else {
-                rewrite.inSlices(db);
+                rewrite.inSlices(db, brake);
             }
         } catch (RuntimeException e) {
             throw failed("compact", e);

@@ -130,6 +130,10 @@ final class Manifest {
         return bytesUpTo(Integer.MAX_VALUE);
     }
 
+    synchronized long bytesAt(int level) {
+        return bytesUpTo(level) - bytesUpTo(level - 1);
+    }
+
     private long bytesUpTo(int level) {
         return tables.values().stream()
                 .filter(table -> table.level() <= level)

@@ -8,15 +8,16 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.impl.DbImpl;
 import org.iq80.leveldb.util.Slices;
 
-/** Rewrites the tables of a range of keys in small steps, each of which frees its space before the next begins. */
+/** Rewrites the tables of a range of keys in steps, each of which frees its space before the next begins. */
 final class Rewrite {
     /** Checked before each step; throws if there is too little space. */
     @FunctionalInterface
     public interface Room {
-        void require() throws IOException;
+        /** Returns the bytes that the step may fill without bringing the disk near its end. */
+        long require() throws IOException;
     }
 
-    private static final long SLICE_BYTES = 16L << 20;
+    private static final long SLICE_BYTES_MIN = 16L << 20;
     /** A memtable is flushed to level 2 at most, with all its garbage; only a compaction drops that. */
     private static final int FIRST_COMPACTED_LEVEL = 3;
     /** The Java driver drops a request that arrives during one of its own compactions. */
@@ -34,27 +35,41 @@ final class Rewrite {
         this.room = room;
     }
 
-    /** For the native driver, which compacts a key range through all levels, one table at a time. */
-    void inSlices(DB db) throws IOException {
+    /**
+     * For the native driver, which compacts a key range through all levels, one table at a time.
+     *
+     * <p>Slices are as large as the room allows. Each copies all of level 1, whatever its keys: see {@link RewriteBrake}.
+     */
+    void inSlices(DB db, RewriteBrake brake) throws IOException {
         byte[] begin = from;
+        long sliceBytes = nextSliceBytes();
         long bytes = 0;
         for (Manifest.Table table : tables()) {
             bytes += table.bytes();
-            if (bytes >= SLICE_BYTES && Arrays.compareUnsigned(table.largest(), to) < 0) {
-                slice(db, begin, table.largest());
+            if (bytes >= sliceBytes && Arrays.compareUnsigned(table.largest(), to) < 0) {
+                slice(db, brake, begin, table.largest());
                 begin = table.largest();
                 bytes = 0;
+                sliceBytes = nextSliceBytes();
             }
         }
-        slice(db, begin, to);
+        slice(db, brake, begin, to);
     }
 
-    private void slice(DB db, byte[] begin, byte[] end) throws IOException {
-        room.require();
-        NativeWork.PROCESS.whileResumed(() -> {
-            db.compactRange(begin, end);
-            return db;
-        });
+    private long nextSliceBytes() throws IOException {
+        return Math.max(SLICE_BYTES_MIN, room.require());
+    }
+
+    private static void slice(DB db, RewriteBrake brake, byte[] begin, byte[] end) throws IOException {
+        brake.rewriteBegins();
+        try {
+            NativeWork.PROCESS.whileResumed(() -> {
+                db.compactRange(begin, end);
+                return db;
+            });
+        } finally {
+            brake.rewriteEnds();
+        }
     }
 
     /** For the Java driver, which rewrites the whole requested range at once and moves it down one level. */

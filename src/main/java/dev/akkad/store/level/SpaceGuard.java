@@ -46,6 +46,9 @@ public final class SpaceGuard {
     /** A byte is written to the log, then to a table; compactions come on top. */
     private static final int AMPLIFICATION = 3;
 
+    /** One step of a rewrite takes on this fraction of the space above the low mark. */
+    private static final int REWRITE_SHARE = 8;
+
     /** With this multiple of the low mark free, the manifests are not read. */
     private static final int PLENTY_FACTOR = 16;
 
@@ -101,10 +104,15 @@ public final class SpaceGuard {
         createReserve();
     }
 
-    /** Throws when there is no room even for one step of a compaction. */
-    public synchronized void checkRewrite() throws IOException {
+    /**
+     * Throws when there is no room even for one step of a compaction.
+     *
+     * @return bytes that a step may rewrite at once; a cursor may keep every level's copy of them on disk
+     */
+    public synchronized long checkRewrite() throws IOException {
         read();
         requireUsable(workBytes + marks.stopBytes / 4);
+        return Math.max(0, lastBytes - lowBytes()) / REWRITE_SHARE;
     }
 
     /** Like {@link #check}, for a write that the member waits for: space counts as low until it would pass. */

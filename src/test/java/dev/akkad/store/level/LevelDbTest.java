@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ final class LevelDbTest {
             try {
                 for (int version = 2; version <= VERSIONS; version++) {
                     writeAll(db, version);
-                    db.compact(key(0), key(KEYS), () -> {});
+                    db.compact(key(0), key(KEYS), () -> 0);
                 }
             } finally {
                 over.set(true);
@@ -62,6 +63,33 @@ final class LevelDbTest {
         }
     }
 
+    /** As ours do, each batch holds the first key and the last: see {@link RewriteBrake}. */
+    @Test
+    void aRewriteEndsHoweverFastOthersWrite() throws Exception {
+        int batchesMax = 1000;
+        try (LevelDb db = LevelDb.open(root, LevelSettings.store().withDriver(LevelDriver.NATIVE))) {
+            int batches = 0;
+            while (batches < 20) {
+                writeFirstAndLast(db, ++batches);
+            }
+            FutureTask<Void> rewrite = new FutureTask<>(() -> {
+                db.compact(key(0), key(batchesMax), () -> Long.MAX_VALUE);
+                return null;
+            });
+            new Thread(rewrite).start();
+            while (!rewrite.isDone() && batches < batchesMax) {
+                writeFirstAndLast(db, ++batches);
+            }
+            rewrite.get();
+
+            assertThat(batches).as("MiB written until the rewrite ended").isLessThan(batchesMax);
+        }
+    }
+
+    private static void writeFirstAndLast(LevelDb db, int last) throws IOException {
+        db.write(false, batch -> batch.put(key(0), new byte[1]).put(key(last), new byte[1 << 20]));
+    }
+
     /** LevelDB has no limit for a value, and a block is never shorter than one. */
     @Test
     void aDirectoryWithALongValueOpensAgain() throws IOException {
@@ -69,7 +97,7 @@ final class LevelDbTest {
         value[value.length - 1] = 7;
         try (LevelDb db = LevelDb.open(root, Fixtures.small(LevelDriver.NATIVE))) {
             db.write(true, batch -> batch.put(key(1), value));
-            db.compact(key(0), key(KEYS), () -> {});
+            db.compact(key(0), key(KEYS), () -> 0);
         }
 
         try (LevelDb db = LevelDb.open(root, Fixtures.small(LevelDriver.NATIVE))) {
@@ -101,7 +129,7 @@ final class LevelDbTest {
             assertThat(db.get(key(7))).isNull();
             assertThat(version(db, 8)).isEqualTo(1);
             assertThat(db.get(key(KEYS))).isNull();
-            db.compact(key(0), key(KEYS), () -> {});
+            db.compact(key(0), key(KEYS), () -> 0);
             assertThat(db.get(key(7))).isNull();
             assertThat(version(db, 8)).isEqualTo(1);
             assertThat(db.get(new byte[0])).isNull();

@@ -52,7 +52,7 @@ final class NativeWorkTest {
         SpaceGuard space = guard();
         try (LevelDb db = open("db", space)) {
             write(db, 0, VALUE_BYTES);
-            db.compact(key(0), key(WRITES), () -> {});
+            db.compact(key(0), key(WRITES), () -> 0);
             write(db, 1, VALUE_BYTES);
         }
         // What was in the log is a table now.
@@ -103,13 +103,13 @@ final class NativeWorkTest {
             try (LevelDb second = open("second", space)) {
                 write(second, 1, VALUE_BYTES);
                 space.refresh();
-                second.compact(key(0), key(WRITES), () -> {});
+                second.compact(key(0), key(WRITES), () -> 0);
                 space.refresh();
                 assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
             }
             space.refresh();
             assertThat(NativeWork.PROCESS.isSuspended()).isTrue();
-            first.compact(key(0), key(WRITES), () -> {});
+            first.compact(key(0), key(WRITES), () -> 0);
             assertThat(first.get(key(0))).isNotNull();
         }
     }
