@@ -5,7 +5,8 @@
 
   <groupId>dev.akkad</groupId>
   <artifactId>akkad</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <!-- The one place that names the version; deploy/version derives that of a build from it. -->
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>jar</packaging>
 
   <name>akkad</name>
@@ -620,7 +621,7 @@
       </plugin>
 
       <!--
-        akkad-embed in target/embed and the Debian package, target/akkad.deb: after `package`, which stays quick, and
+        akkad-embed in target/embed and the packages in target/dist: after `package`, which stays quick, and
         before the tests that use them.
       -->
       <plugin>
@@ -675,7 +676,30 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
+        <dependencies>
+          <dependency>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>1.14</version>
+          </dependency>
+        </dependencies>
         <executions>
+          <execution>
+            <id>version</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <mkdir dir="${program.directory}" />
+                <exec executable="${project.basedir}/deploy/version" failonerror="true" logerror="true"
+                    output="${program.directory}/version" />
+                <copy file="${program.directory}/version" overwrite="true"
+                    tofile="${project.build.outputDirectory}/dev/akkad/member/version.txt" />
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>embed</id>
             <phase>pre-integration-test</phase>
@@ -689,7 +713,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>stage</id>
+            <id>dist</id>
             <phase>pre-integration-test</phase>
             <goals>
               <goal>run</goal>
@@ -697,12 +721,7 @@
             <configuration>
               <skip>${skipITs}</skip>
               <target>
-                <exec executable="${project.basedir}/deploy/stage" failonerror="true">
-                  <env key="AKKAD_TIMESTAMP" value="${project.build.outputTimestamp}" />
-                  <arg value="--tar" />
-                  <arg value="${project.build.directory}/stage.tar" />
-                  <arg value="${project.build.directory}/stage" />
-                </exec>
+                <ant antfile="deploy/dist.xml" />
               </target>
             </configuration>
           </execution>
@@ -720,34 +739,6 @@
                   <arg value="--make-archive" />
                 </exec>
               </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.vafer</groupId>
-        <artifactId>jdeb</artifactId>
-        <version>1.14</version>
-        <executions>
-          <execution>
-            <id>deb</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>jdeb</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <deb>${project.build.directory}/akkad.deb</deb>
-              <controlDir>${project.basedir}/deploy/debian/control</controlDir>
-              <verbose>false</verbose>
-              <attach>false</attach>
-              <snapshotExpand>false</snapshotExpand>
-              <dataSet>
-                <data>
-                  <src>${project.build.directory}/stage.tar</src>
-                  <type>archive</type>
-                </data>
-              </dataSet>
             </configuration>
           </execution>
         </executions>

@@ -4,7 +4,7 @@
 name: akkad
 
 x-member: &member
-  image: akkad:0.1.0
+  image: akkad:compose
   pull_policy: never
   restart: on-failure
   # On SIGTERM a member transfers leadership and exits within two seconds.

@@ -78,7 +78,7 @@ spec:
                 matchLabels: {app.kubernetes.io/name: akkad}
       containers:
         - name: akkad
-          image: akkad:0.1.0
+          image: akkad:VERSION
           args:
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/akkad/data

@@ -96,6 +96,15 @@ public final class Judges {
         return findAnywhere("AKKAD_CURL", "curl");
     }
 
+    /** The files of a minimal Debian. */
+    public static Path debian() {
+        Path root = FETCHED.resolveSibling("debian");
+        assertThat(root.resolve("etc/passwd"))
+                .as("run 'bin/check --tools' once")
+                .exists();
+        return root;
+    }
+
     /** Finds a program that most machines have, and that bin/check fetches otherwise. */
     private static Path findAnywhere(String variable, String program) {
         String path = System.getenv().getOrDefault("PATH", "");

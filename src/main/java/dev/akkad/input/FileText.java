@@ -2,8 +2,10 @@ package dev.akkad.input;
 
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.Objects;
 
 /** Describes file errors as Go does; the JDK's message is often just the file name. */
@@ -20,6 +22,12 @@ public final class FileText {
         }
         if (e instanceof AccessDeniedException denied) {
             return "open " + denied.getFile() + ": permission denied";
+        }
+        if (e instanceof FileAlreadyExistsException taken && taken.getReason() == null) {
+            return "create " + taken.getFile() + ": file exists";
+        }
+        if (e instanceof NotDirectoryException file) {
+            return "open " + file.getFile() + ": not a directory";
         }
         if (e instanceof FileSystemException failed && failed.getReason() == null) {
             return failed.getFile() + ": " + e.getClass().getSimpleName();

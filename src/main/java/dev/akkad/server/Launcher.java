@@ -107,9 +107,9 @@ public final class Launcher {
             err.println(refusal.text());
         } else {
             String caller = JsonLine.caller(Launcher.class.getName());
-            err.println(new JsonLine("fatal", Instant.now(), caller, "cannot start")
-                    .field("error", refusal.text())
-                    .end());
+            JsonLine line = new JsonLine("fatal", Instant.now(), caller, "cannot start").field("error", refusal.text());
+            Remedies.of(refusal.text(), System.getProperty("user.name")).ifPresent(text -> line.field("remedy", text));
+            err.println(line.end());
         }
         return refusal.exitCode();
     }

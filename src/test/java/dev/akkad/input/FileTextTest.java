@@ -25,6 +25,8 @@ final class FileTextTest {
         assertThat(FileText.of(failure)).isEqualTo("open " + missing + ": no such file or directory");
         assertThat(FileText.of(new UncheckedIOException((IOException) failure))).isEqualTo(FileText.of(failure));
         assertThat(FileText.of(new AccessDeniedException("x"))).isEqualTo("open x: permission denied");
+        assertThat(FileText.of(catchThrowable(() -> Files.createDirectory(root))))
+                .isEqualTo("create " + root + ": file exists");
     }
 
     @Test

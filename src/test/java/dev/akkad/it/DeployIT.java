@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
+import dev.akkad.member.Build;
+import dev.akkad.server.config.Version;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class DeployIT {
     private static final Path PACKAGE = Program.CHECKOUT.resolve("target/akkad.deb");
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(2);
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
 
     /** systemd's exposure score, times ten: 100 is unsafe, below 20 is good. */
@@ -56,11 +57,9 @@ final class DeployIT {
                 .isEqualTo(inRoot("usr/share/akkad/bin/akkad").toRealPath());
         assertThat(inRoot("etc/passwd")).content().contains("akkad:x:", ":/var/lib/akkad:");
         assertThat(Shell.run(LIMIT, Map.of(), List.of(launcher(), "--version")).ok())
-                .startsWith("etcd Version: ");
+                .isEqualTo(Version.text().strip());
         SortedMap<Path, String> installed = FileTree.hashes(inRoot("usr"));
 
-        Shell.run(ARCHIVE_LIMIT, environment(), List.of(launcher(), "--make-archive"))
-                .ok();
         serveOnce();
         assertThat(FileTree.hashes(inRoot("usr"))).as("what is installed").isEqualTo(installed);
 
@@ -102,11 +101,55 @@ final class DeployIT {
                 "-rw-r--r-- usr/share/man/man1/akkad-snapshot.1.gz",
                 "-rw-r--r-- usr/share/man/man1/akkadctl.1.gz",
                 "-rw-r--r-- usr/share/man/man1/akkadutl.1.gz",
+                "-rw-r--r-- usr/share/bash-completion/completions/akkadctl",
+                "-rw-r--r-- usr/share/zsh/vendor-completions/_akkad",
+                "-rw-r--r-- usr/share/doc/akkad/docs/OPERATIONS.md",
+                "-rw-r--r-- usr/share/doc/akkad/changelog.gz",
                 "-rw-r--r-- usr/share/doc/akkad/copyright")) {
             String[] parts = file.split(" ", 2);
             assertThat(files).anyMatch(line -> line.startsWith(parts[0]) && line.endsWith(" ./" + parts[1]));
         }
-        assertThat(control.ok()).contains("java17-runtime-headless", "/etc/default/akkad");
+        assertThat(control.ok())
+                .contains("java17-runtime-headless", "/etc/default/akkad", " Version: " + Build.VERSION + "\n");
+    }
+
+    @Test
+    void theSumsCoverEveryDownload() {
+        String check = "cd \"$0\" && LC_ALL=C sha256sum --check SHA256SUMS";
+
+        assertThat(Shell.run(LIMIT, Map.of(), List.of("sh", "-c", check, Dist.DIRECTORY.toString()))
+                        .lines())
+                .containsExactlyInAnyOrder(
+                        Dist.NAME + ".tar.gz: OK",
+                        Dist.NAME_WITH_RUNTIME + ".tar.gz: OK",
+                        Dist.PACKAGE.getFileName() + ": OK");
+        assertThat(Dist.PACKAGE).hasSameBinaryContentAs(PACKAGE);
+    }
+
+    /** The one with a runtime runs in {@link ImageIT}. */
+    @Test
+    void theArchiveRunsWhereverItIsUnpacked() throws IOException {
+        Path place = Files.createDirectory(root.resolve("my tools"));
+        Shell.run(LIMIT, Map.of(), List.of("tar", "xf", Dist.archive(Dist.NAME).toString(), "-C", place.toString()))
+                .ok();
+        Path home = place.resolve(Dist.NAME);
+
+        try (ProcessCluster cluster = ProcessCluster.create(1)) {
+            cluster.member(0).program(home.resolve("bin/akkad")).environment("AKKAD_CACHE_DIR", place.toString());
+            cluster.startAll();
+            List<String> put = List.of(home + "/bin/akkadctl", "--endpoints=" + cluster.endpoints(), "put", "k", "v");
+            assertThat(Shell.run(LIMIT, environment(), put).ok()).isEqualTo("OK");
+            assertThat(new Curl(cluster.member(0).clientUrl()).run("/metrics").body())
+                    .contains("akkad_build_info{version=\"" + Build.VERSION + "\"} 1");
+            cluster.passed();
+        }
+        assertThat(home.resolve("share/man/man1/akkad.1.gz")).isNotEmptyFile();
+        assertThat(home.resolve("share/bash-completion/completions/akkad"))
+                .content()
+                .contains("complete ");
+        assertThat(home.resolve("share/doc/akkad/deploy/kubernetes/akkad.yaml"))
+                .content()
+                .contains("image: akkad:" + Build.VERSION.replaceAll("[~+]", "-") + "\n");
     }
 
     /** The options of the manual are those of {@code --help}, which is that of the parser. */
@@ -175,9 +218,6 @@ final class DeployIT {
             assertThat(etcdctl.run("put", "installed", "yes").ok()).isEqualTo("OK");
             assertThat(etcdctl.run("get", "installed", "--print-value-only").ok())
                     .isEqualTo("yes");
-            assertThat(Files.readString(Path.of("/proc", Long.toString(member.pid()), "maps")))
-                    .as("the class-data archive is in use")
-                    .contains(inRoot("var/cache/akkad/archive").toRealPath() + "/");
 
             Shell.signal("TERM", member.pid());
             assertThat(Stalls.within(STOP_LIMIT, () -> Shell.ends(member, LIMIT)))
@@ -212,28 +252,21 @@ final class DeployIT {
     }
 
     private Map<String, String> environment() {
-        return Map.of("AKKAD_CACHE_DIR", inRoot("var/cache/akkad").toString(), "AKKAD_JAVA_OPTS", "-Xmx256m");
+        return Map.of(
+                "AKKAD_CACHE_DIR",
+                inRoot("var/cache/akkad").toString(),
+                "AKKAD_JAVA_OPTS",
+                "-Xmx256m",
+                "AKKAD_NO_BUILD",
+                "1");
     }
 
-    private void install() throws IOException {
-        assertThat(PACKAGE).as("made by the build before the integration tests").exists();
-        Path database = inRoot("var/lib/dpkg");
-        Files.createDirectories(database.resolve("info"));
-        Files.createDirectories(database.resolve("updates"));
-        Files.writeString(database.resolve("status"), "", java.nio.file.StandardOpenOption.CREATE);
-        dpkg("--install", PACKAGE.toString());
+    private void install() {
+        new PackageRoot(root).install(PACKAGE);
     }
 
-    /** The root has no Java and cannot be chrooted into, so the package's scripts run here and are passed the root. */
     private void dpkg(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                "dpkg",
-                "--root=" + root,
-                "--force-not-root,script-chrootless,depends,unsafe-io,confold",
-                "--log=" + root.resolve("dpkg.log")));
-        command.addAll(Arrays.asList(arguments));
-        String tools = Judges.systemdAnalyze().getParent() + ":" + System.getenv("PATH") + ":/usr/sbin:/sbin";
-        Shell.run(LIMIT, Map.of("PATH", tools), command).ok();
+        new PackageRoot(root).dpkg(arguments);
     }
 
     private static Shell.Result systemdAnalyze(String... arguments) {

@@ -23,13 +23,14 @@ final class Release {
     /** Skips the linters and the tests, which the release has passed. It only has to run. */
     private static final String BUILD = """
             cd "$PART"
-            git -C "$CHECKOUT" archive --output="$PART/sources.tar" "$COMMIT" pom.xml mvnw .mvn bin/akkad src/main
+            git -C "$CHECKOUT" archive --output="$PART/sources.tar" "$COMMIT" pom.xml mvnw .mvn bin deploy src/main \\
+              LICENSE NOTICE CHANGELOG.md
             tar xf sources.tar
             sed -i.as-it-was -e '/-Xplugin:ErrorProne/d' -e '/-Werror/d' pom.xml
-            ./mvnw -q -Dmaven.test.skip=true package
+            ./mvnw -q -Dmaven.test.skip=true pre-integration-test
             mkdir -p done/target
             mv bin done
-            mv target/akkad.jar target/lib done/target
+            mv target/akkad.jar target/akkad.deb target/lib done/target
             """;
 
     private final String commit;
@@ -39,8 +40,17 @@ final class Release {
     }
 
     /** Its {@code bin/akkad}. */
-    synchronized Path executable() {
-        Path home = userCache().resolve("akkad/releases").resolve(commit);
+    Path executable() {
+        return home().resolve("bin/akkad");
+    }
+
+    /** Its Debian package. */
+    Path deb() {
+        return home().resolve("target/akkad.deb");
+    }
+
+    private synchronized Path home() {
+        Path home = userCache().resolve("akkad/packaged-releases").resolve(commit);
         if (!Files.exists(home)) {
             assertHistoryIsThere();
             try {
@@ -49,7 +59,7 @@ final class Release {
                 throw new UncheckedIOException(e);
             }
         }
-        return home.resolve("bin/akkad");
+        return home;
     }
 
     private static Path userCache() {

@@ -5,20 +5,26 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Eventually;
 import dev.akkad.check.Op;
+import dev.akkad.member.Build;
 import dev.akkad.server.config.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong. */
+/** A cluster changes to another release's package member by member, under load: nothing is lost, and no read is wrong. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 final class UpgradeIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WRITES = 50;
+
+    @TempDir
+    Path hosts;
 
     @BeforeEach
     void onlyAkkadHasEarlierReleases() {
@@ -31,17 +37,24 @@ final class UpgradeIT {
      */
     @Test
     void rollsFromTheFirstReleaseToThisOneAndBack() {
-        Path first = Release.FIRST.executable();
+        Path first = Release.FIRST.deb();
         try (ProcessCluster cluster = ProcessCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
-            cluster.members().forEach(member -> member.program(first));
+            cluster.members().forEach(member -> {
+                root(member).install(first);
+                member.program(root(member).launcher())
+                        .environment(
+                                "AKKAD_CACHE_DIR",
+                                root(member).resolve("var/cache/akkad").toString());
+            });
             cluster.startAll();
             try (Watchers watchers = Watchers.start(cluster);
                     Load load = Load.start(cluster)) {
                 load.awaitProgress(WRITES, LIMIT);
-                roll(cluster, load, Program.AKKAD.executable());
+                assertThat(roll(cluster, load, Dist.PACKAGE)).noneMatch(said -> said.contains("downgrading"));
                 awaitProtocolOfAll(cluster);
                 load.awaitProgress(WRITES, LIMIT);
-                roll(cluster, load, first);
+                assertThat(roll(cluster, load, first))
+                        .allMatch(said -> said.contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT"));
                 List<Op> ops = load.stop();
 
                 cluster.awaitSameHash(LIMIT);
@@ -51,13 +64,21 @@ final class UpgradeIT {
         }
     }
 
-    private static void roll(ProcessCluster cluster, Load load, Path program) {
+    private PackageRoot root(MemberProcess member) {
+        return new PackageRoot(hosts.resolve(member.name()));
+    }
+
+    /** Stops and starts each member as systemd would for the package's scripts; returns what each dpkg printed. */
+    private List<String> roll(ProcessCluster cluster, Load load, Path deb) {
+        List<String> said = new ArrayList<>();
         for (MemberProcess member : cluster.members()) {
             assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
+            said.add(root(member).install(deb));
             load.awaitProgress(WRITES, LIMIT);
-            member.program(program).start(cluster.initialCluster());
+            member.start(cluster.initialCluster());
             member.awaitReady();
         }
+        return said;
     }
 
     /** From here on members may write what only this release reads, if a client asks for such a thing. */

@@ -44,12 +44,6 @@ class LauncherScriptTest {
     }
 
     @Test
-    void theVersionIsThatOfTheBuild() throws IOException {
-        assertThat(Files.readString(Path.of("pom.xml")))
-                .containsPattern("(?m)^  <version>\\Q" + Version.AKKAD + "\\E(-SNAPSHOT)?</version>");
-    }
-
-    @Test
     void helpIsThatOfTheMember() throws Exception {
         assertThat(run(SCRIPT, 0, "--help")).isEqualTo(Help.text());
         assertThat(run(SCRIPT, 0, "-h")).isEqualTo(Help.text());
@@ -83,6 +77,8 @@ class LauncherScriptTest {
 
         assertThat(run(Files.createSymbolicLink(directory.resolve("etcdctl"), script), 0))
                 .contains(".Akkadctl");
+        assertThat(run(Files.createSymbolicLink(directory.resolve("etcdutl"), script), 0))
+                .contains(".Akkadutl");
         assertThat(run(Files.createSymbolicLink(directory.resolve("etcd"), script), 0))
                 .contains(" -jar ");
     }

@@ -1,5 +1,6 @@
 package dev.akkad.api.metrics;
 
+import dev.akkad.member.Build;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.Counts;
@@ -186,6 +187,7 @@ public final class Metrics {
         families.counters("promhttp_metric_handler_requests_total", "Scrapes.", "code", scrapes.all());
         families.gauge("promhttp_metric_handler_requests_in_flight", "Scrapes under way.", scraping);
         families.gauge("etcd_server_version", "Version of this server.", 1, "server_version", version.server());
+        families.gauge("akkad_build_info", "Version of akkad itself.", 1, "version", Build.VERSION);
         families.gauges("etcd_server_go_version", "What the server runs on; etcd's name for it.")
                 .add(1, "server_go_version", "java" + Runtime.version().feature());
     }

@@ -75,6 +75,8 @@ public final class ManPage {
     }
 
     static String plain(String text) {
-        return text.replace("\\", "\\e").replace("-", "\\-").replace("\"", "\\(dq");
+        String escaped = text.replace("\\", "\\e").replace("-", "\\-").replace("\"", "\\(dq");
+        // A long list without spaces may be broken after its commas.
+        return text.matches("(?s).*[\\w,]{60}.*") ? escaped.replaceAll(",(?=\\w)", ",\\\\:") : escaped;
     }
 }

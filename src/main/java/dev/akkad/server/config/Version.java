@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.EtcdVersion;
+import dev.akkad.member.Build;
 import java.util.Locale;
 
 /** The versions that programs show. */
@@ -8,8 +9,7 @@ public final class Version {
     /** The etcd release that akkad is compatible with. */
     public static final String ETCD = EtcdVersion.RELEASE;
 
-    /** Tests keep {@code pom.xml}, {@code bin/akkad} and the files in {@code deploy} equal to this. */
-    public static final String AKKAD = "0.1.0";
+    public static final String AKKAD = Build.VERSION;
 
     private Version() {}
 

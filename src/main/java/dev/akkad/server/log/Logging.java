@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.config.LogRotation;
 import dev.akkad.server.config.LogSettings;
@@ -65,7 +66,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
             try {
                 apply(context, settings);
             } catch (IOException e) {
-                throw StartupException.refused("cannot open --log-outputs: " + e.getMessage());
+                throw StartupException.refused("cannot open --log-outputs: " + FileText.of(e));
             }
         }
     }

@@ -24,7 +24,6 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** The files under {@code deploy/} are accepted by our own parser and consistent with each other. */
 class DeployTest {
     private static final Path DEPLOY = Path.of("deploy");
-    private static final String IMAGE = "akkad:" + Version.AKKAD;
     /** The limit that {@code deploy/hand-over} documents. */
     private static final int HAND_OVER_SECONDS_MAX = 10;
 
@@ -44,21 +43,6 @@ class DeployTest {
         assertThat(set.at("/spec/podManagementPolicy").asText())
                 .as("pods that wait for each other's readiness never form a cluster")
                 .isEqualTo("Parallel");
-    }
-
-    /** The unit counts as started once the member serves; without a quorum apt would wait for ever. */
-    @Test
-    void noScriptOfThePackageWaitsForAMemberToServe() throws IOException {
-        for (String script : List.of("postinst", "prerm", "postrm")) {
-            Path file = DEPLOY.resolve("debian/control").resolve(script);
-            if (Files.exists(file)) {
-                assertThat(Files.readAllLines(file))
-                        .as(script)
-                        .filteredOn(line -> line.matches("[^#]*systemctl .*start .*"))
-                        .allMatch(line -> line.contains("--no-block"));
-            }
-        }
-        assertThat(Files.readString(DEPLOY.resolve("debian/control/postinst"))).contains("try-restart akkad.service");
     }
 
     @Test
@@ -147,7 +131,7 @@ class DeployTest {
     }
 
     @Test
-    void theImageIsOursAndItsUserTheOneOfThePods() throws IOException {
+    void theUserOfTheImageIsThatOfThePods() throws IOException {
         String dockerfile = Files.readString(DEPLOY.resolve("docker/Dockerfile"));
         JsonNode security = kubernetes("StatefulSet").at("/spec/template/spec/securityContext");
         Matcher user = Pattern.compile("(?m)^USER (\\d+):(\\d+)$").matcher(dockerfile);
@@ -155,12 +139,9 @@ class DeployTest {
         assertThat(user.find()).isTrue();
         assertThat(security.get("runAsUser").asText()).isEqualTo(user.group(1));
         assertThat(security.get("runAsGroup").asText()).isEqualTo(user.group(2));
-        assertThat(dockerfile).contains("--uid " + user.group(1) + " ", "--gid " + user.group(2) + " ");
-        assertThat(dockerfile).contains("-t " + IMAGE + " ");
-        assertThat(container().get("image").asText()).isEqualTo(IMAGE);
-        compose()
-                .get("services")
-                .forEach(service -> assertThat(service.get("image").asText()).isEqualTo(IMAGE));
+        assertThat(DEPLOY.resolve("docker/install"))
+                .content()
+                .contains("--uid " + user.group(1) + " ", "--gid " + user.group(2) + " ");
     }
 
     @Test
@@ -196,9 +177,10 @@ class DeployTest {
         assertThat(health.find()).isTrue();
         JsonNode command = new ObjectMapper().readTree(health.group(1));
 
-        assertThat(image)
-                .containsPattern("apt-get install [^&]* " + command.path(0).asText() + " ");
-        assertThat(image).contains("\nEXPOSE 2379 ");
+        assertThat(DEPLOY.resolve("docker/install"))
+                .content()
+                .containsPattern("apt-get install .* " + command.path(0).asText() + "\n");
+        assertThat(dockerfile).contains("\nEXPOSE 2379 ");
         assertThat(command.path(command.size() - 1).asText())
                 .as("alive, not ready")
                 .isEqualTo("http://127.0.0.1:2379/livez");

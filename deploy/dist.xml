@@ -1,0 +1,46 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Packs the Debian package and the archives into target/dist. pom.xml runs it, with the properties that it uses. -->
+<project name="akkad" default="pack">
+  <property name="work" location="${project.build.directory}" />
+  <property name="dist" location="${program.directory}/dist" />
+  <loadfile property="version" srcfile="${program.directory}/version">
+    <filterchain>
+      <striplinebreaks />
+    </filterchain>
+  </loadfile>
+
+  <target name="stage">
+    <exec executable="${basedir}/deploy/stage" failonerror="true">
+      <env key="AKKAD_TIMESTAMP" value="${project.build.outputTimestamp}" />
+      <env key="JAVA_HOME" value="${java.home}" />
+      <arg value="--tar" />
+      <arg value="${work}/stage.tar" />
+      <arg value="${work}/stage" />
+    </exec>
+  </target>
+
+  <target name="deb" depends="stage">
+    <delete dir="${dist}" />
+    <delete dir="${work}/control" />
+    <copy todir="${work}/control">
+      <fileset dir="${basedir}/deploy/debian/control" />
+      <filterset>
+        <filter token="VERSION" value="${version}" />
+      </filterset>
+    </copy>
+    <taskdef name="deb" classname="org.vafer.jdeb.ant.DebAntTask" />
+    <deb destfile="${program.directory}/akkad.deb" control="${work}/control">
+      <data src="${work}/stage.tar" type="archive" />
+    </deb>
+    <copy file="${program.directory}/akkad.deb" tofile="${dist}/akkad_${version}_all.deb" />
+  </target>
+
+  <target name="pack" depends="deb">
+    <exec executable="${basedir}/deploy/pack" failonerror="true">
+      <env key="AKKAD_TIMESTAMP" value="${project.build.outputTimestamp}" />
+      <env key="JAVA_HOME" value="${java.home}" />
+      <arg value="${work}/stage" />
+      <arg value="${dist}" />
+    </exec>
+  </target>
+</project>

@@ -1,0 +1,83 @@
+package dev.akkad.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code deploy/version}, and the places that follow it. */
+final class VersionScriptTest {
+    private static final String COMMIT = "git -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m c";
+
+    @TempDir
+    Path directory;
+
+    /** Runs in a copy of the script beside a pom of this version. */
+    private String run(String pomVersion, String script) throws IOException, InterruptedException {
+        Path home = Files.createTempDirectory(directory, "sources");
+        Files.copy(
+                Path.of("deploy/version"),
+                Files.createDirectory(home.resolve("deploy")).resolve("version"));
+        Files.writeString(home.resolve("pom.xml"), "  <version>" + pomVersion + "</version>\n");
+        ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script).directory(home.toFile());
+        builder.environment().remove("AKKAD_VERSION");
+        Process process = builder.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    @Test
+    void commitsSortBetweenTheReleases() throws Exception {
+        String script = """
+                git init -q
+                former=0.1.0
+                for i in 1 2 3 4 5 6 7 8 9 10 11; do
+                  %s
+                  dpkg --compare-versions $former lt $(deploy/version)
+                  former=$(deploy/version)
+                done
+                dpkg --compare-versions $former lt 0.2.0
+                echo $former $(deploy/version --tag)
+                """.formatted(COMMIT);
+
+        assertThat(run("0.2.0-SNAPSHOT", script)).matches("0\\.2\\.0~11\\+g(\\p{XDigit}{7}) 0\\.2\\.0-11-g\\1");
+    }
+
+    @Test
+    void aReleaseHasItsPlainVersion() throws Exception {
+        assertThat(run("0.2.0", "git init -q; " + COMMIT + "; deploy/version")).isEqualTo("0.2.0");
+    }
+
+    @Test
+    void withoutHistoryTheVersionIsAnArgument() throws Exception {
+        assertThat(run("0.2.0-SNAPSHOT", "deploy/version")).isEqualTo("0.2.0~0");
+        assertThat(run("0.2.0-SNAPSHOT", "AKKAD_VERSION=0.2.0~7+gabc deploy/version"))
+                .isEqualTo("0.2.0~7+gabc");
+        assertThat(run("0.2.0-SNAPSHOT", "! AKKAD_VERSION=v1/2 deploy/version")).contains("is no version");
+    }
+
+    @Test
+    void whatPeopleCopyNamesTheVersionOfThePom() throws IOException {
+        Matcher pom = Pattern.compile("(?m)^  <version>((.*?)(-SNAPSHOT)?)</version>")
+                .matcher(Files.readString(Path.of("pom.xml")));
+        assertThat(pom.find()).isTrue();
+
+        assertThat(Path.of("CHANGELOG.md")).content().contains("\n## " + pom.group(2));
+        assertThat(Path.of("docs/EMBEDDING.md")).content().contains("<version>" + pom.group(1) + "</version>");
+        try (Stream<Path> samples = Files.list(Path.of("src/it"))) {
+            assertThat(samples.filter(Files::isDirectory))
+                    .isNotEmpty()
+                    .allSatisfy(sample -> assertThat(sample.resolve("pom.xml"))
+                            .content()
+                            .contains("<akkad.version>" + pom.group(1) + "<"));
+        }
+    }
+}
