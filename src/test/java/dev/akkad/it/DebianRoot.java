@@ -1,5 +1,7 @@
 package dev.akkad.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.akkad.Judges;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +26,10 @@ final class DebianRoot implements AutoCloseable {
 
     DebianRoot(Path directory) throws IOException {
         this.directory = directory;
+        Shell.Result probe = Shell.run(LIMIT, Map.of(), asRoot("true"));
+        assertThat(probe.exit())
+                .as("this test needs root, or Debian's uidmap and ranges in /etc/subuid and /etc/subgid: %s", probe)
+                .isZero();
         Shell.run(LIMIT, Map.of(), List.of("cp", "-a", Judges.debian().toString(), directory.toString()))
                 .ok();
         Files.writeString(resolve("/etc/hosts"), "127.0.0.1 localhost\n");
@@ -45,7 +51,6 @@ final class DebianRoot implements AutoCloseable {
         return Shell.run(LIMIT, Map.of(), command(user, command));
     }
 
-    /** Any other user than root needs ranges in /etc/subuid and /etc/subgid, and newuidmap. */
     private static List<String> asRoot(String... command) {
         List<String> all = new ArrayList<>(List.of("unshare", "--mount"));
         if (!System.getProperty("user.name").equals("root")) {

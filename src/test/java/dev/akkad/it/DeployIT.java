@@ -55,6 +55,7 @@ final class DeployIT {
         assertThat(inRoot("usr/bin/akkad")).isSymbolicLink();
         assertThat(inRoot("usr/bin/akkad").toRealPath())
                 .isEqualTo(inRoot("usr/share/akkad/bin/akkad").toRealPath());
+        assertThat(inRoot("etc/default/akkad")).hasSameTextualContentAs(Path.of("deploy/default/akkad"));
         assertThat(inRoot("etc/passwd")).content().contains("akkad:x:", ":/var/lib/akkad:");
         assertThat(Shell.run(LIMIT, Map.of(), List.of(launcher(), "--version")).ok())
                 .isEqualTo(Version.text().strip());
@@ -86,7 +87,6 @@ final class DeployIT {
 
         assertThat(files).allMatch(line -> line.contains(" root/root ") || line.contains(" 0/0 "));
         for (String file : List.of(
-                "-rw-r--r-- etc/default/akkad",
                 "-rwxr-xr-x usr/share/akkad/bin/akkad",
                 "-rwxr-xr-x usr/share/akkad/bin/hand-over",
                 "lrwxrwxrwx usr/bin/akkadctl -> ../share/akkad/bin/akkadctl",
@@ -109,8 +109,7 @@ final class DeployIT {
             String[] parts = file.split(" ", 2);
             assertThat(files).anyMatch(line -> line.startsWith(parts[0]) && line.endsWith(" ./" + parts[1]));
         }
-        assertThat(control.ok())
-                .contains("java17-runtime-headless", "/etc/default/akkad", " Version: " + Build.VERSION + "\n");
+        assertThat(control.ok()).contains("java17-runtime-headless", " Version: " + Build.VERSION + "\n");
     }
 
     @Test

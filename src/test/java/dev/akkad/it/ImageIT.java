@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.akkad.Eventually;
 import dev.akkad.Pki;
@@ -140,7 +141,12 @@ final class ImageIT {
 
     @Test
     void withoutALimitTheHeapHasABoundThatTheUserMayReplace() throws IOException {
-        assertThat(heapMebibytes("max", "")).isBetween(64L, 2048L);
+        long quarter = Long.parseLong(
+                        Files.readAllLines(Path.of("/proc/meminfo")).get(0).replaceAll("\\D", ""))
+                >> 12;
+
+        assertThat(heapMebibytes("max", "-Xms32m")).isCloseTo(Math.min(quarter, 2048), within(2L));
+        assertThat(heapMebibytes("1073741824", "-Xms1g")).isEqualTo(1024);
         assertThat(heapMebibytes("max", "-Xmx3g")).isEqualTo(3072);
     }
 

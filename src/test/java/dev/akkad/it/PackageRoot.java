@@ -33,12 +33,22 @@ record PackageRoot(Path directory) {
         List<String> command = new ArrayList<>(List.of(
                 "dpkg",
                 "--root=" + directory,
-                "--force-not-root,script-chrootless,depends,unsafe-io,confold",
+                "--force-not-root,script-chrootless,depends,unsafe-io",
+                "--no-force-confold,confdef",
                 "--log=" + resolve("dpkg.log")));
         command.addAll(Arrays.asList(arguments));
         String tools = Judges.systemdAnalyze().getParent() + ":" + System.getenv("PATH") + ":/usr/sbin:/sbin";
         Shell.Result result = Shell.run(LIMIT, Map.of("PATH", tools, "LC_ALL", "C"), command);
         return result.ok() + result.stderr();
+    }
+
+    /** As every operator does. dpkg then fails wherever it would ask which version to keep. */
+    void editSettings() {
+        try {
+            Files.writeString(resolve("etc/default/akkad"), "ETCD_LOG_LEVEL=info\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     Path launcher() {

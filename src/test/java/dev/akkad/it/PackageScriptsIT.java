@@ -29,7 +29,7 @@ final class PackageScriptsIT {
             printf %s "$SYSTEMCTL" >/run/bin/systemctl
             printf '#!/bin/sh\\nexit %s\\n' "$POLICY" >/usr/sbin/policy-rc.d
             chmod +x /run/bin/systemctl /usr/sbin/policy-rc.d
-            ln -s /bin/true /run/bin/systemd-sysusers && ln -s /bin/true /run/bin/deb-systemd-helper
+            for unasked in systemd-sysusers deb-systemd-helper install; do ln -s /bin/true /run/bin/$unasked; done
             export PATH="/run/bin:$PATH"
             echo "$STEPS" | tr / '\\n' | while read -r script arguments; do
               sh "deploy/debian/control/$script" $arguments >&2
@@ -45,6 +45,7 @@ final class PackageScriptsIT {
         "active,     101, preinst upgrade 0.1 / postinst configure 0.1,   ''",
         "inactive,   0,   preinst upgrade 0.1 / postinst configure 0.1,   ''",
         "inactive,   0,   preinst install / postinst configure,           ''",
+        "active,     0,   preinst upgrade 0.1 / postrm remove / postinst configure, stop",
         "active,     0,   prerm remove / postrm remove,                   stop"
     })
     void onlyARunningMemberIsRestartedAndNothingWaitsForIt(String state, String policy, String steps, String calls) {

@@ -41,6 +41,7 @@ final class UpgradeIT {
         try (ProcessCluster cluster = ProcessCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
             cluster.members().forEach(member -> {
                 root(member).install(first);
+                root(member).editSettings();
                 member.program(root(member).launcher())
                         .environment(
                                 "AKKAD_CACHE_DIR",

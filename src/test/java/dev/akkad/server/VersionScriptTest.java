@@ -58,10 +58,20 @@ final class VersionScriptTest {
 
     @Test
     void withoutHistoryTheVersionIsAnArgument() throws Exception {
-        assertThat(run("0.2.0-SNAPSHOT", "deploy/version")).isEqualTo("0.2.0~0");
+        assertThat(run("0.2.0-SNAPSHOT", "deploy/version"))
+                .contains("set AKKAD_VERSION")
+                .endsWith("\n0.2.0~0");
         assertThat(run("0.2.0-SNAPSHOT", "AKKAD_VERSION=0.2.0~7+gabc deploy/version"))
                 .isEqualTo("0.2.0~7+gabc");
         assertThat(run("0.2.0-SNAPSHOT", "! AKKAD_VERSION=v1/2 deploy/version")).contains("is no version");
+    }
+
+    @Test
+    void kubeadmGetsNumbersThatItCanCompare() throws Exception {
+        String script = "mkdir bin; echo readonly etcd_version=3.7.4 >bin/akkad; deploy/version --kubeadm;"
+                + " AKKAD_VERSION=0.2.0~708+gabc deploy/version --kubeadm";
+
+        assertThat(run("0.2.0", script).lines()).containsExactly("3.7.4-akkad.0.2.0.release", "3.7.4-akkad.0.2.0.708");
     }
 
     @Test
