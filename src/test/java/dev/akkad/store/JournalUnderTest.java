@@ -22,9 +22,13 @@ public final class JournalUnderTest implements AutoCloseable {
     }
 
     public static JournalUnderTest open(Path root, LevelSettings settings, JournalHistory history) throws IOException {
+        return open(root, settings, history, Fixtures.endlessSpace(root));
+    }
+
+    static JournalUnderTest open(Path root, LevelSettings settings, JournalHistory history, SpaceGuard space)
+            throws IOException {
         StoreHandle handle = StoreHandle.open(root.resolve("journal"), settings);
         try {
-            SpaceGuard space = Fixtures.endlessSpace(root);
             return new JournalUnderTest(
                     handle, LevelJournal.open(handle, root.resolve("journal.mark"), space, history));
         } catch (IOException | RuntimeException e) {

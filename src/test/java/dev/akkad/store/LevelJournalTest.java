@@ -36,15 +36,15 @@ final class LevelJournalTest {
     void diskStaysBoundedWhileMuchIsAppendedAndDropped(LevelDriver driver) throws IOException {
         Random random = new Random(1);
         long biggest = 0;
-        try (JournalUnderTest open =
-                JournalUnderTest.open(root, LevelSettings.journal().withDriver(driver))) {
+        SpaceGuard littleRoom = new SpaceGuard(() -> 256L * MIB, SpaceGuard.Marks.DEFAULT, root.resolve("reserve"));
+        try (JournalUnderTest open = JournalUnderTest.open(
+                root, LevelSettings.journal().withDriver(driver), Fixtures.noHistory(root), littleRoom)) {
             LevelJournal journal = open.journal();
             for (int round = 0; round < 30; round++) {
                 append(journal, 512, random);
                 journal.append(List.of(new Record(journal.lastSequence() + 1, 0, Bytes.EMPTY)), journal.lastSequence());
                 assertThat(journal.lastSequence() - journal.firstSequence()).isLessThan(3);
                 journal.reclaim();
-                journal.reclaim(); // nothing was appended since, so the journal is no longer busy
                 biggest = Math.max(biggest, journal.fileBytes());
             }
             assertThat(biggest).as("120 MiB were written").isLessThan(60L * MIB);

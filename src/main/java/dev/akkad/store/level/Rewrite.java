@@ -18,6 +18,8 @@ final class Rewrite {
     }
 
     private static final long SLICE_BYTES_MIN = 16L << 20;
+    /** Within a slice nothing can stop the driver, even if another program fills the disk. */
+    private static final long SLICE_BYTES_MAX = 256L << 20;
     /** A memtable is flushed to level 2 at most, with all its garbage; only a compaction drops that. */
     private static final int FIRST_COMPACTED_LEVEL = 3;
     /** The Java driver drops a request that arrives during one of its own compactions. */
@@ -57,7 +59,7 @@ final class Rewrite {
     }
 
     private long nextSliceBytes() throws IOException {
-        return Math.max(SLICE_BYTES_MIN, room.require());
+        return Math.max(SLICE_BYTES_MIN, Math.min(room.require(), SLICE_BYTES_MAX));
     }
 
     private static void slice(DB db, RewriteBrake brake, byte[] begin, byte[] end) throws IOException {

@@ -10,8 +10,8 @@ import java.io.IOException;
  * takes longer than the writers need to fill a table, the next one is longer still, without end.
  */
 final class RewriteBrake {
-    /** More than level 1 holds when the driver is left to itself. */
-    private static final long LEVEL_BYTES_MAX = 64L << 20;
+    /** By how much level 1 may outgrow what the first two levels held when the rewrite began. */
+    private static final long GROWTH_BYTES_MAX = 48L << 20;
 
     private static final long LOOK_MILLIS = 20;
     /** A write goes ahead after ten seconds, in case the driver has given up. */
@@ -19,12 +19,14 @@ final class RewriteBrake {
 
     private final Manifest manifest;
     private int rewrites;
+    private long levelBytesMax;
 
     RewriteBrake(Manifest manifest) {
         this.manifest = manifest;
     }
 
-    synchronized void rewriteBegins() {
+    synchronized void rewriteBegins() throws IOException {
+        levelBytesMax = manifest.follow().bytesAt(0) + manifest.bytesAt(1) + GROWTH_BYTES_MAX;
         rewrites++;
     }
 
@@ -34,7 +36,7 @@ final class RewriteBrake {
     }
 
     /** Call before each write. */
-    synchronized void awaitTurn() throws IOException {
+    synchronized void awaitTurn() {
         try {
             for (int looks = 0; looks < LOOKS_MAX && isOutrun(); looks++) {
                 wait(LOOK_MILLIS);
@@ -44,7 +46,11 @@ final class RewriteBrake {
         }
     }
 
-    private boolean isOutrun() throws IOException {
-        return rewrites > 0 && manifest.follow().bytesAt(1) > LEVEL_BYTES_MAX;
+    private boolean isOutrun() {
+        try {
+            return rewrites > 0 && manifest.follow().bytesAt(1) > levelBytesMax;
+        } catch (IOException e) {
+            return false; // too many open files, say, are no reason to fail the write
+        }
     }
 }
