@@ -7,6 +7,7 @@ import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.ListenAddress.Option;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.call.VertxLoop;
 import dev.akkad.api.http.HttpPages;
 import dev.akkad.api.http.WebSocketChannel;
 import dev.akkad.api.http2.ConnectionLimiter;
@@ -121,7 +122,7 @@ final class PortVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Loop loop = new Loop(vertx, context, member, settings, metrics, answerLoss);
+        Loop loop = new Loop(new VertxLoop(context), member, settings, metrics, answerLoss);
         drain = loop.drain();
         vertx.setPeriodic(
                 settings.electionTimeout().toMillis(), id -> loop.leaderGuard().check());

@@ -25,10 +25,10 @@ import dev.akkad.api.service.WatchCall;
 import java.util.Map;
 
 /** The handler of each method; any other method returns UNIMPLEMENTED. */
-final class Services {
+public final class Services {
     private Services() {}
 
-    static MethodTable table(Metrics metrics) {
+    public static MethodTable table(Metrics metrics) {
         return new MethodTable(
                 metrics,
                 Map.ofEntries(

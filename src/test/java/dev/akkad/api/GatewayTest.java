@@ -11,6 +11,7 @@ import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.call.VertxLoop;
 import dev.akkad.api.http.JsonText;
 import dev.akkad.api.http.JsonTransport;
 import dev.akkad.api.metrics.Metrics;
@@ -237,8 +238,7 @@ final class GatewayTest {
     private String header(String asked, String sent, String value) {
         var headers = io.vertx.core.MultiMap.caseInsensitiveMultiMap().add(sent, value);
         Loop loop = new Loop(
-                fixture.vertx,
-                fixture.vertx.getOrCreateContext(),
+                new VertxLoop(fixture.vertx.getOrCreateContext()),
                 fixture.member,
                 ApiSettings.on(new ListenAddress("127.0.0.1", 0)),
                 fixture.metrics,

@@ -43,7 +43,7 @@ public final class GracefulClose extends ChannelInboundHandlerAdapter {
             hasBegun = true;
             line.goAway(Integer.MAX_VALUE);
             line.ping(PING);
-            loop.vertx().setTimer(Math.max(1, Math.round(PONG_SHARE * millisMax)), id -> sendFinalGoAway());
+            loop.after(Math.max(1, Math.round(PONG_SHARE * millisMax)), () -> sendFinalGoAway());
         }
     }
 

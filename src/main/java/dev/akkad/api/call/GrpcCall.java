@@ -127,7 +127,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             fail(GrpcErrors.DEADLINE_EXCEEDED);
             return false;
         }
-        timer = loop.vertx().setTimer(millis, id -> {
+        timer = loop.after(millis, () -> {
             timer = NO_TIMER;
             fail(GrpcErrors.DEADLINE_EXCEEDED);
         });
@@ -148,10 +148,8 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
                 }
             }
         };
-        long timeout = loop.vertx().setTimer(PROMOTION_MILLIS_MAX, id -> decide.accept(true));
-        loop.member()
-                .linearize(outcome ->
-                        loop.inbox().execute(() -> decide.accept(loop.vertx().cancelTimer(timeout))));
+        long timeout = loop.after(PROMOTION_MILLIS_MAX, () -> decide.accept(true));
+        loop.member().linearize(outcome -> loop.inbox().execute(() -> decide.accept(loop.cancel(timeout))));
     }
 
     private void openStream(GrpcMethod.Bidi bidi) {
@@ -515,7 +513,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             method.metrics().onHandled(code, tookNanos(), isReadOnlyTxn);
         }
         if (timer != NO_TIMER) {
-            loop.vertx().cancelTimer(timer);
+            loop.cancel(timer);
             timer = NO_TIMER;
         }
         if (!method.isUnary()) {

@@ -1,6 +1,5 @@
 package dev.akkad.api.call;
 
-import io.vertx.core.Context;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,15 +15,15 @@ import org.slf4j.LoggerFactory;
 public final class Inbox {
     private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
-    private final Context context;
+    private final EventLoop loop;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Queue<Runnable> last = new ArrayDeque<>();
     private boolean draining;
     private Runnable onDrain = () -> {};
 
-    Inbox(Context context) {
-        this.context = context;
+    Inbox(EventLoop loop) {
+        this.loop = loop;
     }
 
     /** Runs {@code task} whenever tasks from other threads are about to run. */
@@ -35,11 +34,11 @@ public final class Inbox {
     public void execute(Runnable task) {
         tasks.add(task);
         if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-            context.runOnContext(this::drain);
+            loop.execute(this::drain);
         }
     }
 
-    private void drain(Void nothing) {
+    private void drain() {
         // Cleared first: a task added from here on either is seen below or schedules the next drain.
         scheduled.set(false);
         onDrain.run();
@@ -61,8 +60,8 @@ public final class Inbox {
                 LOG.error("event loop task failed", broken);
             } catch (LinkageError broken) {
                 // The jar was replaced under us. Netty would swallow the error and the call would hang.
-                Thread loop = Thread.currentThread();
-                loop.getUncaughtExceptionHandler().uncaughtException(loop, broken);
+                Thread thread = Thread.currentThread();
+                thread.getUncaughtExceptionHandler().uncaughtException(thread, broken);
             }
         }
     }
@@ -72,7 +71,7 @@ public final class Inbox {
         if (draining) {
             last.add(task);
         } else {
-            context.runOnContext(nothing -> task.run());
+            loop.execute(task);
         }
     }
 }

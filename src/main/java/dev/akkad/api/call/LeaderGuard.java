@@ -2,8 +2,7 @@ package dev.akkad.api.call;
 
 import dev.akkad.member.Member;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -17,7 +16,7 @@ public final class LeaderGuard {
     private static final int CHECKS_WITHOUT_LEADER_MAX = 3;
 
     private final Member member;
-    private final Set<Guarded> streams = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Guarded> streams = new LinkedHashSet<>();
     private int checksWithoutLeader;
 
     /** A stream that requires a leader. */

@@ -2,12 +2,10 @@ package dev.akkad.api.call;
 
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.Member;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 
 /** What the calls of one event loop share. Everything but {@link #inbox} is used on that loop only. */
 public final class Loop {
-    private final Vertx vertx;
+    private final EventLoop thread;
     private final Member member;
     private final ApiSettings settings;
     private final Metrics metrics;
@@ -19,23 +17,28 @@ public final class Loop {
     private final PieceQueue pieces;
     private final Drain drain = new Drain();
 
-    public Loop(
-            Vertx vertx, Context context, Member member, ApiSettings settings, Metrics metrics, AnswerLoss answerLoss) {
+    public Loop(EventLoop thread, Member member, ApiSettings settings, Metrics metrics, AnswerLoss answerLoss) {
         this.answerLoss = answerLoss;
-        this.vertx = vertx;
+        this.thread = thread;
         this.member = member;
         this.settings = settings;
         this.metrics = metrics;
-        this.inbox = new Inbox(context);
-        this.pieces = new PieceQueue(context, inbox, System::nanoTime);
+        this.inbox = new Inbox(thread);
+        this.pieces = new PieceQueue(thread, inbox, thread::nanos);
         this.leaderGuard = new LeaderGuard(member);
-        this.clock = new TurnClock(this::atEndOfTurn);
+        this.clock = new TurnClock(thread::nanos, this::atEndOfTurn);
         // Vert.x swallows the end of a connection's first read, so each drain also refreshes the clock.
         inbox.onDrain(clock::onTurnEnd);
     }
 
-    public Vertx vertx() {
-        return vertx;
+    /** @return the timer's id, which is not negative */
+    public long after(long millis, Runnable task) {
+        return thread.after(millis, task);
+    }
+
+    /** @return whether the timer was still pending */
+    public boolean cancel(long timer) {
+        return thread.cancel(timer);
     }
 
     public Member member() {

@@ -1,10 +1,7 @@
 package dev.akkad.api.call;
 
-import io.vertx.core.Context;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -18,7 +15,7 @@ import java.util.function.LongSupplier;
 final class PieceQueue {
     static final long SHARE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private final ScheduledExecutorService eventLoop;
+    private final EventLoop eventLoop;
     private final Inbox inbox;
     private final LongSupplier nanos;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
@@ -26,8 +23,8 @@ final class PieceQueue {
     private long pausedNanos;
     private long untilNanos;
 
-    PieceQueue(Context context, Inbox inbox, LongSupplier nanos) {
-        this.eventLoop = ((ContextInternal) context).nettyEventLoop();
+    PieceQueue(EventLoop eventLoop, Inbox inbox, LongSupplier nanos) {
+        this.eventLoop = eventLoop;
         this.inbox = inbox;
         this.nanos = nanos;
     }
@@ -40,10 +37,9 @@ final class PieceQueue {
         }
     }
 
-    /** Netty runs plain tasks for up to a second before it reads again, but a scheduled one waits for that read. */
     private void pause() {
         pausedNanos = nanos.getAsLong();
-        var unused = eventLoop.schedule(this::resume, 0, TimeUnit.NANOSECONDS);
+        eventLoop.afterReading(this::resume);
     }
 
     private void resume() {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries the headers and messages of one call between client and server. Used on the connection's event loop.
  *
- * <p>Implemented for gRPC over HTTP/2 ({@code GrpcExchange}) and JSON over HTTP ({@code JsonTransport}); every method
- * is served through both.
+ * <p>Implemented for gRPC over HTTP/2 ({@code GrpcExchange}), JSON over HTTP ({@code JsonTransport}) and the calls
+ * of a user's program in a simulated world ({@code WorldTransport}).
  */
 public interface Transport {
     String NO_REMOTE = "No remote client info.";

@@ -2,7 +2,7 @@
  * One call of the API, independent of the transport that carries it.
  *
  * <p>Start with {@link GrpcCall}, which owns the deadline, admission, the leader requirement, metrics and cancellation.
- * These therefore behave alike over gRPC and JSON, the two implementations of {@link Transport}. {@link Loop} is what
+ * These therefore behave alike over gRPC and JSON, each of which is a {@link Transport}. {@link Loop} is what
  * the calls of one event loop share, and {@link ApiSettings} holds the limits.
  *
  * <p>A call ends exactly once. Its state is confined to its event loop; other threads reach it only through the

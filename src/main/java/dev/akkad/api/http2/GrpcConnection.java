@@ -298,7 +298,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
                         ByteBufUtil.writeAscii(context.alloc(), "too_many_pings"),
                         context.newPromise());
         flushSoon();
-        loop.vertx().setTimer(LINGER_MILLIS, id -> close());
+        loop.after(LINGER_MILLIS, () -> close());
     }
 
     /** Bypasses the codec, which would wait for open streams. */

@@ -2,7 +2,6 @@ package dev.akkad.api.http2;
 
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Loop;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -53,7 +52,7 @@ final class IdlePing {
 
     void stop() {
         if (timer != NO_TIMER) {
-            loop.vertx().cancelTimer(timer);
+            loop.cancel(timer);
             timer = NO_TIMER;
         }
     }
@@ -64,8 +63,7 @@ final class IdlePing {
     }
 
     private void schedule(long afterNanos) {
-        Vertx vertx = loop.vertx();
-        timer = vertx.setTimer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(afterNanos)), id -> onTimer());
+        timer = loop.after(Math.max(1, TimeUnit.NANOSECONDS.toMillis(afterNanos)), this::onTimer);
     }
 
     private void onTimer() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 final class InboxTest {
     private final Vertx vertx = ClientPort.vertx(1);
     private final Context context = vertx.getOrCreateContext();
-    private final Inbox inbox = new Inbox(context);
+    private final Inbox inbox = new Inbox(new VertxLoop(context));
     private final CountDownLatch ran = new CountDownLatch(1);
 
     @AfterEach

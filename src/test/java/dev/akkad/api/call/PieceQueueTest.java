@@ -20,12 +20,12 @@ final class PieceQueueTest {
 
     private final Vertx vertx = ClientPort.vertx(1);
     private final Context context = vertx.getOrCreateContext();
-    private final Inbox inbox = new Inbox(context);
+    private final Inbox inbox = new Inbox(new VertxLoop(context));
     private final StringBuilder trace = new StringBuilder();
     private final CompletableFuture<String> done = new CompletableFuture<>();
     private long nanos;
     private int piecesLeft;
-    private final PieceQueue queue = new PieceQueue(context, inbox, () -> nanos);
+    private final PieceQueue queue = new PieceQueue(new VertxLoop(context), inbox, () -> nanos);
 
     @AfterEach
     void close() {

@@ -1,0 +1,18 @@
+package dev.akkad.api.call;
+
+/** The thread and the clock on which calls run: Vert.x's, or those of a simulated member. */
+public interface EventLoop {
+    /** From any thread. */
+    void execute(Runnable task);
+
+    /** Runs {@code task} once the loop has read its sockets. */
+    void afterReading(Runnable task);
+
+    /** @return the timer's id, which is not negative */
+    long after(long millis, Runnable task);
+
+    /** @return whether the timer was still pending */
+    boolean cancel(long timer);
+
+    long nanos();
+}
