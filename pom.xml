@@ -43,6 +43,7 @@
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <asm.version>9.9.1</asm.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -323,7 +324,20 @@
       <artifactId>jspecify</artifactId>
     </dependency>
 
-    <!-- akkad-embed's extension; a test that uses it brings its own JUnit -->
+    <!-- rewrites a user's classes for simulated worlds -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
+      <version>${asm.version}</version>
+    </dependency>
+
+    <!-- akkad-embed's extensions and adapters; a test that uses them brings its own JUnit and jetcd -->
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>${jetcd.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -363,12 +377,6 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-persistence-testkit_${scala.binary.version}</artifactId>
       <version>${akka.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-core</artifactId>
-      <version>${jetcd.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -639,6 +647,7 @@
               <sourceFileIncludes>
                 <sourceFileInclude>dev/akkad/embed/*.java</sourceFileInclude>
                 <sourceFileInclude>dev/akkad/embed/junit/*.java</sourceFileInclude>
+                <sourceFileInclude>dev/akkad/embed/sim/*.java</sourceFileInclude>
               </sourceFileIncludes>
               <doctitle>akkad-embed</doctitle>
               <windowtitle>akkad-embed</windowtitle>

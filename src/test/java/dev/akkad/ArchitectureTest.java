@@ -3,6 +3,7 @@ package dev.akkad;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -38,6 +39,9 @@ final class ArchitectureTest {
 
     /** The classes that create the real clock, random generator and threads, which all others get injected. */
     private static final String ADAPTERS = tree("member.system");
+
+    /** Loaded only by a test that has gRPC itself. */
+    private static final String GRPC_ADAPTERS = "dev.akkad.embed.sim.Simulated";
 
     @ArchTest
     static void theTableListsEveryPackage(JavaClasses classes) {
@@ -89,7 +93,9 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule VERTX_STAYS_AT_THE_CLIENT_PORT = only(
-            List.of("api", "page", "server", "engine"), "the client port and the page alone speak HTTP", "io.vertx..");
+            List.of("api", "page", "server", "engine", "embed.sim"),
+            "the client port and the page alone speak HTTP; jetcd in a world needs timers",
+            "io.vertx..");
 
     @ArchTest
     static final ArchRule CLUSTER_AND_REMOTING_HIDE_BEHIND_THE_PEER_TRANSPORT =
@@ -118,7 +124,7 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule THE_EMBEDDING_API_BRINGS_NO_LIBRARY = classes()
-            .that(resideInAnyPackage(tree("embed")))
+            .that(resideInAnyPackage(tree("embed")).and(DescribedPredicate.not(nameStartingWith(GRPC_ADAPTERS))))
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(tree("embed"), "java..", "org.junit..", "org.jspecify.."))
             .because("it shares the class path of somebody else's test");

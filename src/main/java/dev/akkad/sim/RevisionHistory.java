@@ -62,6 +62,17 @@ final class RevisionHistory {
         return changes.isEmpty() ? 1 : changes.lastKey().main();
     }
 
+    /** What one revision changed, in order; a deletion has version 0. */
+    List<KeyValue> changesAt(long revision) {
+        List<KeyValue> found = new ArrayList<>();
+        for (Change change : changes.subMap(new Revision(revision, 0), new Revision(revision + 1, 0))
+                .values()) {
+            KeyValue kv = KeyValueCodec.decode(change.encoded());
+            found.add(change.tombstone() ? new KeyValue(kv.key(), 0, revision, 0, Bytes.EMPTY, 0) : kv);
+        }
+        return found;
+    }
+
     /** Whether no key with this prefix exists at the last revision. */
     boolean isWithout(String prefix) {
         return alive.isEmpty() || !alive.tailSet(prefix).stream().anyMatch(key -> key.startsWith(prefix));

@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for the smallest options that still fail in the same way. Each attempt is a run. */
@@ -29,15 +30,13 @@ public final class Shrinker {
             new Least(Setting.CLIENTS, 4),
             new Least(Setting.CLIENTS, 1));
 
-    private final Findings.Kind kind;
-    private final @Nullable Defect defect;
+    private final Predicate<Options> failsAlike;
     private Options smallest;
     private int runs;
 
-    private Shrinker(Options failing, Findings.Kind kind, @Nullable Defect defect) {
+    private Shrinker(Options failing, Predicate<Options> failsAlike) {
         this.smallest = failing;
-        this.kind = kind;
-        this.defect = defect;
+        this.failsAlike = failsAlike;
     }
 
     /**
@@ -47,7 +46,15 @@ public final class Shrinker {
      * @param defect the defect that was switched on in that run, if any
      */
     public static Options shrink(Options failing, Findings.Kind kind, @Nullable Defect defect) {
-        return new Shrinker(failing, kind, defect).shrink();
+        return shrink(
+                failing,
+                less -> Simulation.run(less, Trace.NONE, defect).findings().stream()
+                        .anyMatch(finding -> finding.kind() == kind));
+    }
+
+    /** @param failsAlike runs with smaller options */
+    public static Options shrink(Options failing, Predicate<Options> failsAlike) {
+        return new Shrinker(failing, failsAlike).shrink();
     }
 
     private Options shrink() {
@@ -100,8 +107,7 @@ public final class Shrinker {
         if (++runs > RUNS_MAX) {
             return false;
         }
-        boolean fails = Simulation.run(less, Trace.NONE, defect).findings().stream()
-                .anyMatch(finding -> finding.kind() == kind);
+        boolean fails = failsAlike.test(less);
         if (fails) {
             smallest = less;
         }

@@ -13,13 +13,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The promise to programs: {@code embed/api.txt} may gain lines, and never loses or changes one. */
 final class PublicApiTest {
     private static final Path RECORDED = Path.of("src/test/resources/embed/api.txt");
-    private static final List<String> PROMISED = List.of("dev.akkad.embed", "dev.akkad.embed.junit");
+    private static final List<String> PROMISED =
+            List.of("dev.akkad.embed", "dev.akkad.embed.junit", "dev.akkad.embed.sim");
 
     @Test
     void theApiIsAsRecorded() throws IOException, ClassNotFoundException {
@@ -27,10 +29,14 @@ final class PublicApiTest {
     }
 
     @Test
-    void itNamesNoTypeButOfTheJdkAndJunit() throws IOException, ClassNotFoundException {
+    void butForGrpcItNamesNoTypeButOfTheJdkAndJunit() throws IOException, ClassNotFoundException {
         Pattern type = Pattern.compile("\\b[a-z]+(\\.[a-z]+)+(?=\\.[A-Z])");
 
-        assertThat(type.matcher(String.join("\n", signatures())).results().map(found -> found.group()))
+        Stream<String> forAll = signatures().stream().filter(line -> !line.contains("SimulatedGrpc"));
+
+        assertThat(type.matcher(forAll.collect(Collectors.joining("\n")))
+                        .results()
+                        .map(found -> found.group()))
                 .isNotEmpty()
                 .allMatch(name -> name.startsWith("java.") || name.startsWith("org.junit.") || PROMISED.contains(name));
     }

@@ -25,6 +25,10 @@ record Samples(Path directory) {
 
     /** Maven's output; fails unless the build succeeds. */
     String build(Path project, String... arguments) throws IOException {
+        return run(Path.of(System.getProperty("java.home")), project, arguments).ok();
+    }
+
+    Shell.Result run(Path jdk, Path project, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of("mvnw").toAbsolutePath().toString(),
                 "--batch-mode",
@@ -40,9 +44,9 @@ record Samples(Path directory) {
         String quick = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
         Map<String, String> environment = Map.of(
                 "MAVEN_OPTS", quick,
-                "JAVA_HOME", System.getProperty("java.home"),
+                "JAVA_HOME", jdk.toString(),
                 "AKKAD_CACHE_DIR", directory.resolve("cache").toString());
-        return Shell.run(LIMIT, environment, command).ok();
+        return Shell.run(LIMIT, environment, command);
     }
 
     private Path repository() throws IOException {

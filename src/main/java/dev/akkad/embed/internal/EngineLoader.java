@@ -15,7 +15,11 @@ public final class EngineLoader extends URLClassLoader {
     private static final String API = "dev.akkad.embed.";
     private static final String ENGINE = "dev.akkad.engine.EmbeddedEngine";
 
+    private static final String WORLDS = "dev.akkad.engine.worlds.EmbeddedWorlds";
+
+    private static @Nullable EngineLoader loader;
     private static @Nullable Engine engine;
+    private static @Nullable WorldEngine worlds;
 
     static {
         registerAsParallelCapable();
@@ -28,17 +32,28 @@ public final class EngineLoader extends URLClassLoader {
     /** @throws IOException when the engine's jars cannot be unpacked */
     public static synchronized Engine engine() throws IOException {
         if (engine == null) {
-            try {
-                engine = new EngineLoader(EngineJars.unpack())
-                        .loadClass(ENGINE)
-                        .asSubclass(Engine.class)
-                        .getConstructor()
-                        .newInstance();
-            } catch (ReflectiveOperationException e) {
-                throw new IOException("the engine's jars are damaged: " + e, e);
-            }
+            engine = instantiate(ENGINE, Engine.class);
         }
         return engine;
+    }
+
+    /** @throws IOException when the engine's jars cannot be unpacked */
+    public static synchronized WorldEngine worlds() throws IOException {
+        if (worlds == null) {
+            worlds = instantiate(WORLDS, WorldEngine.class);
+        }
+        return worlds;
+    }
+
+    private static <T> T instantiate(String name, Class<T> type) throws IOException {
+        if (loader == null) {
+            loader = new EngineLoader(EngineJars.unpack());
+        }
+        try {
+            return loader.loadClass(name).asSubclass(type).getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("the engine's jars are damaged: " + e, e);
+        }
     }
 
     @Override

@@ -1,0 +1,34 @@
+package dev.akkad.embed.sim;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * A test that is run in many simulated worlds. Each is one test in the report; the first that fails stops the rest.
+ *
+ * <p>The method takes a {@link World}. Each world loads the test's classes anew and makes an instance of its own, so its
+ * constructor and its {@code @BeforeEach} and {@code @AfterEach} methods take no parameters.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+@TestTemplate
+@Execution(ExecutionMode.SAME_THREAD)
+@ExtendWith(WorldsExtension.class)
+public @interface EtcdWorlds {
+    /** The worlds of the seeds from 1 to this. */
+    int value() default 100;
+
+    /** Only this one, to have a failure again. */
+    long seed() default 0;
+
+    /** As {@code akkad sim --set} takes them: {@code "members=5 crash=0"}. */
+    String set() default "";
+}

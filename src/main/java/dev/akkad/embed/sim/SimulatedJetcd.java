@@ -1,0 +1,118 @@
+package dev.akkad.embed.sim;
+
+import io.etcd.jetcd.ClientBuilder;
+import io.grpc.ClientInterceptor;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What jetcd needs beside a channel. It keeps leases alive by Vert.x's timers, so it gets a Vert.x that has only timers,
+ * those of the process.
+ */
+final class SimulatedJetcd {
+    /** What jetcd casts to, in Vert.x 5 and 4. */
+    private static final List<String> INTERNAL_PACKAGES = List.of("io.vertx.core.internal.", "io.vertx.core.impl.");
+
+    private final WorldProcess process;
+    private final SimulatedGrpc grpc;
+    private final Map<Long, Future<?>> timers = new LinkedHashMap<>();
+    private long nextTimer;
+
+    private SimulatedJetcd(WorldProcess process, SimulatedGrpc grpc) {
+        this.process = process;
+        this.grpc = grpc;
+    }
+
+    @SuppressWarnings("unchecked") // jetcd keeps each value with its key
+    static ClientBuilder connect(WorldProcess process, SimulatedGrpc grpc, ClientBuilder jetcd) {
+        // The last in the list sees a call first. jetcd's own interceptor for headers comes after ours, too late.
+        Metadata headers = new Metadata();
+        if (jetcd.headers() != null) {
+            jetcd.headers().forEach((key, value) -> headers.put((Metadata.Key<Object>) key, value));
+        }
+        List<ClientInterceptor> interceptors =
+                new ArrayList<>(List.of(grpc, MetadataUtils.newAttachHeadersInterceptor(headers)));
+        if (jetcd.interceptors() != null) {
+            interceptors.addAll(jetcd.interceptors());
+            jetcd.interceptors().clear();
+        }
+        return jetcd.target("ip:///127.0.0.1:2379")
+                .interceptors(interceptors)
+                .executorService(process.executor())
+                .vertx((Vertx) new SimulatedJetcd(process, grpc).proxy(internal("VertxInternal")));
+    }
+
+    private static Class<?> internal(String name) {
+        for (String place : INTERNAL_PACKAGES) {
+            try {
+                return Class.forName(place + name, false, Vertx.class.getClassLoader());
+            } catch (ClassNotFoundException e) {
+                // It is in the other package.
+            }
+        }
+        throw new IllegalStateException("this Vert.x has no " + name + "; a world knows versions 4 and 5");
+    }
+
+    private Object proxy(Class<?> type) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this::invoke);
+    }
+
+    private @Nullable Object invoke(Object self, Method method, Object[] arguments) {
+        return switch (method.getName()) {
+            case "setTimer", "setPeriodic" -> schedule(method.getName().equals("setPeriodic"), arguments);
+            case "cancelTimer" -> cancel((Long) arguments[0]);
+            case "close" -> close();
+            // The channel is built with these, and never uses them: its calls do not reach it.
+            case "getOrCreateContext" -> proxy(internal("ContextInternal"));
+            case "transport", "channelFactory", "nettyEventLoop" -> proxy(method.getReturnType());
+            case "toString" -> "the Vert.x of a simulated world";
+            case "hashCode" -> 0;
+            case "equals" -> self == arguments[0];
+            default -> throw new UnsupportedOperationException("in a world, Vert.x has timers only: " + method);
+        };
+    }
+
+    /** @param arguments the first delay, perhaps a different period, and the handler */
+    @SuppressWarnings("unchecked")
+    private long schedule(boolean repeats, Object[] arguments) {
+        long id = nextTimer++;
+        long delay = (Long) arguments[0];
+        long period = (Long) arguments[arguments.length - 2];
+        Handler<Long> handler = (Handler<Long>) arguments[arguments.length - 1];
+        Runnable fire = () -> {
+            if (!repeats) {
+                timers.remove(id);
+            }
+            // As in Vert.x, a periodic timer outlives a failure of its handler.
+            var unused = process.executor().submit(() -> handler.handle(id));
+        };
+        timers.put(
+                id,
+                repeats
+                        ? process.executor().scheduleAtFixedRate(fire, delay, period, TimeUnit.MILLISECONDS)
+                        : process.executor().schedule(fire, delay, TimeUnit.MILLISECONDS));
+        return id;
+    }
+
+    private boolean cancel(long id) {
+        Future<?> timer = timers.remove(id);
+        return timer != null && timer.cancel(false);
+    }
+
+    private Object close() {
+        List.copyOf(timers.keySet()).forEach(this::cancel);
+        grpc.cancelAll();
+        return io.vertx.core.Future.succeededFuture();
+    }
+}

@@ -1,0 +1,30 @@
+package dev.akkad.embed.sim;
+
+import java.util.function.BooleanSupplier;
+
+/** A cluster and what surrounds it. Its faults are drawn from the seed; time passes when nobody has anything to do. */
+public interface World {
+    /**
+     * Adds a process, which starts after the test method has returned. It ends when its program returns, with all its
+     * threads. After each kill the program is called once more.
+     */
+    void process(String name, Program program);
+
+    /** Runs when all processes have ended and everything is healed. */
+    void atEnd(Program program);
+
+    /** Looked at after each step of a process: must hold always. It must not block. */
+    void always(String claim, BooleanSupplier holds);
+
+    /**
+     * Must have happened in one world at least, or the sweep has not tested it. Call it in the test method to make the
+     * claim, and in a process when it has happened.
+     */
+    void sometimes(String claim);
+
+    /** The process may die at any point where it waits. As after {@code kill -9}, no {@code finally} runs. */
+    World mayKill(String process);
+
+    /** The process may stand still for seconds, and its wall clock may jump. */
+    World mayPause(String process);
+}

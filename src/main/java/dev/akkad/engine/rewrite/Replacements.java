@@ -1,0 +1,119 @@
+package dev.akkad.engine.rewrite;
+
+import dev.akkad.engine.threads.Chances;
+import dev.akkad.engine.threads.Clocks;
+import dev.akkad.engine.threads.Monitors;
+import dev.akkad.engine.threads.Replaces;
+import dev.akkad.engine.threads.Threads;
+import dev.akkad.engine.threads.Waits;
+import dev.akkad.engine.threads.WorldExecutor;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Which calls of the JDK a world replaces, and which it refuses. Types have their internal names. */
+final class Replacements {
+    static final String THREAD_LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
+
+    /** Made, and extended, in place of the JDK's. */
+    private static final Map<String, String> CLASSES = Map.of(
+            "java/util/concurrent/ThreadPoolExecutor", Type.getInternalName(WorldExecutor.class),
+            "java/util/concurrent/ScheduledThreadPoolExecutor", Type.getInternalName(WorldExecutor.class),
+            "java/security/SecureRandom", Type.getInternalName(Chances.Secure.class));
+
+    /** Real threads, real waits and the real network, by the name of the method. */
+    private static final Map<String, List<String>> REFUSED = Map.ofEntries(
+            Map.entry(
+                    "<init>",
+                    List.of(
+                            "java/util/Timer",
+                            "java/util/concurrent/ForkJoinPool",
+                            "java/util/concurrent/DelayQueue",
+                            "java/net/Socket",
+                            "java/net/ServerSocket",
+                            "java/net/DatagramSocket",
+                            "io/netty/channel/MultithreadEventLoopGroup")),
+            Map.entry("open", List.of("java/nio/channels/NetworkChannel", "java/nio/channels/Selector")),
+            Map.entry("createSocket", List.of("javax/net/SocketFactory")),
+            Map.entry("newHttpClient", List.of("java/net/http/HttpClient")),
+            Map.entry("build", List.of("java/net/http/HttpClient$Builder")),
+            Map.entry("vertx", List.of("io/vertx/core/Vertx")),
+            Map.entry("commonPool", List.of("java/util/concurrent/ForkJoinPool")),
+            Map.entry("newWorkStealingPool", List.of("java/util/concurrent/Executors")),
+            Map.entry("fork", List.of("java/util/concurrent/ForkJoinTask")),
+            Map.entry("parallel", List.of("java/util/stream/BaseStream")),
+            Map.entry("parallelStream", List.of("java/util/Collection")),
+            Map.entry("unstarted", List.of("java/lang/Thread$Builder$OfVirtual")),
+            Map.entry("parkUntil", List.of("java/util/concurrent/locks/LockSupport")),
+            Map.entry("awaitUntil", List.of("java/util/concurrent/locks/Condition")),
+            Map.entry("exit", List.of("java/lang/System", "java/lang/Runtime")));
+
+    private record Rule(String type, boolean isStatic, Handle replacement) {}
+
+    /** By the name and descriptor of the JDK's method. */
+    private static final Map<String, List<Rule>> RULES =
+            rules(Clocks.class, Chances.class, Monitors.class, Threads.class, Waits.class);
+
+    private Replacements() {}
+
+    private static Map<String, List<Rule>> rules(Class<?>... classes) {
+        Map<String, List<Rule>> rules = new HashMap<>();
+        for (Method method :
+                Stream.of(classes).flatMap(type -> Stream.of(type.getMethods())).toList()) {
+            Replaces marked = method.getAnnotation(Replaces.class);
+            if (marked != null) {
+                boolean isStatic = !marked.value().isEmpty();
+                Type[] all = Type.getArgumentTypes(method);
+                String named = isStatic ? marked.value() : marked.receiver();
+                String key = (marked.name().isEmpty() ? method.getName() : marked.name())
+                        + Type.getMethodDescriptor(
+                                Type.getReturnType(method), Arrays.copyOfRange(all, isStatic ? 0 : 1, all.length));
+                String type = named.isEmpty() ? all[0].getInternalName() : named.replace('.', '/');
+                rules.computeIfAbsent(key, first -> new ArrayList<>())
+                        .add(new Rule(
+                                type,
+                                isStatic,
+                                handle(
+                                        method.getDeclaringClass(),
+                                        method.getName(),
+                                        Type.getMethodDescriptor(method))));
+            }
+        }
+        return rules;
+    }
+
+    static Handle handle(Class<?> type, String name, String descriptor) {
+        return new Handle(Opcodes.H_INVOKESTATIC, Type.getInternalName(type), name, descriptor, false);
+    }
+
+    /** The static method to call instead; null if the call stays. */
+    static @Nullable Handle of(ClassFiles files, boolean isStatic, String owner, String name, String descriptor) {
+        if (owner.equals(THREAD_LOCAL_RANDOM) && name.equals("current")) {
+            return handle(Chances.class, name, "()Ljava/util/Random;");
+        }
+        for (Rule rule : RULES.getOrDefault(name + descriptor, List.of())) {
+            if (rule.isStatic() == isStatic
+                    && files.isSubtype(owner, rule.type())
+                    && !files.isOverridden(owner, name + descriptor)) {
+                return rule.replacement();
+            }
+        }
+        return null;
+    }
+
+    static String ofClass(String type) {
+        return CLASSES.getOrDefault(type, type);
+    }
+
+    static boolean isRefused(ClassFiles files, String owner, String name) {
+        return REFUSED.getOrDefault(name, List.of()).stream().anyMatch(type -> files.isSubtype(owner, type));
+    }
+}

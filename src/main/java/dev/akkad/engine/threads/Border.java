@@ -1,0 +1,24 @@
+package dev.akkad.engine.threads;
+
+/** Where a world ends. Rewritten classes call this just before they would leave it. */
+public final class Border {
+    private Border() {}
+
+    /** Fails the world, even if the program catches the error. */
+    public static void refuse(String call) {
+        Life life = Life.currentOrNull();
+        if (life != null) {
+            Error refusal = new Error(call + " does not work in a simulated world");
+            life.scheduler().listener().crossed(life, "calls " + call, refusal.getStackTrace());
+            throw refusal;
+        }
+    }
+
+    /** @param call a clock that the user's own code asks, and its line */
+    public static void notice(String call) {
+        Life life = Life.currentOrNull();
+        if (life != null) {
+            life.scheduler().listener().noticed(call);
+        }
+    }
+}

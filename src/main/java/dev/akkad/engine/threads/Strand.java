@@ -1,0 +1,113 @@
+package dev.akkad.engine.threads;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One thread of a process. */
+final class Strand {
+    static final long FOR_EVER = Long.MAX_VALUE;
+
+    private static final ThreadLocal<Strand> CURRENT = new ThreadLocal<>();
+
+    private final Life life;
+    private final Thread thread;
+    private final @Nullable Thread shell;
+    private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+    /** The program's own permit of LockSupport. Our waits use up the real one. */
+    private boolean hasPermit;
+
+    /** @param shell the program's own object for this thread, which is never really started */
+    Strand(Life life, String name, Runnable work, @Nullable Thread shell) {
+        this.life = life;
+        this.shell = shell;
+        this.thread = VirtualThreads.unstarted(next -> life.scheduler().ready(this, next), name, () -> run(work));
+    }
+
+    static @Nullable Strand currentOrNull() {
+        return CURRENT.get();
+    }
+
+    static Strand current() {
+        Strand strand = CURRENT.get();
+        if (strand == null) {
+            throw outside();
+        }
+        return strand;
+    }
+
+    static IllegalStateException outside() {
+        return new IllegalStateException("only a thread of a simulated process can do this, not \""
+                + Thread.currentThread().getName() + "\"; a claim must not wait");
+    }
+
+    private void run(Runnable work) {
+        CURRENT.set(this);
+        try {
+            work.run();
+        } catch (Throwable failure) {
+            Thread.UncaughtExceptionHandler handler = known().getUncaughtExceptionHandler();
+            if (handler == null || handler instanceof ThreadGroup || failure instanceof AssertionError) {
+                life.scheduler().listener().failed(life, failure);
+            } else {
+                handler.uncaughtException(known(), failure);
+            }
+        } finally {
+            life.ended(this);
+            end.complete(true);
+        }
+    }
+
+    Life life() {
+        return life;
+    }
+
+    /** The virtual thread. */
+    Thread thread() {
+        return thread;
+    }
+
+    /** What the program takes for this thread. */
+    Thread known() {
+        return shell == null ? thread : shell;
+    }
+
+    CompletableFuture<Boolean> end() {
+        return end;
+    }
+
+    void crossed(String what) {
+        life.scheduler().listener().crossed(life, what, thread.getStackTrace());
+    }
+
+    /** Lets it look again at what it waits for. */
+    void wake() {
+        LockSupport.unpark(thread);
+    }
+
+    /** Waits until {@code isOver} holds, the time has passed, or the thread is interrupted; it then stays so. */
+    void await(BooleanSupplier isOver, long nanos) {
+        AtomicBoolean isDue = new AtomicBoolean();
+        life.after(nanos, () -> {
+            if (!isDue.getAndSet(true)) {
+                wake();
+            }
+        });
+        while (!isOver.getAsBoolean() && !isDue.get() && !thread.isInterrupted()) {
+            LockSupport.park();
+        }
+        isDue.set(true);
+    }
+
+    void park(long nanos) {
+        await(() -> hasPermit, nanos);
+        hasPermit = false;
+    }
+
+    void unpark() {
+        hasPermit = true;
+        wake();
+    }
+}

@@ -1,0 +1,66 @@
+package dev.akkad.engine.threads;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.util.concurrent.Executor;
+
+/** The one class that knows internals of the JDK, which has no public way to give a virtual thread a scheduler. */
+final class VirtualThreads {
+    private static final MethodHandle CONSTRUCTOR;
+    private static final MethodHandle FORGET;
+
+    static {
+        try {
+            MethodHandles.Lookup jdk = trustedLookup();
+            CONSTRUCTOR = jdk.findConstructor(
+                    Class.forName("java.lang.VirtualThread"),
+                    MethodType.methodType(void.class, Executor.class, String.class, int.class, Runnable.class));
+            Class<?> container = Class.forName("jdk.internal.vm.ThreadContainer");
+            MethodHandle root = jdk.findStatic(
+                    Class.forName("jdk.internal.vm.ThreadContainers"), "root", MethodType.methodType(container));
+            FORGET = MethodHandles.foldArguments(
+                    jdk.findVirtual(container, "onExit", MethodType.methodType(void.class, Thread.class)), root);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            throw new IllegalStateException(
+                    "akkad cannot schedule the virtual threads of Java " + Runtime.version()
+                            + "; it needs sun.misc.Unsafe's memory access, and is tested on Java 25",
+                    e);
+        }
+    }
+
+    private VirtualThreads() {}
+
+    /** By Unsafe, so that users need no {@code --add-opens}. Reflection avoids javac's warning about the class. */
+    private static MethodHandles.Lookup trustedLookup() throws ReflectiveOperationException {
+        Class<?> type = Class.forName("sun.misc.Unsafe");
+        Field instance = type.getDeclaredField("theUnsafe");
+        instance.setAccessible(true);
+        Object unsafe = instance.get(null);
+        Field lookup = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
+        return (MethodHandles.Lookup) type.getMethod("getObject", Object.class, long.class)
+                .invoke(
+                        unsafe,
+                        type.getMethod("staticFieldBase", Field.class).invoke(unsafe, lookup),
+                        type.getMethod("staticFieldOffset", Field.class).invoke(unsafe, lookup));
+    }
+
+    static Thread unstarted(Executor scheduler, String name, Runnable work) {
+        try {
+            return (Thread) CONSTRUCTOR.invoke(scheduler, name, 0, work);
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot make a virtual thread", e);
+        }
+    }
+
+    /** The JDK keeps every thread that has not ended, and through those of a killed process it would keep the world. */
+    static void startUntracked(Thread thread) {
+        thread.start();
+        try {
+            FORGET.invoke(thread);
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot hide a virtual thread from the JDK", e);
+        }
+    }
+}

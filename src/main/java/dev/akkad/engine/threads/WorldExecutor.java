@@ -1,0 +1,271 @@
+package dev.akkad.engine.threads;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Takes the place of the JDK's thread pools, whose constructors it has. It keeps their number of threads; its queue has
+ * no bound, and it ignores thread factories.
+ *
+ * <p>A task belongs to the process that submits it, so a pool in a static field serves all processes and outlives each.
+ */
+public class WorldExecutor extends ScheduledThreadPoolExecutor {
+    /** The tasks of one process. */
+    private static final class Lane {
+        private final Queue<Runnable> waiting = new ArrayDeque<>();
+        private final Set<Strand> workers = new LinkedHashSet<>();
+    }
+
+    private final int threads;
+    private final Map<Life, Lane> lanes = new LinkedHashMap<>();
+    private final Set<Timed<?>> timed = new LinkedHashSet<>();
+    private final CompletableFuture<Boolean> termination = new CompletableFuture<>();
+    private boolean isShutDown;
+
+    public WorldExecutor(int threads) {
+        super(0);
+        this.threads = Math.max(1, threads);
+    }
+
+    public WorldExecutor(int threads, ThreadFactory unused) {
+        this(threads);
+    }
+
+    public WorldExecutor(int threads, RejectedExecutionHandler unused) {
+        this(threads);
+    }
+
+    public WorldExecutor(int threads, ThreadFactory unused, RejectedExecutionHandler unusedToo) {
+        this(threads);
+    }
+
+    /** A pool grows beyond its core only when its queue is full. */
+    public WorldExecutor(int core, int most, long idle, TimeUnit unit, BlockingQueue<Runnable> queue) {
+        this(queue.remainingCapacity() == 0 ? most : core);
+    }
+
+    public WorldExecutor(
+            int core, int most, long idle, TimeUnit unit, BlockingQueue<Runnable> queue, ThreadFactory unused) {
+        this(core, most, idle, unit, queue);
+    }
+
+    public WorldExecutor(
+            int core,
+            int most,
+            long idle,
+            TimeUnit unit,
+            BlockingQueue<Runnable> queue,
+            RejectedExecutionHandler unused) {
+        this(core, most, idle, unit, queue);
+    }
+
+    public WorldExecutor(
+            int core,
+            int most,
+            long idle,
+            TimeUnit unit,
+            BlockingQueue<Runnable> queue,
+            ThreadFactory unused,
+            RejectedExecutionHandler unusedToo) {
+        this(core, most, idle, unit, queue);
+    }
+
+    /** A task that is due at a time of its process's clock. */
+    private final class Timed<T> extends FutureTask<T> implements ScheduledFuture<T> {
+        private final Life life = Life.current();
+        /** Above 0: a fixed rate; below: a fixed delay; 0: once. */
+        private final long periodNanos;
+
+        private long dueNanos;
+
+        private Timed(Callable<T> work, long delayNanos, long periodNanos) {
+            super(work);
+            this.periodNanos = periodNanos;
+            requireRunning();
+            timed.add(this);
+            dueIn(delayNanos);
+        }
+
+        private void dueIn(long nanos) {
+            dueNanos = life.clock().monotonicNanos() + Math.min(nanos, Long.MAX_VALUE / 2);
+            life.after(nanos, () -> {
+                if (!isDone()) {
+                    enqueue(life, this);
+                }
+            });
+        }
+
+        @Override
+        public void run() {
+            if (periodNanos == 0) {
+                super.run();
+            } else if (runAndReset()) {
+                dueIn(periodNanos < 0 ? -periodNanos : getDelay(TimeUnit.NANOSECONDS) + periodNanos);
+            }
+        }
+
+        @Override
+        protected void done() {
+            timed.remove(this);
+            checkTermination();
+        }
+
+        @Override
+        public long getDelay(TimeUnit unit) {
+            return unit.convert(dueNanos - life.clock().monotonicNanos(), TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public int compareTo(Delayed other) {
+            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+        }
+    }
+
+    private void requireRunning() {
+        if (isShutDown) {
+            throw new RejectedExecutionException("the executor has been shut down");
+        }
+    }
+
+    private void enqueue(Life life, Runnable task) {
+        Lane lane = lanes.computeIfAbsent(life, first -> new Lane());
+        lane.waiting.add(task);
+        addWorker(life, lane);
+    }
+
+    private void addWorker(Life life, Lane lane) {
+        if (lane.workers.size() < threads && !lane.waiting.isEmpty()) {
+            Runnable task = lane.waiting.remove();
+            Strand worker = new Strand(life, life.name(), () -> work(life, lane, task), null);
+            lane.workers.add(worker);
+            life.start(worker);
+        }
+    }
+
+    private void work(Life life, Lane lane, Runnable task) {
+        try {
+            task.run();
+        } finally {
+            lane.workers.remove(Strand.current());
+            addWorker(life, lane);
+            checkTermination();
+        }
+    }
+
+    private void checkTermination() {
+        if (isShutDown) {
+            lanes.entrySet()
+                    .removeIf(lane -> !lane.getKey().host().isAlive()
+                            || lane.getValue().workers.isEmpty());
+            if (lanes.isEmpty()
+                    && timed.stream().noneMatch(task -> task.life.host().isAlive())) {
+                termination.complete(true);
+            }
+        }
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        requireRunning();
+        enqueue(Life.current(), Objects.requireNonNull(task));
+    }
+
+    @Override
+    public Future<?> submit(Runnable task) {
+        return submit(Executors.callable(task));
+    }
+
+    @Override
+    public <T> Future<T> submit(Runnable task, T result) {
+        return submit(Executors.callable(task, result));
+    }
+
+    @Override
+    public <T> Future<T> submit(Callable<T> task) {
+        FutureTask<T> future = new FutureTask<>(task);
+        execute(future);
+        return future;
+    }
+
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        return schedule(Executors.callable(task), delay, unit);
+    }
+
+    @Override
+    public <T> ScheduledFuture<T> schedule(Callable<T> task, long delay, TimeUnit unit) {
+        return new Timed<>(task, unit.toNanos(delay), 0);
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
+        return new Timed<>(Executors.callable(task), unit.toNanos(delay), positive(unit.toNanos(period)));
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
+        return new Timed<>(Executors.callable(task), unit.toNanos(delay), -positive(unit.toNanos(period)));
+    }
+
+    private static long positive(long nanos) {
+        if (nanos <= 0) {
+            throw new IllegalArgumentException("period: " + nanos + " ns (expected: above 0)");
+        }
+        return nanos;
+    }
+
+    @Override
+    public void shutdown() {
+        isShutDown = true;
+        List.copyOf(timed).stream().filter(task -> task.periodNanos != 0).forEach(task -> task.cancel(false));
+        checkTermination();
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        List<Runnable> dropped = new ArrayList<>();
+        for (Lane lane : lanes.values()) {
+            dropped.addAll(lane.waiting);
+            lane.waiting.clear();
+            lane.workers.forEach(worker -> worker.thread().interrupt());
+        }
+        List.copyOf(timed).forEach(task -> task.cancel(false));
+        shutdown();
+        return dropped;
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return isShutDown;
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return termination.isDone();
+    }
+
+    @Override
+    public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
+        return Waits.awaitEnd(termination, unit.toNanos(time));
+    }
+}

@@ -1,0 +1,187 @@
+package dev.akkad.engine.worlds;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
+import dev.akkad.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.wire.pb.mvccpb.Event;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares each answer to the user's program with the committed history at its revision. */
+final class AnswerCheck {
+    private static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
+    private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[1]);
+
+    private final LongSupplier lastRevision;
+    private final LongFunction<List<KeyValue>> changesAt;
+    private final Consumer<String> violated;
+
+    private final NavigableMap<ByteString, NavigableMap<Long, KeyValue>> history = new TreeMap<>(KEY_ORDER);
+    private final Set<Long> claimed = new HashSet<>();
+    private long known = 1;
+    private long floor;
+
+    /** @param changesAt what a revision changed; a deletion has version 0 */
+    AnswerCheck(LongSupplier lastRevision, LongFunction<List<KeyValue>> changesAt, Consumer<String> violated) {
+        this.lastRevision = lastRevision;
+        this.changesAt = changesAt;
+        this.violated = violated;
+    }
+
+    /** The highest revision that any answer has shown. */
+    long floor() {
+        return floor;
+    }
+
+    /** @param floorAtCall {@link #floor} when the call began */
+    void check(String method, @Nullable Message request, byte[] answer, long floorAtCall) {
+        for (; known < lastRevision.getAsLong(); known++) {
+            for (KeyValue change : changesAt.apply(known + 1)) {
+                history.computeIfAbsent(change.getKey(), key -> new TreeMap<>()).put(known + 1, change);
+            }
+        }
+        Message response = Messages.response(method, answer);
+        if (request != null && response != null && !fits(request, response, floorAtCall)) {
+            violated.accept(
+                    "a program that %s is told \"%s\", against the committed history; revision %d had been shown before"
+                            .formatted(Messages.asked(method, request), Messages.answered(response), floorAtCall));
+        }
+    }
+
+    private boolean fits(Message request, Message response, long floorAtCall) {
+        if (response instanceof WatchResponse watch) {
+            return watch.getEventsList().stream()
+                    .map(Event::getKv)
+                    .allMatch(kv -> changesAt.apply(kv.getModRevision()).contains(kv));
+        }
+        if (request instanceof RangeRequest range && response instanceof RangeResponse found) {
+            long revision = found.getHeader().getRevision();
+            return (range.getSerializable() || isFresh(revision, floorAtCall)) && shows(range, found, revision);
+        }
+        long made = Messages.made(response);
+        if (made > 0) {
+            return isFresh(made, floorAtCall + 1)
+                    && claimed.add(made)
+                    && couldHaveMade(request, made)
+                    && putsAreAt(request, response, made);
+        }
+        if (request instanceof TxnRequest txn && response instanceof TxnResponse done) {
+            var ops = done.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
+            return ops.size() == done.getResponsesCount()
+                    && IntStream.range(0, ops.size())
+                            .filter(i -> ops.get(i).hasRequestRange())
+                            .allMatch(i -> shows(
+                                    ops.get(i).getRequestRange(),
+                                    done.getResponses(i).getResponseRange(),
+                                    done.getHeader().getRevision()));
+        }
+        if (request instanceof DeleteRangeRequest delete && response instanceof DeleteRangeResponse none) {
+            long revision = none.getHeader().getRevision();
+            return isFresh(revision, floorAtCall)
+                    && state(delete.getKey(), delete.getRangeEnd(), revision).isEmpty();
+        }
+        return true;
+    }
+
+    private boolean isFresh(long revision, long least) {
+        floor = Math.max(floor, revision);
+        return revision >= least && revision <= known;
+    }
+
+    private boolean shows(RangeRequest range, RangeResponse found, long current) {
+        List<KeyValue> all =
+                state(range.getKey(), range.getRangeEnd(), range.getRevision() > 0 ? range.getRevision() : current);
+        Set<KeyValue> expected = all.stream()
+                .map(kv -> range.getKeysOnly()
+                        ? kv.toBuilder().clearValue().clearLease().build()
+                        : kv)
+                .collect(Collectors.toSet());
+        boolean isWhole = range.getLimit() == 0
+                && !range.getCountOnly()
+                && range.getMinModRevision() == 0
+                && range.getMaxModRevision() == 0
+                && range.getMinCreateRevision() == 0
+                && range.getMaxCreateRevision() == 0;
+        return found.getCount() == all.size()
+                && (!isWhole || found.getKvsCount() == all.size())
+                && found.getKvsList().stream()
+                        .allMatch(kv -> expected.contains(
+                                range.getKeysOnly()
+                                        ? kv.toBuilder().clearLease().build()
+                                        : kv));
+    }
+
+    private List<KeyValue> state(ByteString key, ByteString end, long revision) {
+        return history.tailMap(key, true).entrySet().stream()
+                .takeWhile(versions -> covers(key, end, versions.getKey()))
+                .flatMap(versions -> Stream.ofNullable(versions.getValue().floorEntry(revision)))
+                .map(Map.Entry::getValue)
+                .filter(kv -> kv.getVersion() > 0)
+                .toList();
+    }
+
+    private static boolean covers(ByteString key, ByteString end, ByteString asked) {
+        return end.isEmpty()
+                ? key.equals(asked)
+                : KEY_ORDER.compare(asked, key) >= 0 && (end.equals(TO_THE_END) || KEY_ORDER.compare(asked, end) < 0);
+    }
+
+    private boolean putsAreAt(Message request, Message response, long revision) {
+        if (request instanceof TxnRequest txn && response instanceof TxnResponse done) {
+            var ops = done.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
+            return ops.size() == done.getResponsesCount()
+                    && IntStream.range(0, ops.size())
+                            .allMatch(i -> putsAreAt(
+                                    Messages.inner(ops.get(i)),
+                                    done.getResponses(i).getResponseTxn(),
+                                    revision));
+        }
+        return !(request instanceof PutRequest)
+                || changesAt.apply(revision).stream().anyMatch(change -> makes(request, change));
+    }
+
+    /** Whether the request asks for every change of that revision. */
+    boolean couldHaveMade(@Nullable Message request, long revision) {
+        return changesAt.apply(revision).stream()
+                .allMatch(change -> Messages.writes(request).anyMatch(write -> makes(write, change)));
+    }
+
+    private static boolean makes(Message write, KeyValue change) {
+        if (write instanceof DeleteRangeRequest delete) {
+            return change.getVersion() == 0 && covers(delete.getKey(), delete.getRangeEnd(), change.getKey());
+        }
+        return write instanceof PutRequest put
+                && change.getVersion() > 0
+                && put.getKey().equals(change.getKey())
+                && (put.getIgnoreValue() || put.getValue().equals(change.getValue()));
+    }
+
+    /** The first revision after this one that the request could have made and that no answer accounts for; 0 = none. */
+    long unclaimedAfter(long revision, @Nullable Message request) {
+        return LongStream.rangeClosed(revision + 1, lastRevision.getAsLong())
+                .filter(each -> !claimed.contains(each) && couldHaveMade(request, each))
+                .findFirst()
+                .orElse(0);
+    }
+}

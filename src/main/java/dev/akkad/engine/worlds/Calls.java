@@ -1,0 +1,80 @@
+package dev.akkad.engine.worlds;
+
+import dev.akkad.embed.internal.Wire;
+import dev.akkad.engine.threads.Life;
+import dev.akkad.engine.threads.Scheduler;
+import dev.akkad.sim.Setting;
+import dev.akkad.sim.Venue;
+import dev.akkad.sim.loop.Chance;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** The network between the user's processes and the members, and the calls that are on it. */
+final class Calls {
+    /** Of {@code client-loss-permille}, half goes to requests and half to answers. */
+    private static final int LOSS_SCALE = 2000;
+
+    private final Venue venue;
+    private final Scheduler scheduler;
+    private final Story story;
+    private final WorldPorts ports;
+    private final AnswerCheck answers;
+    private final SplittableRandom random;
+    private final Set<Exchange> open = new LinkedHashSet<>();
+
+    Calls(Venue venue, Scheduler scheduler, Story story, AnswerCheck answers) {
+        this.venue = venue;
+        this.scheduler = scheduler;
+        this.story = story;
+        this.answers = answers;
+        this.ports = new WorldPorts(venue);
+        this.random = Chance.stream(venue.options().seed(), "calls");
+        venue.whenCrashed(() -> List.copyOf(open).forEach(Exchange::checkMember));
+    }
+
+    /** On a thread of {@code life}. */
+    Wire.Call open(Life life, Wire.Head head, Wire.Listener listener) {
+        Exchange exchange = new Exchange(this, life, head, listener, story.call(life.name(), head.method()));
+        scheduler.onLoop(() -> {
+            open.add(exchange);
+            exchange.begin();
+        });
+        return exchange;
+    }
+
+    void closed(Exchange exchange) {
+        open.remove(exchange);
+    }
+
+    /** The process is gone, and its connections with it. */
+    void hangUp(Life life) {
+        List.copyOf(open).stream().filter(exchange -> exchange.isOf(life)).forEach(Exchange::hangUp);
+    }
+
+    boolean loses() {
+        return venue.isInFaultPhase()
+                && random.nextInt(LOSS_SCALE) < venue.options().of(Setting.CLIENT_LOSS_PERMILLE);
+    }
+
+    Venue venue() {
+        return venue;
+    }
+
+    Scheduler scheduler() {
+        return scheduler;
+    }
+
+    WorldPorts ports() {
+        return ports;
+    }
+
+    AnswerCheck answers() {
+        return answers;
+    }
+
+    SplittableRandom random() {
+        return random;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.akkad.engine.worlds;
+
+import dev.akkad.embed.sim.Program;
+import dev.akkad.embed.sim.World;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** What the test method says of its world. */
+final class Cast implements World {
+    /** A process that the test has named. */
+    static final class Role {
+        final String name;
+        final Program program;
+        boolean mayDie;
+        boolean mayPause;
+
+        Role(String name, Program program) {
+            this.name = name;
+            this.program = program;
+        }
+    }
+
+    record Claim(String text, BooleanSupplier holds) {}
+
+    private final Map<String, Role> roles = new LinkedHashMap<>();
+    private final List<Program> atEnd = new ArrayList<>();
+    private final List<Claim> always = new ArrayList<>();
+    private final Map<String, Boolean> sometimes = new LinkedHashMap<>();
+    private final Set<String> mortal = new LinkedHashSet<>();
+    private final Set<String> pausable = new LinkedHashSet<>();
+    private boolean isComplete;
+
+    private void requireTestMethod() {
+        if (isComplete) {
+            throw new IllegalStateException("only the test method can set up its world");
+        }
+    }
+
+    @Override
+    public void process(String name, Program program) {
+        requireTestMethod();
+        if (roles.putIfAbsent(name, new Role(name, Objects.requireNonNull(program))) != null) {
+            throw new IllegalArgumentException("there are two processes named " + name);
+        }
+    }
+
+    @Override
+    public void atEnd(Program program) {
+        requireTestMethod();
+        atEnd.add(Objects.requireNonNull(program));
+    }
+
+    @Override
+    public void always(String claim, BooleanSupplier holds) {
+        requireTestMethod();
+        always.add(new Claim(claim, Objects.requireNonNull(holds)));
+    }
+
+    @Override
+    public void sometimes(String claim) {
+        if (isComplete && !sometimes.containsKey(claim)) {
+            throw new IllegalArgumentException(
+                    "call sometimes(\"" + claim + "\") in the test method too, or nobody could miss it");
+        }
+        sometimes.put(claim, isComplete);
+    }
+
+    @Override
+    public World mayKill(String process) {
+        requireTestMethod();
+        mortal.add(process);
+        return this;
+    }
+
+    @Override
+    public World mayPause(String process) {
+        requireTestMethod();
+        pausable.add(process);
+        return this;
+    }
+
+    /** The test method has returned. */
+    void complete() {
+        isComplete = true;
+        mortal.forEach(name -> role(name).mayDie = true);
+        pausable.forEach(name -> role(name).mayPause = true);
+    }
+
+    private Role role(String name) {
+        Role role = roles.get(name);
+        if (role == null) {
+            throw new IllegalArgumentException("there is no process " + name + ", only " + roles.keySet());
+        }
+        return role;
+    }
+
+    Collection<Role> roles() {
+        return roles.values();
+    }
+
+    List<Program> endings() {
+        return atEnd;
+    }
+
+    /** None before the test method has returned. */
+    List<Claim> claims() {
+        return isComplete ? always : List.of();
+    }
+
+    /** Whether each claim of {@link #sometimes} has come true. */
+    Map<String, Boolean> happened() {
+        return sometimes;
+    }
+}

@@ -1,0 +1,206 @@
+package dev.akkad.engine.worlds;
+
+import dev.akkad.api.call.Transport;
+import dev.akkad.embed.internal.Wire;
+import dev.akkad.engine.threads.Life;
+import dev.akkad.sim.Venue;
+import dev.akkad.sim.loop.Host;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.GrpcError;
+import dev.akkad.wire.GrpcErrors;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call between a process and a member, on a connection of its own. Each direction keeps its order. A lost message
+ * breaks the connection, and each side learns that in its own time. All but {@link Wire.Call} runs on the carrier.
+ */
+final class Exchange implements Wire.Call {
+    private static final long REDIAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long NOTICE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final GrpcError REFUSED = new GrpcError(GrpcCode.UNAVAILABLE, "connection refused");
+    private static final GrpcError BROKEN = new GrpcError(GrpcCode.UNAVAILABLE, "connection reset");
+
+    private final Calls calls;
+    private final Venue venue;
+    private final Life life;
+    private final Wire.Head head;
+    private final Wire.Listener listener;
+    private final Story.Call told;
+    private final WorldTransport transport;
+
+    private final Queue<Runnable> toMember = new ArrayDeque<>();
+    private final Queue<Runnable> toClient = new ArrayDeque<>();
+    /** What has reached the process, for its listener. */
+    private final Queue<Runnable> arrived = new ArrayDeque<>();
+
+    private Venue.@Nullable Door door;
+    /** What a linearizable answer must not be older than. */
+    private long floor;
+
+    private boolean isBroken;
+    private boolean isOver;
+
+    Exchange(Calls calls, Life life, Wire.Head head, Wire.Listener listener, Story.Call told) {
+        this.calls = calls;
+        this.venue = calls.venue();
+        this.life = life;
+        this.head = head;
+        this.listener = listener;
+        this.told = told;
+        this.transport = new WorldTransport(this, head.headers());
+    }
+
+    boolean isOf(Life asked) {
+        return life.equals(asked);
+    }
+
+    void begin() {
+        floor = calls.answers().floor();
+        life.after(head.timeoutNanos(), () -> end(GrpcErrors.DEADLINE_EXCEEDED));
+        toMember.add(() -> calls.ports().start(Objects.requireNonNull(door), head.method(), transport));
+        dial();
+    }
+
+    private void dial() {
+        if (isOver) {
+            return;
+        }
+        Venue.Door found = venue.anyDoor(calls.random());
+        if (found != null) {
+            door = found;
+            told.reaches(found.name());
+            toMember.forEach(each -> carry(found.host(), toMember));
+        } else if (head.waitsForReady()) {
+            venue.loop().later(life.host(), REDIAL_NANOS, this::dial);
+        } else {
+            venue.loop().later(life.host(), venue.delayNanos(), () -> end(REFUSED));
+        }
+    }
+
+    private void carry(Host to, Queue<Runnable> direction) {
+        venue.loop().later(to, venue.delayNanos(), () -> direction.remove().run());
+    }
+
+    private void sendToMember(Runnable arrival) {
+        if (!isBroken) {
+            toMember.add(arrival);
+            if (door != null) {
+                carry(door.host(), toMember);
+            }
+        }
+    }
+
+    private void sendToClient(Runnable arrival) {
+        if (!isBroken) {
+            toClient.add(arrival);
+            carry(life.host(), toClient);
+        }
+    }
+
+    @Override
+    public void send(byte[] message) {
+        told.asks(message);
+        calls.scheduler().onLoop(() -> {
+            venue.loop().digest().add(message);
+            if (isOver || isBroken) {
+                return;
+            }
+            if (calls.loses()) {
+                breakOff("the request was lost");
+            } else {
+                sendToMember(() -> receive(message));
+            }
+        });
+    }
+
+    private void receive(byte[] message) {
+        int most = calls.ports().messageBytesMax();
+        if (message.length > most) {
+            transport.receive(call -> call.onMalformed(GrpcErrors.messageTooLarge(message.length, most)));
+        } else {
+            told.arrives();
+            transport.receive(call -> call.onMessage(message));
+        }
+    }
+
+    @Override
+    public void halfClose() {
+        calls.scheduler().onLoop(() -> sendToMember(() -> transport.receive(Transport.Receiver::onRequestEnd)));
+    }
+
+    @Override
+    public void cancel() {
+        calls.scheduler().onLoop(() -> end(new GrpcError(GrpcCode.CANCELLED, "cancelled by the client")));
+    }
+
+    void fromMember(byte[] message) {
+        calls.answers().check(head.method(), told.request(), message, floor);
+        told.memberAnswers(message);
+        if (!isBroken && calls.loses()) {
+            breakOff("the answer was lost");
+        }
+        sendToClient(() -> {
+            if (!isOver) {
+                told.hears(message);
+                tell(() -> listener.onMessage(message));
+            }
+        });
+    }
+
+    void endedByMember(GrpcError status) {
+        sendToClient(() -> end(status));
+        // Not from within the call that has just ended.
+        venue.loop().submit(Objects.requireNonNull(door).host(), transport::close);
+    }
+
+    /** A member has crashed, perhaps ours. What it has sent still arrives. */
+    void checkMember() {
+        if (door != null && !door.host().isAlive()) {
+            breakOff(door.name() + " died");
+        }
+    }
+
+    private void breakOff(String why) {
+        if (!isBroken) {
+            told.breaks(why);
+            hangUp();
+            life.after(1 + calls.random().nextLong(NOTICE_NANOS_MAX), () -> {
+                toClient.add(() -> end(BROKEN));
+                carry(life.host(), toClient);
+            });
+        }
+    }
+
+    /** The member hears, after all that is under way, that the client is gone. */
+    void hangUp() {
+        sendToMember(transport::close);
+        isBroken = true;
+        calls.closed(this);
+    }
+
+    private void end(GrpcError status) {
+        if (!isOver) {
+            isOver = true;
+            hangUp();
+            told.ends(status);
+            tell(() -> listener.onEnd(status.code().number(), status.text()));
+        }
+    }
+
+    /** An event stays in the queue while it is told, so that one thread tells them all. */
+    private void tell(Runnable event) {
+        arrived.add(event);
+        if (arrived.size() == 1) {
+            life.execute(() -> {
+                while (!arrived.isEmpty()) {
+                    arrived.element().run();
+                    arrived.remove();
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.akkad.engine.worlds;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import dev.akkad.wire.pb.etcdserverpb.Compare;
+import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
+import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
+import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
+import dev.akkad.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.wire.pb.etcdserverpb.PutResponse;
+import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
+import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The messages that a story and its checks understand, and their words. Other methods are told by name. */
+final class Messages {
+    private static final int CHARS_MAX = 40;
+    private static final int ITEMS_MAX = 3;
+
+    private record Parsers(Parser<? extends Message> request, Parser<? extends Message> response) {}
+
+    private static final Map<String, Parsers> BY_METHOD = Map.of(
+            "etcdserverpb.KV/Range", new Parsers(RangeRequest.parser(), RangeResponse.parser()),
+            "etcdserverpb.KV/Put", new Parsers(PutRequest.parser(), PutResponse.parser()),
+            "etcdserverpb.KV/DeleteRange", new Parsers(DeleteRangeRequest.parser(), DeleteRangeResponse.parser()),
+            "etcdserverpb.KV/Txn", new Parsers(TxnRequest.parser(), TxnResponse.parser()),
+            "etcdserverpb.Watch/Watch", new Parsers(WatchRequest.parser(), WatchResponse.parser()),
+            "etcdserverpb.Lease/LeaseGrant", new Parsers(LeaseGrantRequest.parser(), LeaseGrantResponse.parser()),
+            "etcdserverpb.Lease/LeaseKeepAlive",
+                    new Parsers(LeaseKeepAliveRequest.parser(), LeaseKeepAliveResponse.parser()));
+
+    private Messages() {}
+
+    static @Nullable Message request(String method, byte[] bytes) {
+        Parsers parsers = BY_METHOD.get(method);
+        return parsers == null ? null : parse(parsers.request(), bytes);
+    }
+
+    static @Nullable Message response(String method, byte[] bytes) {
+        Parsers parsers = BY_METHOD.get(method);
+        return parsers == null ? null : parse(parsers.response(), bytes);
+    }
+
+    private static @Nullable Message parse(Parser<? extends Message> parser, byte[] bytes) {
+        try {
+            return parser.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            return null; // the member refuses it too
+        }
+    }
+
+    /** The revision that a write has made; 0 if it changed nothing or is no write. */
+    static long made(@Nullable Message response) {
+        if (response instanceof PutResponse put) {
+            return put.getHeader().getRevision();
+        }
+        if (response instanceof DeleteRangeResponse deleted && deleted.getDeleted() > 0) {
+            return deleted.getHeader().getRevision();
+        }
+        if (response instanceof TxnResponse txn && changes(txn)) {
+            return txn.getHeader().getRevision();
+        }
+        return 0;
+    }
+
+    private static boolean changes(TxnResponse txn) {
+        return txn.getResponsesList().stream()
+                .anyMatch(op -> op.hasResponsePut()
+                        || op.getResponseDeleteRange().getDeleted() > 0
+                        || op.hasResponseTxn() && changes(op.getResponseTxn()));
+    }
+
+    /** The puts and deletes of a request, on whichever branch. */
+    static Stream<Message> writes(@Nullable Message request) {
+        if (request instanceof TxnRequest txn) {
+            return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                    .flatMap(op -> writes(inner(op)));
+        }
+        return request instanceof PutRequest || request instanceof DeleteRangeRequest
+                ? Stream.of(request)
+                : Stream.empty();
+    }
+
+    static Message inner(RequestOp op) {
+        return switch (op.getRequestCase()) {
+            case REQUEST_PUT -> op.getRequestPut();
+            case REQUEST_DELETE_RANGE -> op.getRequestDeleteRange();
+            case REQUEST_TXN -> op.getRequestTxn();
+            case REQUEST_RANGE, REQUEST_NOT_SET -> op.getRequestRange();
+        };
+    }
+
+    static String asked(String method, @Nullable Message request) {
+        if (request instanceof RangeRequest range) {
+            return (range.getRangeEnd().isEmpty() ? "reads " : "lists ") + text(range.getKey());
+        }
+        if (request instanceof PutRequest put) {
+            return "puts " + text(put.getKey()) + " = " + text(put.getValue());
+        }
+        if (request instanceof DeleteRangeRequest delete) {
+            return "deletes " + text(delete.getKey());
+        }
+        if (request instanceof TxnRequest txn) {
+            return some(txn.getSuccessList(), op -> asked(method, inner(op)))
+                    + (txn.getCompareCount() == 0 ? "" : ", if " + some(txn.getCompareList(), Messages::condition));
+        }
+        if (request instanceof WatchRequest watch && watch.hasCreateRequest()) {
+            long from = watch.getCreateRequest().getStartRevision();
+            return "watches " + text(watch.getCreateRequest().getKey()) + (from == 0 ? "" : " from revision " + from);
+        }
+        if (request instanceof LeaseGrantRequest grant) {
+            return "asks for a lease of " + grant.getTTL() + " s";
+        }
+        return request instanceof LeaseKeepAliveRequest
+                ? "renews a lease"
+                : "calls " + method.substring(method.indexOf('.') + 1);
+    }
+
+    private static String condition(Compare compare) {
+        String relation = switch (compare.getResult()) {
+            case GREATER -> " > ";
+            case LESS -> " < ";
+            case NOT_EQUAL -> " != ";
+            default -> " = ";
+        };
+        return switch (compare.getTarget()) {
+            case MOD -> "its revision" + relation + compare.getModRevision();
+            case CREATE -> "its first revision" + relation + compare.getCreateRevision();
+            case VERSION -> "its version" + relation + compare.getVersion();
+            case VALUE -> "its value" + relation + text(compare.getValue());
+            default -> "its lease" + relation + compare.getLease();
+        };
+    }
+
+    static String answered(@Nullable Message response) {
+        if (response instanceof RangeResponse range) {
+            return range.getKvsCount() == 0 ? "nothing" : some(range.getKvsList(), Messages::entry);
+        }
+        if (response instanceof TxnResponse txn && !txn.getSucceeded()) {
+            return "the condition does not hold";
+        }
+        if (response instanceof WatchResponse watch) {
+            return watch.getCompactRevision() > 0
+                    ? "compacted up to revision " + watch.getCompactRevision()
+                    : watch.getEventsCount() == 0
+                            ? "at revision " + watch.getHeader().getRevision()
+                            : some(watch.getEventsList(), event -> entry(event.getKv()));
+        }
+        if (response instanceof LeaseKeepAliveResponse alive) {
+            return alive.getTTL() > 0 ? alive.getTTL() + " s more" : "it has ended";
+        }
+        return made(response) > 0 ? "done at revision " + made(response) : "done";
+    }
+
+    private static String entry(KeyValue kv) {
+        return text(kv.getKey()) + (kv.getVersion() == 0 ? " deleted" : " = " + text(kv.getValue())) + " (revision "
+                + kv.getModRevision() + ")";
+    }
+
+    private static <T> String some(List<T> items, Function<T, String> words) {
+        return items.stream().limit(ITEMS_MAX).map(words).collect(Collectors.joining(", "))
+                + (items.size() > ITEMS_MAX ? " and " + (items.size() - ITEMS_MAX) + " more" : "");
+    }
+
+    private static String text(ByteString bytes) {
+        String begin = bytes.substring(0, Math.min(bytes.size(), CHARS_MAX)).toStringUtf8();
+        return begin.replaceAll("\\p{Cntrl}", "?") + (bytes.size() > CHARS_MAX ? "..." : "");
+    }
+}

@@ -1,0 +1,120 @@
+package dev.akkad.engine.worlds;
+
+import dev.akkad.engine.threads.Life;
+import dev.akkad.engine.threads.Scheduler;
+import dev.akkad.sim.Fault;
+import dev.akkad.sim.Setting;
+import dev.akkad.sim.Venue;
+import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.loop.SimClock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** Starts, ends, kills and pauses the user's processes. */
+final class Processes {
+    /** How often a fault follows a turn of a process that allows it; each world draws one of these. */
+    private static final int[] FAULT_PERMILLE = {0, 10, 30, 100};
+
+    private static final long PAUSE_MILLIS_MIN = 100;
+    private static final long PAUSE_MILLIS_MAX = 20_000;
+    private static final long DOWN_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+    private static final long JUMP_MILLIS_MAX = 5000;
+
+    private final Venue venue;
+    private final Scheduler scheduler;
+    private final Calls calls;
+    private final Story story;
+    private final BiConsumer<Life, Throwable> failed;
+    private final SplittableRandom random;
+    private final int killPermille;
+    private final int pausePermille;
+
+    private final Map<Life, Cast.Role> running = new LinkedHashMap<>();
+    private int unfinished;
+
+    Processes(Venue venue, Scheduler scheduler, Calls calls, Story story, BiConsumer<Life, Throwable> failed) {
+        this.venue = venue;
+        this.scheduler = scheduler;
+        this.calls = calls;
+        this.story = story;
+        this.failed = failed;
+        this.random = Chance.stream(venue.options().seed(), "processes");
+        this.killPermille = FAULT_PERMILLE[random.nextInt(FAULT_PERMILLE.length)] / 2;
+        this.pausePermille = FAULT_PERMILLE[random.nextInt(FAULT_PERMILLE.length)];
+    }
+
+    /** Returns its first life. */
+    Life start(Cast.Role role) {
+        unfinished++;
+        double drift = (random.nextDouble() * 2 - 1) * venue.options().of(Setting.DRIFT_PERMILLE) / 1000;
+        return start(role, new SimClock(venue.loop(), 1 + drift));
+    }
+
+    private Life start(Cast.Role role, SimClock clock) {
+        Life life = new Life(scheduler, role.name, clock, random.nextLong());
+        running.put(life, role);
+        life.execute(() -> {
+            try {
+                role.program.run(new Guest(life, calls));
+            } catch (Exception e) {
+                failed.accept(life, e);
+            }
+            scheduler.onLoop(() -> {
+                unfinished--;
+                end(life);
+            });
+        });
+        return life;
+    }
+
+    private void end(Life life) {
+        running.remove(life);
+        life.end();
+        calls.hangUp(life);
+    }
+
+    boolean areThrough() {
+        return unfinished == 0;
+    }
+
+    Set<Life> running() {
+        return running.keySet();
+    }
+
+    /** A fault may strike here, where the process has just begun to wait. */
+    void afterTurn(Life life) {
+        Cast.Role role = running.get(life);
+        if (role == null || !venue.isInFaultPhase()) {
+            return;
+        }
+        if (role.mayDie && random.nextInt(1000) < killPermille) {
+            story.befalls(role.name, "is killed");
+            story.count("kills");
+            end(life);
+            venue.later(random.nextLong(DOWN_NANOS_MAX), () -> start(role, life.clock()));
+        } else if (role.mayPause && random.nextInt(1000) < pausePermille) {
+            pause(life);
+        }
+    }
+
+    private void pause(Life life) {
+        // Short pauses are as likely as long ones.
+        long millis = (long)
+                (PAUSE_MILLIS_MIN * StrictMath.pow((double) PAUSE_MILLIS_MAX / PAUSE_MILLIS_MIN, random.nextDouble()));
+        long jump = venue.options().perMinute(Fault.CLOCK_JUMP) > 0
+                ? random.nextLong(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)
+                : 0;
+        story.befalls(
+                life.name(),
+                "stands still for " + millis + " ms"
+                        + (jump == 0 ? "" : ", and its wall clock jumps by " + jump + " ms"));
+        story.count("pauses");
+        life.clock().jump(jump);
+        venue.loop().pause(life.host());
+        venue.later(TimeUnit.MILLISECONDS.toNanos(millis), () -> venue.loop().resume(life.host()));
+    }
+}

@@ -1,0 +1,254 @@
+package dev.akkad.engine.worlds;
+
+import com.google.protobuf.ByteString;
+import dev.akkad.embed.internal.WorldEngine;
+import dev.akkad.embed.sim.Program;
+import dev.akkad.engine.rewrite.ClassFiles;
+import dev.akkad.engine.rewrite.WorldLoader;
+import dev.akkad.engine.threads.Life;
+import dev.akkad.engine.threads.Scheduler;
+import dev.akkad.sim.Findings;
+import dev.akkad.sim.Options;
+import dev.akkad.sim.Setting;
+import dev.akkad.sim.Trace;
+import dev.akkad.sim.Venue;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One world, from the test method to the cluster's last checks. It runs on the thread that made it. */
+final class WorldRun implements Scheduler.Listener, AutoCloseable {
+    static final String LEADER_CHANGES = "changes of leader";
+
+    private static final long ENDING_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final int FRAMES_SHOWN = 6;
+
+    /**
+     * What a world has come to.
+     *
+     * @param story every line of it; {@code essence} has those that explain a failure
+     * @param happened whether each claim of {@code sometimes} has come true
+     * @param notices where the user's code has asked a real clock
+     */
+    record Outcome(
+            @Nullable Failure failure,
+            long digest,
+            long nanos,
+            List<String> story,
+            List<String> essence,
+            Map<String, Long> counts,
+            Map<String, Boolean> happened,
+            Set<String> notices) {}
+
+    private final Venue venue;
+    private final WorldLoader classes;
+    private final Scheduler scheduler;
+    private final Story story;
+    private final Processes processes;
+    private final Cast cast = new Cast();
+    private final Set<String> notices = new TreeSet<>();
+    private @Nullable Failure failure;
+
+    WorldRun(Options options, Trace trace, ClassFiles files) {
+        this.venue = new Venue(options, trace);
+        this.classes = new WorldLoader(files);
+        this.scheduler = new Scheduler(venue.loop(), classes, this);
+        AnswerCheck answers = new AnswerCheck(venue::lastRevision, this::changesAt, this::failAsOurs);
+        this.story = new Story(venue, answers, () -> site(new Throwable().getStackTrace()));
+        this.processes =
+                new Processes(venue, scheduler, new Calls(venue, scheduler, story, answers), story, this::failed);
+    }
+
+    private List<KeyValue> changesAt(long revision) {
+        return venue.changesAt(revision).stream()
+                .map(kv -> KeyValue.newBuilder()
+                        .setKey(ByteString.copyFrom(kv.key().unsafeArray()))
+                        .setValue(ByteString.copyFrom(kv.value().unsafeArray()))
+                        .setCreateRevision(kv.createRevision())
+                        .setModRevision(kv.modRevision())
+                        .setVersion(kv.version())
+                        .setLease(kv.lease())
+                        .build())
+                .toList();
+    }
+
+    Outcome run(WorldEngine.Body test) {
+        processes.start(new Cast.Role("test", me -> setUp(test))).lendToCarrier();
+        awaitProcesses("the test method does not return");
+        venue.start();
+        runWithFaults();
+        venue.heal();
+        awaitProcesses("not every process ends within two minutes after all faults");
+        long nanos = venue.loop().nowNanos();
+        if (isSound()) {
+            venue.awaitService();
+        }
+        for (Program ending : cast.endings()) {
+            if (isSound()) {
+                processes.start(new Cast.Role("atEnd", ending));
+                awaitProcesses("atEnd does not end within two minutes");
+            }
+        }
+        Map<String, Long> counts = new TreeMap<>(story.counts());
+        List<String> lines = story.all();
+        List<String> essence = isSound() ? List.of() : story.essence();
+        if (isSound()) {
+            venue.recover();
+        }
+        // What the cluster has done wrong may have caused what the program did.
+        venue.findings().stream().findFirst().ifPresent(this::found);
+        return new Outcome(
+                failure, venue.loop().digest().value(), nanos, lines, essence, counts, cast.happened(), notices);
+    }
+
+    private void setUp(WorldEngine.Body test) throws Exception {
+        test.run(classes, cast);
+        cast.complete();
+    }
+
+    /** The processes start once there has been a leader, or a short program would see nothing but the first election. */
+    private void runWithFaults() {
+        long end = TimeUnit.SECONDS.toNanos(venue.options().of(Setting.SECONDS));
+        venue.run(end, () -> failure != null || venue.leaders() > 0);
+        long leaders = venue.leaders();
+        if (isSound()) {
+            cast.roles().forEach(processes::start);
+            venue.run(end, () -> failure != null || processes.areThrough());
+        }
+        story.counts().put(LEADER_CHANGES, venue.leaders() - leaders);
+    }
+
+    private boolean isSound() {
+        return failure == null && venue.findings().isEmpty();
+    }
+
+    private void awaitProcesses(String otherwise) {
+        venue.run(venue.loop().nowNanos() + ENDING_NANOS, () -> failure != null || processes.areThrough());
+        scheduler.checkWakers();
+        if (isSound() && !processes.areThrough()) {
+            StringBuilder text = new StringBuilder(otherwise);
+            for (Life life : processes.running()) {
+                life.stacks()
+                        .forEach(stack -> text.append("\n  a thread of ")
+                                .append(life.name())
+                                .append(" waits")
+                                .append(frames(stack)));
+            }
+            fail(new Failure(otherwise, text.toString(), null));
+        }
+    }
+
+    private void fail(Failure found) {
+        if (failure == null) {
+            failure = found;
+        }
+    }
+
+    private void found(Findings.Finding finding) {
+        failure = null;
+        if (finding.text().contains("without time moving on")) {
+            fail(new Failure(
+                    "livelock", "threads wake each other for ever, and no time passes: " + finding.text(), null));
+        }
+        failAsOurs(finding.toString());
+    }
+
+    private void failAsOurs(String text) {
+        fail(new Failure(
+                "akkad", "this is a bug of akkad, not of your program; please report it with the seed: " + text, null));
+    }
+
+    @Override
+    public void failed(Life life, Throwable thrown) {
+        String message = String.valueOf(thrown instanceof AssertionError ? thrown.getMessage() : thrown)
+                .strip();
+        String site = site(thrown.getStackTrace());
+        fail(new Failure(
+                thrown.getClass().getName() + site,
+                life.name() + (site.isEmpty() ? "" : " at " + site) + ": " + message,
+                thrown));
+    }
+
+    @Override
+    public void crossed(Life life, String what, StackTraceElement[] where) {
+        fail(new Failure(
+                Failure.BORDER,
+                life.name() + " " + what + ", which no seed can replay; see \"The border\" in SIMULATION.md"
+                        + frames(where),
+                null));
+    }
+
+    @Override
+    public void noticed(String call) {
+        notices.add(call);
+    }
+
+    @Override
+    public void afterTurn(Life life) {
+        for (Cast.Claim claim : cast.claims()) {
+            try {
+                if (!claim.holds().getAsBoolean()) {
+                    fail(new Failure(
+                            claim.text(),
+                            "after a step of " + life.name() + " it is no longer true that " + claim.text(),
+                            null));
+                }
+            } catch (RuntimeException | Error e) {
+                failed(life, e);
+            }
+        }
+        processes.afterTurn(life);
+    }
+
+    /** The innermost line of the user's own code; empty if there is none. */
+    private String site(StackTraceElement[] stack) {
+        return Stream.of(stack)
+                .filter(classes::isUsers)
+                .findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+    }
+
+    /** From the call that left the code of the program and its libraries. */
+    private String frames(StackTraceElement[] stack) {
+        int first = IntStream.range(0, stack.length)
+                .filter(i -> WorldLoader.isOfWorld(stack[i]))
+                .findFirst()
+                .orElse(1);
+        return IntStream.range(Math.max(0, first - 1), stack.length)
+                .filter(i -> i < first + FRAMES_SHOWN
+                                && !stack[i].getClassName()
+                                        .matches("dev\\.akkad\\.engine\\.threads\\..*|java\\.lang\\.VirtualThread.*")
+                        || classes.isUsers(stack[i]))
+                .mapToObj(i -> "\n      at %s.%s(%s:%d)"
+                        .formatted(
+                                stack[i].getClassName(),
+                                stack[i].getMethodName(),
+                                stack[i].getFileName(),
+                                stack[i].getLineNumber()))
+                .collect(Collectors.joining());
+    }
+
+    /** From any thread. */
+    long steps() {
+        return venue.loop().steps();
+    }
+
+    /** Where the world stands, for one that no longer moves. From any thread. */
+    String runningFrames() {
+        return frames(scheduler.runningStack());
+    }
+
+    @Override
+    public void close() {
+        venue.close();
+    }
+}

@@ -1,0 +1,226 @@
+package dev.akkad.engine.worlds;
+
+import dev.akkad.embed.internal.WorldEngine;
+import dev.akkad.engine.rewrite.ClassFiles;
+import dev.akkad.sim.Options;
+import dev.akkad.sim.Shrinker;
+import dev.akkad.sim.Trace;
+import dev.akkad.sim.TraceFile;
+import dev.akkad.sim.loop.Digest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The worlds of one test method. */
+final class WorldSweep implements WorldEngine.Sweep {
+    private static final int REPEAT_EVERY = 10;
+    /** With fewer worlds, chance alone may keep all faults away. */
+    private static final int COVERING_WORLDS_MIN = 20;
+
+    private static final long SHRINKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+    private static final int STUCK_SECONDS = 30;
+
+    private final WorldEngine.Plan plan;
+    private final ClassFiles files;
+    private final Map<String, Long> given;
+
+    private final SortedMap<String, Long> counts = new TreeMap<>();
+    private final Map<String, Boolean> happened = new LinkedHashMap<>();
+    private final Set<String> notices = new TreeSet<>();
+    private final Digest digest = new Digest();
+    private int worlds;
+    private long nanos;
+
+    WorldSweep(WorldEngine.Plan plan, ClassFiles files) {
+        this.plan = plan;
+        this.files = files;
+        this.given = WorldOptions.parse(plan.set());
+    }
+
+    @Override
+    public void run(long seed) throws InterruptedException {
+        Options options = WorldOptions.of(seed, given);
+        Path trace = traceFile(seed);
+        // One seed is run once, so that a breakpoint is met as the story tells it.
+        WorldRun.Outcome outcome = plan.isOneSeed() ? runTraced(options, trace) : run(options, Trace.NONE);
+        add(outcome);
+        Failure failure = outcome.failure();
+        boolean hasLeft = failure != null && failure.kind().equals(Failure.BORDER);
+        if (!plan.isOneSeed() && !hasLeft && (failure != null || seed % REPEAT_EVERY == 1)) {
+            requireSame(options, outcome, failure == null ? run(options, Trace.NONE) : runTraced(options, trace));
+        }
+        if (failure == null) {
+            return;
+        }
+        List<String> text = new ArrayList<>(List.of(failure.text()));
+        text.addAll(outcome.essence());
+        text.add("again:     " + WorldOptions.annotation(options));
+        if (!plan.isOneSeed() && !hasLeft) {
+            Options smallest = shrink(options, failure);
+            text.add("smallest:  " + WorldOptions.annotation(smallest));
+            String faults = WorldOptions.faults(smallest);
+            text.add("it needs:  " + (faults.isEmpty() ? "no fault of the cluster" : faults));
+        }
+        if (plan.isOneSeed() || !hasLeft) {
+            text.add("watch it:  " + trace + ", dropped on the page's Raft screen");
+        }
+        text.add(summary());
+        throw new AssertionError(plan.name() + ", seed " + seed + "\n  " + String.join("\n  ", text), failure.cause());
+    }
+
+    private void add(WorldRun.Outcome outcome) {
+        worlds++;
+        nanos += outcome.nanos();
+        digest.add(outcome.digest());
+        outcome.counts().forEach((what, times) -> counts.merge(what, times, Long::sum));
+        outcome.happened().forEach((claim, has) -> happened.merge(claim, has, Boolean::logicalOr));
+        notices.addAll(outcome.notices());
+    }
+
+    private void requireSame(Options options, WorldRun.Outcome first, WorldRun.Outcome second) {
+        if (first.digest() == second.digest() && kind(first).equals(kind(second))) {
+            return;
+        }
+        int line = Arrays.mismatch(first.story().toArray(), second.story().toArray());
+        String where = line < 0
+                ? "its calls were the same, but not its threads' turns or its result"
+                : "first:   " + lineOf(first, line) + "\n  then:    " + lineOf(second, line);
+        Failure failure = first.failure() != null ? first.failure() : second.failure();
+        throw new AssertionError("""
+                %s, seed %d, does not replay: two runs went different ways
+                  %s
+                  Look before that for a HashSet or HashMap of objects without their own hashCode, Set.of or Map.of, a file,\
+                 or a system property.%s""".formatted(
+                plan.name(), options.seed(), where, failure == null ? "" : "\n  One run failed: " + failure.text()));
+    }
+
+    private static String kind(WorldRun.Outcome outcome) {
+        return outcome.failure() == null ? "" : outcome.failure().kind();
+    }
+
+    private static String lineOf(WorldRun.Outcome outcome, int line) {
+        return line < outcome.story().size() ? outcome.story().get(line) : "nothing more";
+    }
+
+    /** How far it gets depends on the machine; what it finds fails on every one. */
+    private Options shrink(Options failing, Failure failure) {
+        long begin = System.nanoTime();
+        return Shrinker.shrink(failing, less -> {
+            try {
+                return System.nanoTime() - begin < SHRINKING_NANOS_MAX
+                        && kind(run(less, Trace.NONE)).equals(failure.kind());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        });
+    }
+
+    /** In Maven's directory, or else in Gradle's. */
+    private Path traceFile(long seed) {
+        boolean isGradle = !Files.isDirectory(Path.of("target")) && Files.isDirectory(Path.of("build"));
+        return Path.of(
+                isGradle ? "build" : "target", "akkad", plan.name().replaceAll("[^\\w-]", "_") + "-" + seed + ".jsonl");
+    }
+
+    private WorldRun.Outcome runTraced(Options options, Path file) throws InterruptedException {
+        try {
+            Files.createDirectories(file.getParent());
+            try (TraceFile trace = new TraceFile(Files.newBufferedWriter(file), options)) {
+                return run(options, trace);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the trace " + file, e);
+        }
+    }
+
+    /** On a thread of its own: the program may take it and never give it back. */
+    private WorldRun.Outcome run(Options options, Trace trace) throws InterruptedException {
+        AtomicReference<WorldRun> running = new AtomicReference<>();
+        FutureTask<WorldRun.Outcome> result = new FutureTask<>(() -> {
+            try (WorldRun world = new WorldRun(options, trace, files)) {
+                running.set(world);
+                return world.run(plan.body());
+            }
+        });
+        Thread carrier = new Thread(null, result, "akkad-world-" + options.seed(), 0, false);
+        carrier.setDaemon(true);
+        carrier.setContextClassLoader(WorldSweep.class.getClassLoader());
+        carrier.start();
+        long steps = -1;
+        while (true) {
+            try {
+                return result.get(STUCK_SECONDS, TimeUnit.SECONDS);
+            } catch (ExecutionException e) {
+                throw new AssertionError(
+                        "akkad's simulation has failed; please report it with " + WorldOptions.annotation(options),
+                        e.getCause());
+            } catch (TimeoutException e) {
+                WorldRun world = running.get();
+                if (world != null && world.steps() == steps && !isDebugged()) {
+                    throw new AssertionError(
+                            ("%s, seed %d: a thread has not let go of the world for %d s of real time. It"
+                                            + " loops without waiting, waits for something real, or waits in a static"
+                                            + " initializer%s")
+                                    .formatted(plan.name(), options.seed(), STUCK_SECONDS, world.runningFrames()),
+                            e);
+                }
+                steps = world == null ? -1 : world.steps();
+            }
+        }
+    }
+
+    private static boolean isDebugged() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.contains("jdwp"));
+    }
+
+    @Override
+    public String summary() {
+        String seen = counts.entrySet().stream()
+                .map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", "));
+        return "%d world%s, %d virtual seconds, digest %s. Seen: %s."
+                        .formatted(worlds, worlds == 1 ? "" : "s", TimeUnit.NANOSECONDS.toSeconds(nanos), digest, seen)
+                + notices.stream()
+                        .map(call -> "\n  " + call + ": it got its process's clock, not the real one")
+                        .collect(Collectors.joining());
+    }
+
+    @Override
+    public void requireCoverage() {
+        List<String> missing = new ArrayList<>();
+        happened.forEach((claim, has) -> {
+            if (!has) {
+                missing.add("in no world it happened that " + claim);
+            }
+        });
+        boolean isUndisturbed = Stream.of(Story.LOST_ANSWERS, Story.LOST_LEASES, WorldRun.LEADER_CHANGES)
+                .allMatch(what -> counts.getOrDefault(what, 0L) == 0);
+        if (worlds >= COVERING_WORLDS_MIN && (isUndisturbed || !counts.containsKey(Story.CALLS))) {
+            missing.add("the program never lost an answer or a lease, and never saw another leader");
+        }
+        if (!missing.isEmpty()) {
+            throw new AssertionError(
+                    plan.name() + " is not covered: " + String.join("; ", missing) + "\n  " + summary());
+        }
+    }
+}

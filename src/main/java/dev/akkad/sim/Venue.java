@@ -1,0 +1,171 @@
+package dev.akkad.sim;
+
+import dev.akkad.member.Member;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.loop.Host;
+import dev.akkad.sim.loop.Loop;
+import dev.akkad.sim.loop.SimClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A simulated cluster, with its faults and checks, for a program that is not ours. That program brings its own clients,
+ * and has the keys to itself until {@link #recover}. Used on the thread that made it.
+ */
+public final class Venue implements AutoCloseable {
+    /** The running process of a member, as a client reaches it. */
+    public record Door(String name, Host host, Member member, SimClock clock) {}
+
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** As with a real heap. The simulation's own clients get so little that they meet the limit. */
+    private static final long ANSWER_BYTES_MAX = 256L << 20;
+
+    private final World world;
+
+    public Venue(Options options, Trace trace) {
+        Chance.seedThisThread(options.seed());
+        this.world = new World(options, trace);
+    }
+
+    public Loop loop() {
+        return world.loop();
+    }
+
+    public Options options() {
+        return world.options();
+    }
+
+    public Duration electionTimeout() {
+        return world.electionTimeout();
+    }
+
+    /** Starts the members and their faults. */
+    public void start() {
+        world.start();
+    }
+
+    /** Runs until that time, until {@code stop} holds, or until a check of the cluster has failed. */
+    public void run(long untilNanos, BooleanSupplier stop) {
+        world.loop().run(untilNanos, () -> !world.findings().isEmpty() || stop.getAsBoolean());
+    }
+
+    /** Schedules work that no process's death or pause affects. */
+    public void later(long nanos, Runnable work) {
+        world.later(nanos, work);
+    }
+
+    /** One of the voters; null if that one is down. */
+    public @Nullable Door anyDoor(RandomGenerator random) {
+        List<SimMember> voters = voters().toList();
+        SimMember member = voters.get(random.nextInt(voters.size()));
+        if (!member.isUp()) {
+            return null;
+        }
+        member.node().answers().bytesMax(ANSWER_BYTES_MAX);
+        return new Door(member.name(), member.host(), member.node(), member.clock());
+    }
+
+    private Stream<SimMember> voters() {
+        return world.members().stream()
+                .filter(member -> world.consensus().membership().isVoter(member.id()));
+    }
+
+    /** @param listener runs after any member has crashed */
+    public void whenCrashed(Runnable listener) {
+        world.whenCrashed(member -> listener.run());
+    }
+
+    /** The time of one message between a client and a member. */
+    public long delayNanos() {
+        return world.clientNetwork().delayNanos();
+    }
+
+    public boolean isInFaultPhase() {
+        return world.isInFaultPhase();
+    }
+
+    /** Where no write is answered for long, the faults pause. */
+    public void writeAnswered() {
+        world.tally().count("writes answered");
+    }
+
+    /** Elections won so far. */
+    public long leaders() {
+        return world.tally().of("leaders");
+    }
+
+    /** The highest revision of any member. */
+    public long lastRevision() {
+        return world.revisions().last();
+    }
+
+    /** What one revision changed, in order; a deletion has version 0. */
+    public List<KeyValue> changesAt(long revision) {
+        return world.revisions().changesAt(revision);
+    }
+
+    /** Adds an event to the trace. */
+    public void tell(String what, String who, Supplier<String> text) {
+        world.tell(what, who, text);
+    }
+
+    /** Ends all faults. */
+    public void heal() {
+        world.nemesis().stop();
+        world.recruiter().stop();
+        world.calm();
+        keepHealed();
+    }
+
+    /** A fault from before may still end a member or raise an alarm. */
+    private void keepHealed() {
+        world.nemesis().healAndSuspendUntil(Long.MAX_VALUE);
+        long since = world.loop().nowNanos();
+        world.laterMillis(1000, () -> {
+            if (world.calmSinceNanos() <= since) { // recovery has faults of its own
+                keepHealed();
+            }
+        });
+    }
+
+    /** Runs until every voter that can come back knows the one leader and has all that is committed. */
+    public void awaitService() {
+        long limit = world.loop().nowNanos() + 2 * world.servesWithinNanos();
+        while (world.findings().isEmpty() && !serves() && world.loop().nowNanos() < limit) {
+            run(world.loop().nowNanos() + SLICE_NANOS, () -> false);
+        }
+    }
+
+    private boolean serves() {
+        return voters().filter(member -> !world.isLost(member.id()))
+                        .allMatch(member -> member.isHealthy()
+                                && member.node().status().leaderId()
+                                        == world.consensus().newestLeader()
+                                && member.node().status().raft().applied()
+                                        >= world.consensus().committed())
+                && voters().anyMatch(SimMember::leads);
+    }
+
+    /** The cluster's own last checks, which write keys of their own: it must serve, and its members must agree. */
+    public void recover() {
+        new Recovery(world).run();
+    }
+
+    /** What the checks of the cluster have found. */
+    public List<Findings.Finding> findings() {
+        return world.findings().all();
+    }
+
+    @Override
+    public void close() {
+        world.close();
+    }
+}
