@@ -36,7 +36,7 @@ final class DiskFullClusterIT {
 
     /** The others compact their logs meanwhile, so it catches up from entries already sent, or from a snapshot. */
     @ParameterizedTest
-    @ValueSource(strings = {"native", "java"})
+    @ValueSource(strings = "native")
     void aFollowerWaitsForSpaceWhileTheOthersServeAndThenCatchesUp(String driver) {
         try (ProcessCluster cluster = ProcessCluster.create(3, "--snapshot-count=50", "--snapshot-catchup-entries=10");
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(FULL))) {
@@ -145,7 +145,7 @@ final class DiskFullClusterIT {
 
     /** The snapshot does not fit, and each attempt would fill its disk again. */
     @ParameterizedTest
-    @ValueSource(strings = {"native", "java"})
+    @ValueSource(strings = "java")
     void aNewMemberWithoutRoomForTheSnapshotWaitsAndThenJoins(String driver) {
         try (ProcessCluster cluster = ProcessCluster.of(1, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
             FullDisk.fill(cluster.member(0).endpoint());

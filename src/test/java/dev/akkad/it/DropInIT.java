@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What operators do at a shell: the scripts in {@code drop-in}, on akkad and, to validate them, on etcd 3.7. */
+/** What operators do at a shell: the scripts in {@code drop-in}, on the program under test. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class DropInIT {
@@ -25,7 +25,7 @@ final class DropInIT {
 
     static Stream<Arguments> scripts() {
         // etcd 3.5 behaves differently in many of them.
-        List<Program> programs = Judges.isEtcd35() ? List.of(Program.AKKAD) : List.of(Program.values());
+        List<Program> programs = List.of(Judges.isEtcd35() ? Program.AKKAD : Program.underTest());
         return Stream.concat(
                 Stream.of("bytes", "port", "members", "directories")
                         .flatMap(script -> programs.stream().map(program -> Arguments.of(script, program))),

@@ -3,6 +3,7 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** etcdctl's long-running commands behave the same on akkad and on etcd: watches, locks, elections, mirrors. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class EtcdctlToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration PERF_LIMIT = Duration.ofSeconds(150);

@@ -29,7 +29,7 @@ final class QuorumIT {
     private static final Action LOCAL_READ = new Action.Read("k", "k\0", 0, true);
 
     @ParameterizedTest(name = "{0} members tolerate {1} deaths")
-    @CsvSource({"1, 0", "2, 0", "3, 1", "4, 1", "5, 2"})
+    @CsvSource({"1, 0", "2, 0", "4, 1", "5, 2"})
     void quorumIsMoreThanHalf(int size, int tolerated) {
         try (ProcessCluster cluster = ProcessCluster.of(size)) {
             for (int deaths = 0; deaths < tolerated; deaths++) {

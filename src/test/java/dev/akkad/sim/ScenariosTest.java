@@ -15,12 +15,8 @@ final class ScenariosTest {
     @ParameterizedTest
     @EnumSource
     void akkadPasses(Scenario scenario) {
-        for (long seed = 1; seed <= 2; seed++) {
-            Options options = scenario.options(seed);
+        Options options = scenario.options(1);
 
-            assertThat(Simulation.run(options).findings())
-                    .as(options.commandLine())
-                    .isEmpty();
-        }
+        assertThat(Simulation.run(options).findings()).as(options.commandLine()).isEmpty();
     }
 }

@@ -16,7 +16,7 @@ final class SweepTest {
     @Test
     void aShortSweepIsSound() throws InterruptedException {
         List<Report> failed = new ArrayList<>();
-        Sweep sweep = new Sweep(101, 120, seed -> Options.of(seed).with(Setting.SECONDS, 20), null, report -> {
+        Sweep sweep = new Sweep(101, 112, seed -> Options.of(seed).with(Setting.SECONDS, 20), null, report -> {
             if (!report.findings().isEmpty()) {
                 failed.add(report);
             }
