@@ -46,10 +46,12 @@ public final class Shrinker {
      * @param defect the defect that was switched on in that run, if any
      */
     public static Options shrink(Options failing, Findings.Kind kind, @Nullable Defect defect) {
-        return shrink(
+        Shrinker shrinker = new Shrinker(
                 failing,
                 less -> Simulation.run(less, Trace.NONE, defect).findings().stream()
                         .anyMatch(finding -> finding.kind() == kind));
+        shrinker.shorten(); // makes all further runs cheaper
+        return shrinker.shrink();
     }
 
     /** @param failsAlike runs with smaller options */
@@ -58,7 +60,6 @@ public final class Shrinker {
     }
 
     private Options shrink() {
-        shorten();
         dropFaults();
         for (Least least : LEAST) {
             if (smallest.of(least.setting()) > least.value() || least.setting() == Setting.POLICY) {

@@ -62,9 +62,13 @@ public final class Venue implements AutoCloseable {
         world.later(nanos, work);
     }
 
-    /** One of the voters; null if that one is down. */
+    /** One of the voters; null if that one is down. After the faults, a client has learnt which are up. */
     public @Nullable Door anyDoor(RandomGenerator random) {
-        List<SimMember> voters = voters().toList();
+        List<SimMember> voters = voters().filter(member -> member.isUp() || world.isInFaultPhase())
+                .toList();
+        if (voters.isEmpty()) {
+            return null;
+        }
         SimMember member = voters.get(random.nextInt(voters.size()));
         if (!member.isUp()) {
             return null;

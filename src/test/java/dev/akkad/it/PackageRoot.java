@@ -12,7 +12,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** A directory into which dpkg installs. It cannot be entered, so a package's scripts run outside and are told of it. */
+/**
+ * A directory into which dpkg installs. It cannot be entered, so a package's scripts run outside and are told of it.
+ */
 record PackageRoot(Path directory) {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster changes to another release's package member by member, under load: nothing is lost, and no read is wrong. */
+/**
+ * A cluster changes to another release's package member by member, under load: nothing is lost, and no read is wrong.
+ */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 final class UpgradeIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -85,7 +85,7 @@ final class WorldsIT {
                 .containsPattern("ThreadTrials.java:\\d+ calls Instant.now\\(\\): it got its process's clock");
 
         assertThat(byFirstGroup(SUMMARY, trials(Jdks.newest(), "-XX:hashCode=2", "ThreadTrials", "ClientTrials")))
-                .hasSize(11)
+                .hasSize(15)
                 .isEqualTo(byFirstGroup(SUMMARY, output));
     }
 
@@ -95,7 +95,7 @@ final class WorldsIT {
         assumeTrue(Jdks.feature(jdk) < 25, "the build runs on Java 25 or newer");
 
         assertThat(trials(jdk, "-Xmx256m", "ClientTrials").lines())
-                .hasSize(4)
+                .hasSize(5)
                 .allMatch(line -> line.startsWith("SKIPPED ") && line.contains("needs Java 25 or newer"));
     }
 
@@ -120,7 +120,7 @@ final class WorldsIT {
                 .contains("aTimeOutIsTakenForAFailure, seed ", "expected: <60> but was: <6", "DID IT, at revision")
                 .contains("theLeaseIsTrusted, seed ", "no longer true that no addition is lost", "stands still for")
                 .contains("aCompactionIsMissed, seed ", "compacted up to revision")
-                .contains("smallest:  @EtcdWorlds(seed = ")
+                .contains("smaller:   @EtcdWorlds(seed = ")
                 .doesNotContain("a bug of akkad", "does not replay", "is not covered");
     }
 

@@ -1,7 +1,5 @@
 package example;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.akkad.embed.sim.Etcd;
 import dev.akkad.embed.sim.EtcdWorlds;
 import dev.akkad.embed.sim.World;
@@ -17,6 +15,7 @@ class LockTest {
         long newestTicket;
         int balance;
         int additions;
+        int refusals;
 
         int read(long ticket) {
             newestTicket = Math.max(newestTicket, ticket);
@@ -27,6 +26,8 @@ class LockTest {
             if (!hasFence || ticket == newestTicket) {
                 balance = next;
                 additions++;
+            } else {
+                refusals++;
             }
         }
     }
@@ -42,6 +43,12 @@ class LockTest {
     void mended(World world) {
         ledger.hasFence = true;
         clerks(world);
+        world.sometimes("the fence refuses a clerk");
+        world.atEnd(me -> {
+            if (ledger.refusals > 0) {
+                world.sometimes("the fence refuses a clerk");
+            }
+        });
     }
 
     private void clerks(World world) {
@@ -53,7 +60,6 @@ class LockTest {
             });
         }
         world.always("no addition is lost", () -> ledger.balance == ledger.additions);
-        world.atEnd(me -> assertEquals(ledger.additions, ledger.balance));
     }
 
     private void add(WorldProcess me, String key) {

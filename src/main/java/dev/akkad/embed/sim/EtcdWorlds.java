@@ -13,8 +13,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /**
  * A test that is run in many simulated worlds. Each is one test in the report; the first that fails stops the rest.
  *
- * <p>The method takes a {@link World}. Each world loads the test's classes anew and makes an instance of its own, so its
- * constructor and its {@code @BeforeEach} and {@code @AfterEach} methods take no parameters.
+ * <p>The method takes a {@link World}. Each world loads the test's classes anew, makes an instance of its own, and runs
+ * its set-up and tear-down methods. Nothing is injected into that instance, and its methods get no other parameters.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -16,17 +16,18 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One call of grpc-java on the {@link Wire}. */
 final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listener {
+    static final Status CLOSED = Status.UNAVAILABLE.withDescription("Channel shutdownNow invoked");
+
     private final WorldProcess process;
     private final MethodDescriptor<Q, R> method;
     private final CallOptions options;
-    private final Set<SimulatedCall<?, ?>> open;
+    private final SimulatedGrpc channel;
     private final Context context = Context.current();
     private final Context.CancellationListener whenCancelled = cancelled -> cancel("context was cancelled", null);
 
@@ -40,19 +41,20 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
     private boolean isDelivering;
     private boolean isClosed;
 
-    /** @param open holds this call from its start to its end */
-    SimulatedCall(
-            WorldProcess process, MethodDescriptor<Q, R> method, CallOptions options, Set<SimulatedCall<?, ?>> open) {
+    SimulatedCall(WorldProcess process, MethodDescriptor<Q, R> method, CallOptions options, SimulatedGrpc channel) {
         this.process = process;
         this.method = method;
         this.options = options;
-        this.open = open;
+        this.channel = channel;
     }
 
     @Override
     public void start(ClientCall.Listener<R> first, Metadata headers) {
         listener = first;
-        open.add(this);
+        if (!channel.admit(this)) {
+            abort(CLOSED);
+            return;
+        }
         Map<String, String> texts = new TreeMap<>();
         for (String name : headers.keys()) {
             if (!name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
@@ -81,7 +83,9 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
     @Override
     public void sendMessage(Q message) {
         try (InputStream bytes = method.streamRequest(message)) {
-            Objects.requireNonNull(call, "not started").send(bytes.readAllBytes());
+            if (call != null) {
+                call.send(bytes.readAllBytes());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -89,19 +93,27 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
 
     @Override
     public void halfClose() {
-        Objects.requireNonNull(call, "not started").halfClose();
+        if (call != null) {
+            call.halfClose();
+        }
     }
 
     @Override
     public void cancel(@Nullable String reason, @Nullable Throwable cause) {
-        if (call != null && !isClosed) {
-            call.cancel();
+        Deadline deadline = context.getDeadline();
+        boolean isLate = deadline != null && deadline.isExpired();
+        abort((isLate ? Status.DEADLINE_EXCEEDED : Status.CANCELLED)
+                .withDescription(reason)
+                .withCause(cause));
+    }
+
+    void abort(Status status) {
+        if (listener != null && !isClosed) {
+            if (call != null) {
+                call.cancel();
+            }
             received.clear();
-            Deadline deadline = context.getDeadline();
-            boolean isLate = deadline != null && deadline.isExpired();
-            ending = (isLate ? Status.DEADLINE_EXCEEDED : Status.CANCELLED)
-                    .withDescription(reason)
-                    .withCause(cause);
+            ending = status;
             deliverSoon();
         }
     }
@@ -118,6 +130,9 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
     public void onEnd(int code, String text) {
         if (ending == null) {
             ending = code == 0 ? Status.OK : Status.fromCodeValue(code).withDescription(text);
+            if (code != 0 && wanted == 0) {
+                received.clear(); // a failure does not wait for a client that asks for no more
+            }
             deliverSoon();
         }
     }
@@ -154,7 +169,7 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
         }
         if (ending != null && received.isEmpty()) {
             isClosed = true;
-            open.remove(this);
+            channel.ended(this);
             context.removeListener(whenCancelled);
             told.onClose(ending, new Metadata());
         }

@@ -18,6 +18,8 @@ public final class SimulatedGrpc implements ClientInterceptor {
     private final WorldProcess process;
     private final Set<SimulatedCall<?, ?>> open = new LinkedHashSet<>();
 
+    private boolean isClosed;
+
     private SimulatedGrpc(WorldProcess process) {
         this.process = process;
     }
@@ -27,7 +29,7 @@ public final class SimulatedGrpc implements ClientInterceptor {
         return new SimulatedGrpc(me);
     }
 
-    /** Makes the builder's clients part of the process: their calls, threads and timers. Endpoints are ignored. */
+    /** A copy of the builder for one client of the process, with its calls, threads and timers. Ignores endpoints. */
     public static ClientBuilder connect(WorldProcess me, ClientBuilder jetcd) {
         return SimulatedJetcd.connect(me, of(me), jetcd);
     }
@@ -49,10 +51,20 @@ public final class SimulatedGrpc implements ClientInterceptor {
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        return new SimulatedCall<>(process, method, options, open);
+        return new SimulatedCall<>(process, method, options, this);
     }
 
-    void cancelAll() {
-        List.copyOf(open).forEach(call -> call.cancel("the client is closed", null));
+    /** @return whether the call may start */
+    boolean admit(SimulatedCall<?, ?> call) {
+        return !isClosed && open.add(call);
+    }
+
+    void ended(SimulatedCall<?, ?> call) {
+        open.remove(call);
+    }
+
+    void close() {
+        isClosed = true;
+        List.copyOf(open).forEach(call -> call.abort(SimulatedCall.CLOSED));
     }
 }

@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -17,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What jetcd needs beside a channel. It keeps leases alive by Vert.x's timers, so it gets a Vert.x that has only timers,
- * those of the process.
+ * What jetcd needs beside a channel. It keeps leases alive by Vert.x's timers, so it gets a Vert.x that has only
+ * timers, those of the process.
  */
 final class SimulatedJetcd {
     /** What jetcd casts to, in Vert.x 5 and 4. */
@@ -45,10 +46,17 @@ final class SimulatedJetcd {
                 new ArrayList<>(List.of(grpc, MetadataUtils.newAttachHeadersInterceptor(headers)));
         if (jetcd.interceptors() != null) {
             interceptors.addAll(jetcd.interceptors());
-            jetcd.interceptors().clear();
         }
-        return jetcd.target("ip:///127.0.0.1:2379")
-                .interceptors(interceptors)
+        ClientBuilder own = jetcd.copy();
+        try {
+            // The copy shares the builder's list, and its method can only add to the end of that.
+            Field list = ClientBuilder.class.getDeclaredField("interceptors");
+            list.setAccessible(true);
+            list.set(own, interceptors);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("a world knows jetcd 0.8, and this is another", e);
+        }
+        return own.target("ip:///127.0.0.1:2379")
                 .executorService(process.executor())
                 .vertx((Vertx) new SimulatedJetcd(process, grpc).proxy(internal("VertxInternal")));
     }
@@ -112,7 +120,7 @@ final class SimulatedJetcd {
 
     private Object close() {
         List.copyOf(timers.keySet()).forEach(this::cancel);
-        grpc.cancelAll();
+        grpc.close();
         return io.vertx.core.Future.succeededFuture();
     }
 }

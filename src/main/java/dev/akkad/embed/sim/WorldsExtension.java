@@ -15,7 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -93,6 +95,7 @@ final class WorldsExtension implements TestTemplateInvocationContextProvider, Ex
     /** @param type the world's copy of the test's class */
     private static void runInWorld(Class<?> type, Method method, Object world) throws ReflectiveOperationException {
         List<Object> instances = new ArrayList<>();
+        invokeStatic(type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN);
         Object test = instantiate(type, instances);
         for (Object instance : instances) {
             invokeAll(instance, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN);
@@ -106,6 +109,7 @@ final class WorldsExtension implements TestTemplateInvocationContextProvider, Ex
             for (int i = instances.size() - 1; i >= 0; i--) {
                 invokeAll(instances.get(i), AfterEach.class, HierarchyTraversalMode.BOTTOM_UP);
             }
+            invokeStatic(type, AfterAll.class, HierarchyTraversalMode.BOTTOM_UP);
         });
     }
 
@@ -122,8 +126,23 @@ final class WorldsExtension implements TestTemplateInvocationContextProvider, Ex
         return instance;
     }
 
+    private static void invokeStatic(Class<?> type, Class<? extends Annotation> marked, HierarchyTraversalMode order) {
+        if (type.isMemberClass() && !Modifier.isStatic(type.getModifiers())) {
+            invokeStatic(type.getEnclosingClass(), marked, order);
+        }
+        invoke(
+                AnnotationSupport.findAnnotatedMethods(type, marked, order).stream()
+                        .filter(method -> Modifier.isStatic(method.getModifiers()))
+                        .toList(),
+                null);
+    }
+
     private static void invokeAll(Object instance, Class<? extends Annotation> marked, HierarchyTraversalMode order) {
-        for (Method method : AnnotationSupport.findAnnotatedMethods(instance.getClass(), marked, order)) {
+        invoke(AnnotationSupport.findAnnotatedMethods(instance.getClass(), marked, order), instance);
+    }
+
+    private static void invoke(List<Method> methods, @Nullable Object instance) {
+        for (Method method : methods) {
             if (method.getParameterCount() > 0) {
                 throw new ExtensionConfigurationException("in a world, " + method + " can get no parameters");
             }

@@ -5,7 +5,6 @@ import dev.akkad.engine.threads.Chances;
 import dev.akkad.engine.threads.Clocks;
 import dev.akkad.engine.threads.Monitors;
 import dev.akkad.engine.threads.Threads;
-import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
@@ -25,12 +24,14 @@ final class CallRewriter extends MethodVisitor {
 
     private final ClassFiles files;
     private final @Nullable String usersSource;
+    private final Bridges bridges;
     private int line;
 
     /** @param usersSource the file's name if it is the user's own */
-    CallRewriter(MethodVisitor next, ClassFiles files, @Nullable String usersSource) {
+    CallRewriter(MethodVisitor next, ClassFiles files, Bridges bridges, @Nullable String usersSource) {
         super(Opcodes.ASM9, next);
         this.files = files;
+        this.bridges = bridges;
         this.usersSource = usersSource;
     }
 
@@ -56,7 +57,7 @@ final class CallRewriter extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        Handle replacement = Replacements.of(files, opcode == Opcodes.INVOKESTATIC, owner, name, descriptor);
+        Handle replacement = Replacements.of(files, opcode, owner, name, descriptor);
         if (replacement != null) {
             if (replacement.getOwner().equals(CLOCKS)) {
                 notice(owner, name);
@@ -93,7 +94,7 @@ final class CallRewriter extends MethodVisitor {
             return "(" + CLOCK + descriptor.substring(descriptor.indexOf(')'));
         }
         if (name.endsWith("Async") && !descriptor.contains(EXECUTOR) && isOfFuture(owner, name + descriptor)) {
-            call(Threads.class, "commonPool", "()" + EXECUTOR);
+            call(Threads.class, "defaultExecutor", "()" + EXECUTOR);
             return descriptor.replace(")", EXECUTOR + ")");
         }
         return descriptor;
@@ -105,23 +106,28 @@ final class CallRewriter extends MethodVisitor {
                         && !files.isOverridden(owner, nameAndDescriptor);
     }
 
-    /** A method reference, such as {@code System::nanoTime}, is a call too. */
+    /** A method reference, such as {@code Random::new}, is a call too. */
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-        String captures = descriptor;
         Object[] replaced = arguments.clone();
-        if (bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory") && arguments[1] instanceof Handle to) {
-            boolean isStatic = to.getTag() == Opcodes.H_INVOKESTATIC;
-            Handle replacement = Replacements.of(files, isStatic, to.getOwner(), to.getName(), to.getDesc());
-            if (replacement != null) {
-                replaced[1] = replacement;
-                // What is captured for a static method must have exactly its parameter's type.
-                Type[] captured =
-                        Arrays.copyOf(Type.getArgumentTypes(replacement.getDesc()), Type.getArgumentCount(descriptor));
-                captures = Type.getMethodDescriptor(Type.getReturnType(descriptor), captured);
-            }
+        if (bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+                && arguments[1] instanceof Handle to
+                && changes(to)) {
+            replaced[1] = bridges.to(to, Type.getArgumentTypes(descriptor), line);
         }
-        super.visitInvokeDynamicInsn(name, captures, bootstrap, replaced);
+        super.visitInvokeDynamicInsn(name, descriptor, bootstrap, replaced);
+    }
+
+    private boolean changes(Handle method) {
+        String owner = method.getOwner();
+        String name = method.getName();
+        return Replacements.of(files, Bridges.opcode(method), owner, name, method.getDesc()) != null
+                || Replacements.isRefused(files, owner, name)
+                || name.equals("<init>")
+                        && (GENERATORS.contains(owner)
+                                || owner.equals("java/util/Date")
+                                || !Replacements.ofClass(owner).equals(owner))
+                || owner.startsWith("java/") && (name.equals("now") || name.endsWith("Async"));
     }
 
     @Override

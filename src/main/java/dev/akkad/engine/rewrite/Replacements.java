@@ -3,7 +3,9 @@ package dev.akkad.engine.rewrite;
 import dev.akkad.engine.threads.Chances;
 import dev.akkad.engine.threads.Clocks;
 import dev.akkad.engine.threads.Monitors;
+import dev.akkad.engine.threads.PlainForkJoinPool;
 import dev.akkad.engine.threads.Replaces;
+import dev.akkad.engine.threads.SynchronizedCollections;
 import dev.akkad.engine.threads.Threads;
 import dev.akkad.engine.threads.Waits;
 import dev.akkad.engine.threads.WorldExecutor;
@@ -25,9 +27,14 @@ final class Replacements {
 
     /** Made, and extended, in place of the JDK's. */
     private static final Map<String, String> CLASSES = Map.of(
-            "java/util/concurrent/ThreadPoolExecutor", Type.getInternalName(WorldExecutor.class),
-            "java/util/concurrent/ScheduledThreadPoolExecutor", Type.getInternalName(WorldExecutor.class),
-            "java/security/SecureRandom", Type.getInternalName(Chances.Secure.class));
+            "java/util/concurrent/ThreadPoolExecutor",
+            Type.getInternalName(WorldExecutor.class),
+            "java/util/concurrent/ScheduledThreadPoolExecutor",
+            Type.getInternalName(WorldExecutor.class),
+            "java/util/concurrent/ForkJoinPool",
+            Type.getInternalName(PlainForkJoinPool.class),
+            "java/security/SecureRandom",
+            Type.getInternalName(Chances.Secure.class));
 
     /** Real threads, real waits and the real network, by the name of the method. */
     private static final Map<String, List<String>> REFUSED = Map.ofEntries(
@@ -35,7 +42,6 @@ final class Replacements {
                     "<init>",
                     List.of(
                             "java/util/Timer",
-                            "java/util/concurrent/ForkJoinPool",
                             "java/util/concurrent/DelayQueue",
                             "java/net/Socket",
                             "java/net/ServerSocket",
@@ -46,12 +52,12 @@ final class Replacements {
             Map.entry("newHttpClient", List.of("java/net/http/HttpClient")),
             Map.entry("build", List.of("java/net/http/HttpClient$Builder")),
             Map.entry("vertx", List.of("io/vertx/core/Vertx")),
-            Map.entry("commonPool", List.of("java/util/concurrent/ForkJoinPool")),
+            Map.entry("invoke", List.of("java/util/concurrent/ForkJoinPool")),
             Map.entry("newWorkStealingPool", List.of("java/util/concurrent/Executors")),
             Map.entry("fork", List.of("java/util/concurrent/ForkJoinTask")),
             Map.entry("parallel", List.of("java/util/stream/BaseStream")),
             Map.entry("parallelStream", List.of("java/util/Collection")),
-            Map.entry("unstarted", List.of("java/lang/Thread$Builder$OfVirtual")),
+            Map.entry("invokeAll", List.of("java/util/concurrent/ForkJoinPool", "java/util/concurrent/ForkJoinTask")),
             Map.entry("parkUntil", List.of("java/util/concurrent/locks/LockSupport")),
             Map.entry("awaitUntil", List.of("java/util/concurrent/locks/Condition")),
             Map.entry("exit", List.of("java/lang/System", "java/lang/Runtime")));
@@ -59,8 +65,8 @@ final class Replacements {
     private record Rule(String type, boolean isStatic, Handle replacement) {}
 
     /** By the name and descriptor of the JDK's method. */
-    private static final Map<String, List<Rule>> RULES =
-            rules(Clocks.class, Chances.class, Monitors.class, Threads.class, Waits.class);
+    private static final Map<String, List<Rule>> RULES = rules(
+            Clocks.class, Chances.class, Monitors.class, SynchronizedCollections.class, Threads.class, Waits.class);
 
     private Replacements() {}
 
@@ -95,12 +101,15 @@ final class Replacements {
     }
 
     /** The static method to call instead; null if the call stays. */
-    static @Nullable Handle of(ClassFiles files, boolean isStatic, String owner, String name, String descriptor) {
+    static @Nullable Handle of(ClassFiles files, int opcode, String owner, String name, String descriptor) {
         if (owner.equals(THREAD_LOCAL_RANDOM) && name.equals("current")) {
             return handle(Chances.class, name, "()Ljava/util/Random;");
         }
-        for (Rule rule : RULES.getOrDefault(name + descriptor, List.of())) {
-            if (rule.isStatic() == isStatic
+        List<Rule> rules = RULES.getOrDefault(name + descriptor, List.of());
+        for (Rule rule : opcode == Opcodes.INVOKESPECIAL
+                ? RULES.getOrDefault(Replaces.SUPER + name + descriptor, rules)
+                : rules) {
+            if (rule.isStatic() == (opcode == Opcodes.INVOKESTATIC)
                     && files.isSubtype(owner, rule.type())
                     && !files.isOverridden(owner, name + descriptor)) {
                 return rule.replacement();

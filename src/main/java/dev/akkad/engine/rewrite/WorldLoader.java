@@ -2,6 +2,7 @@ package dev.akkad.engine.rewrite;
 
 import dev.akkad.engine.threads.Border;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The classes of one world. No static field tells it of another. */
 public final class WorldLoader extends ClassLoader {
@@ -29,6 +30,9 @@ public final class WorldLoader extends ClassLoader {
             "io.netty.",
             "io.vertx.core.");
 
+    /** Parts of shared libraries that name types of libraries that are not shared. */
+    private static final Pattern GLUE = Pattern.compile(".*\\.(kotlin|guava)\\..*|org\\.junit\\..*Kt(\\$.*)?");
+
     private final ClassFiles files;
 
     public WorldLoader(ClassFiles files) {
@@ -48,7 +52,9 @@ public final class WorldLoader extends ClassLoader {
     }
 
     private static boolean isShared(String name) {
-        return !name.startsWith(GRPC_ADAPTERS) && SHARED.stream().anyMatch(name::startsWith);
+        return !name.startsWith(GRPC_ADAPTERS)
+                && !GLUE.matcher(name).matches()
+                && SHARED.stream().anyMatch(name::startsWith);
     }
 
     @Override

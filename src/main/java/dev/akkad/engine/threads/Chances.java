@@ -16,6 +16,12 @@ public final class Chances {
         protected int next(int bits) {
             return (int) (seed() >>> (Long.SIZE - bits));
         }
+
+        /** The inherited one keeps a second number for the next caller. */
+        @Override
+        public synchronized double nextGaussian() {
+            return new Random(seed()).nextGaussian();
+        }
     };
 
     private Chances() {}

@@ -2,8 +2,11 @@ package dev.akkad.engine.threads;
 
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +20,22 @@ public final class Life {
     /** Longer delays never end; a deadline this far off cannot overflow. */
     private static final long DELAY_NANOS_MAX = TimeUnit.DAYS.toNanos(365);
 
+    /** So that a loop of the shortest sleeps lets a minute pass in a million turns. */
+    private static final long DELAY_NANOS_MIN = TimeUnit.MICROSECONDS.toNanos(50);
+
+    private record Timer(long dueNanos, long number, Runnable work) {}
+
     private final Scheduler scheduler;
     private final String name;
     private final Host host;
     private final SimClock clock;
     private final Random random;
     private final Set<Strand> strands = new LinkedHashSet<>();
+    /** The loop takes equal times at random, but executors promise the order of submission. */
+    private final PriorityQueue<Timer> timers =
+            new PriorityQueue<>(Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
+
+    private long timersSet;
 
     public Life(Scheduler scheduler, String name, SimClock clock, long seed) {
         this.scheduler = scheduler;
@@ -55,9 +68,20 @@ public final class Life {
         }
     }
 
-    /** Code of the user's that the calling thread runs between turns counts as this process's. */
-    public void lendToCarrier() {
+    /** On the carrier. It then owns what is of no process: claims, and the threads of static initializers. */
+    public void makeLasting() {
         OF_CARRIER.set(this);
+        scheduler.lasting(this);
+    }
+
+    /**
+     * Whose a thread is that starts now. One that a class starts for itself serves all processes, and outlives each.
+     */
+    static Life ofNewThread() {
+        Life life = current();
+        boolean isOfClass = StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+        return isOfClass ? Objects.requireNonNullElse(life.scheduler.lasting(), life) : life;
     }
 
     public String name() {
@@ -106,8 +130,11 @@ public final class Life {
     public void after(long nanos, Runnable work) {
         if (nanos < DELAY_NANOS_MAX) {
             // Rounded up, so that the clock then shows the whole delay.
-            long ofTheWorld = (long) Math.ceil(Math.max(0, nanos) / clock.rate()) + 1;
-            scheduler.onLoop(() -> scheduler.loop().later(host, ofTheWorld, work));
+            long ofTheWorld = (long) Math.ceil(Math.max(DELAY_NANOS_MIN, nanos) / clock.rate()) + 1;
+            timers.add(new Timer(scheduler.loop().nowNanos() + ofTheWorld, timersSet++, work));
+            scheduler.onLoop(() -> scheduler
+                    .loop()
+                    .later(host, ofTheWorld, () -> timers.remove().work().run()));
         }
     }
 
@@ -115,11 +142,15 @@ public final class Life {
     public void end() {
         scheduler.loop().crash(host);
         scheduler.monitors().abandon(this);
+        List.copyOf(strands).forEach(strand -> strand.end().complete(true));
         strands.clear();
     }
 
-    /** Where each of its threads stands. */
+    /** Where each of its threads stands, but for those of a pool that have nothing to do. */
     public List<StackTraceElement[]> stacks() {
-        return strands.stream().map(strand -> strand.thread().getStackTrace()).toList();
+        return strands.stream()
+                .filter(strand -> !strand.isIdle())
+                .map(strand -> strand.thread().getStackTrace())
+                .toList();
     }
 }

@@ -12,6 +12,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Replaces {
+    /** Before a {@link #name}: it replaces the call that an overriding method makes of its superclass. */
+    String SUPER = "super.";
+
     /** The class of a static method, by its name; empty = the method is of the receiver's type and not static. */
     String value() default "";
 

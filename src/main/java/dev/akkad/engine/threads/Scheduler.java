@@ -46,6 +46,8 @@ public final class Scheduler {
     private final IdentityHashMap<Thread, Strand> strands = new IdentityHashMap<>();
 
     private volatile @Nullable Strand mounted;
+    private @Nullable Life lasting;
+    private final IdentityHashMap<Thread, Long> ids = new IdentityHashMap<>();
 
     /** @param classes the context class loader of every thread */
     public Scheduler(Loop loop, ClassLoader classes, Listener listener) {
@@ -67,6 +69,20 @@ public final class Scheduler {
     public StackTraceElement[] runningStack() {
         Strand strand = mounted;
         return (strand == null ? carrier : strand.thread()).getStackTrace();
+    }
+
+    void lasting(Life life) {
+        lasting = life;
+    }
+
+    @Nullable
+    Life lasting() {
+        return lasting;
+    }
+
+    /** The JVM's own ids depend on what has run before. */
+    long idOf(Thread thread) {
+        return ids.computeIfAbsent(thread, first -> ids.size() + 1L);
     }
 
     Loop loop() {

@@ -19,6 +19,11 @@ final class Strand {
     /** The program's own permit of LockSupport. Our waits use up the real one. */
     private boolean hasPermit;
 
+    /** How often the program has interrupted it; our time-outs do that too. */
+    private long interrupts;
+
+    private boolean isIdle;
+
     /** @param shell the program's own object for this thread, which is never really started */
     Strand(Life life, String name, Runnable work, @Nullable Thread shell) {
         this.life = life;
@@ -99,6 +104,29 @@ final class Strand {
             LockSupport.park();
         }
         isDue.set(true);
+    }
+
+    void interrupt() {
+        interrupts++;
+        thread.interrupt();
+    }
+
+    long interrupts() {
+        return interrupts;
+    }
+
+    /** Waits as a thread of a pool does for its next task. */
+    void idle(BooleanSupplier isWanted) {
+        isIdle = true;
+        do {
+            boolean unused = Thread.interrupted(); // it was meant for a task
+            await(isWanted, FOR_EVER);
+        } while (!isWanted.getAsBoolean());
+        isIdle = false;
+    }
+
+    boolean isIdle() {
+        return isIdle;
     }
 
     void park(long nanos) {

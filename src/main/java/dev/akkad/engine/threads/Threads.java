@@ -3,6 +3,7 @@ package dev.akkad.engine.threads;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Threads {
     private static final String THREAD = "java.lang.Thread";
     private static final String EXECUTORS = "java.util.concurrent.Executors";
+    private static final String BUILDER = "java.lang.Thread$Builder";
+    private static final String FORK_JOIN_POOL = "java.util.concurrent.ForkJoinPool";
+    private static final int PROCESSORS = 4;
     private static final String FUTURE = "java.util.concurrent.CompletableFuture";
 
     private Threads() {}
@@ -29,30 +33,85 @@ public final class Threads {
         return strand == null ? thread : strand.thread();
     }
 
-    /** Takes the place of the common pool. */
-    public static Executor commonPool() {
+    /** For the asynchronous methods of a future. */
+    public static Executor defaultExecutor() {
         return work -> Life.current().execute(work);
+    }
+
+    @Replaces(FORK_JOIN_POOL)
+    public static ForkJoinPool commonPool() {
+        return new PlainForkJoinPool();
+    }
+
+    /** The same on every machine, as libraries size their pools by it. */
+    @Replaces
+    public static int availableProcessors(Runtime runtime) {
+        return PROCESSORS;
+    }
+
+    @Replaces(FORK_JOIN_POOL)
+    public static int getCommonPoolParallelism() {
+        return PROCESSORS;
+    }
+
+    private static boolean overrides(Thread thread, String method) {
+        try {
+            return thread.getClass().getMethod(method).getDeclaringClass().getClassLoader() != null;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(method, e);
+        }
     }
 
     @Replaces
     public static void start(Thread thread) {
+        if (overrides(thread, "start")) {
+            thread.start();
+        } else {
+            superStart(thread);
+        }
+    }
+
+    @Replaces(name = Replaces.SUPER + "start")
+    public static void superStart(Thread thread) {
         if (strandOf(thread) != null) {
             throw new IllegalThreadStateException();
         }
-        Life life = Life.current();
+        Life life = Life.ofNewThread();
         Strand strand = new Strand(life, thread.getName(), thread, thread);
         life.scheduler().register(strand);
         life.start(strand);
     }
 
-    @Replaces(receiver = "java.lang.Thread$Builder")
+    /** A virtual thread could not stand for another: its {@code run} does nothing. */
+    @Replaces(receiver = BUILDER)
+    public static Thread unstarted(Object builder, Runnable work) {
+        return new Thread(work, "built");
+    }
+
+    @Replaces(receiver = BUILDER)
+    public static ThreadFactory factory(Object builder) {
+        return work -> unstarted(builder, work);
+    }
+
+    @Replaces
+    public static long threadId(Thread thread) {
+        Life life = Life.currentOrNull();
+        return life == null ? 0 : life.scheduler().idOf(thread);
+    }
+
+    @Replaces
+    public static long getId(Thread thread) {
+        return threadId(thread);
+    }
+
+    @Replaces(receiver = BUILDER)
     public static Thread start(Object builder, Runnable work) {
         return startVirtualThread(work);
     }
 
     @Replaces(THREAD)
     public static Thread startVirtualThread(Runnable work) {
-        return Life.current().start(work);
+        return Life.ofNewThread().start(work);
     }
 
     @Replaces(THREAD)
@@ -67,7 +126,19 @@ public final class Threads {
 
     @Replaces
     public static void interrupt(Thread thread) {
-        running(thread).interrupt();
+        if (overrides(thread, "interrupt")) {
+            thread.interrupt();
+        } else {
+            superInterrupt(thread);
+        }
+    }
+
+    @Replaces(name = Replaces.SUPER + "interrupt")
+    public static void superInterrupt(Thread thread) {
+        Strand strand = strandOf(thread);
+        if (strand != null) {
+            strand.interrupt();
+        }
     }
 
     @Replaces
@@ -77,7 +148,8 @@ public final class Threads {
 
     @Replaces
     public static boolean isAlive(Thread thread) {
-        return running(thread).isAlive();
+        Strand strand = strandOf(thread);
+        return strand != null && !strand.end().isDone();
     }
 
     @Replaces
@@ -116,7 +188,7 @@ public final class Threads {
 
     @Replaces(FUTURE)
     public static Executor delayedExecutor(long time, TimeUnit unit) {
-        return delayedExecutor(time, unit, commonPool());
+        return delayedExecutor(time, unit, defaultExecutor());
     }
 
     @Replaces(FUTURE)
@@ -133,8 +205,8 @@ public final class Threads {
     }
 
     @Replaces(EXECUTORS)
-    public static ExecutorService newFixedThreadPool(int threads, ThreadFactory unused) {
-        return new WorldExecutor(threads);
+    public static ExecutorService newFixedThreadPool(int threads, ThreadFactory factory) {
+        return new WorldExecutor(threads, factory);
     }
 
     @Replaces(EXECUTORS)
@@ -143,8 +215,8 @@ public final class Threads {
     }
 
     @Replaces(EXECUTORS)
-    public static ExecutorService newSingleThreadExecutor(ThreadFactory unused) {
-        return new WorldExecutor(1);
+    public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
+        return new WorldExecutor(1, factory);
     }
 
     @Replaces(EXECUTORS)
@@ -153,8 +225,8 @@ public final class Threads {
     }
 
     @Replaces(EXECUTORS)
-    public static ExecutorService newCachedThreadPool(ThreadFactory unused) {
-        return new WorldExecutor(Integer.MAX_VALUE);
+    public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
+        return new WorldExecutor(Integer.MAX_VALUE, factory);
     }
 
     @Replaces(EXECUTORS)
@@ -163,8 +235,8 @@ public final class Threads {
     }
 
     @Replaces(EXECUTORS)
-    public static ScheduledExecutorService newScheduledThreadPool(int threads, ThreadFactory unused) {
-        return new WorldExecutor(threads);
+    public static ScheduledExecutorService newScheduledThreadPool(int threads, ThreadFactory factory) {
+        return new WorldExecutor(threads, factory);
     }
 
     @Replaces(EXECUTORS)
@@ -173,13 +245,13 @@ public final class Threads {
     }
 
     @Replaces(EXECUTORS)
-    public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory unused) {
-        return new WorldExecutor(1);
+    public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {
+        return new WorldExecutor(1, factory);
     }
 
     @Replaces(EXECUTORS)
-    public static ExecutorService newThreadPerTaskExecutor(ThreadFactory unused) {
-        return new WorldExecutor(Integer.MAX_VALUE);
+    public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
+        return new WorldExecutor(Integer.MAX_VALUE, factory);
     }
 
     @Replaces(EXECUTORS)

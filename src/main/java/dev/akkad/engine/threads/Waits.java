@@ -1,6 +1,7 @@
 package dev.akkad.engine.threads;
 
 import java.time.Duration;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,7 @@ public final class Waits {
         Strand strand = Strand.current();
         AtomicBoolean isOver = new AtomicBoolean();
         AtomicBoolean isOurs = new AtomicBoolean();
+        long interrupts = strand.interrupts();
         strand.life().after(nanos, () -> {
             if (!isOver.get() && !strand.thread().isInterrupted()) {
                 isOurs.set(true);
@@ -57,6 +59,9 @@ public final class Waits {
             isOver.set(true);
             if (isOurs.get()) {
                 boolean unused = Thread.interrupted(); // the wait may have ended well all the same
+                if (strand.interrupts() > interrupts) {
+                    strand.thread().interrupt();
+                }
             }
         }
     }
@@ -214,5 +219,19 @@ public final class Waits {
     public static <T> boolean offer(BlockingQueue<T> queue, T element, long time, TimeUnit unit)
             throws InterruptedException {
         return within(unit.toNanos(time), () -> queue.put(element));
+    }
+
+    @Replaces
+    public static <T> @Nullable T pollFirst(BlockingDeque<T> queue, long time, TimeUnit unit)
+            throws InterruptedException {
+        return poll(queue, time, unit);
+    }
+
+    @Replaces
+    public static <T> @Nullable T pollLast(BlockingDeque<T> queue, long time, TimeUnit unit)
+            throws InterruptedException {
+        AtomicReference<T> taken = new AtomicReference<>();
+        within(unit.toNanos(time), () -> taken.set(queue.takeLast()));
+        return taken.get();
     }
 }

@@ -2,6 +2,7 @@ package dev.akkad.engine.threads;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,55 +19,56 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Takes the place of the JDK's thread pools, whose constructors it has. It keeps their number of threads; its queue has
- * no bound, and it ignores thread factories.
+ * Takes the place of the JDK's thread pools, whose constructors it has. It keeps their number of threads, but its queue
+ * has no bound.
  *
  * <p>A task belongs to the process that submits it, so a pool in a static field serves all processes and outlives each.
  */
 public class WorldExecutor extends ScheduledThreadPoolExecutor {
-    /** The tasks of one process. */
+    /** The tasks and threads of one process. */
     private static final class Lane {
         private final Queue<Runnable> waiting = new ArrayDeque<>();
         private final Set<Strand> workers = new LinkedHashSet<>();
+        private final Deque<Strand> idle = new ArrayDeque<>();
+        /** With those that are still being made. */
+        private int size;
     }
 
-    private final int threads;
     private final Map<Life, Lane> lanes = new LinkedHashMap<>();
     private final Set<Timed<?>> timed = new LinkedHashSet<>();
     private final CompletableFuture<Boolean> termination = new CompletableFuture<>();
     private boolean isShutDown;
 
     public WorldExecutor(int threads) {
-        super(0);
-        this.threads = Math.max(1, threads);
+        this(threads, work -> new Thread(work, "pool"));
     }
 
-    public WorldExecutor(int threads, ThreadFactory unused) {
-        this(threads);
+    public WorldExecutor(int threads, ThreadFactory factory) {
+        super(threads, factory);
     }
 
     public WorldExecutor(int threads, RejectedExecutionHandler unused) {
         this(threads);
     }
 
-    public WorldExecutor(int threads, ThreadFactory unused, RejectedExecutionHandler unusedToo) {
-        this(threads);
+    public WorldExecutor(int threads, ThreadFactory factory, RejectedExecutionHandler unused) {
+        this(threads, factory);
     }
 
-    /** A pool grows beyond its core only when its queue is full. */
     public WorldExecutor(int core, int most, long idle, TimeUnit unit, BlockingQueue<Runnable> queue) {
-        this(queue.remainingCapacity() == 0 ? most : core);
+        this(threads(core, most, queue));
     }
 
     public WorldExecutor(
-            int core, int most, long idle, TimeUnit unit, BlockingQueue<Runnable> queue, ThreadFactory unused) {
-        this(core, most, idle, unit, queue);
+            int core, int most, long idle, TimeUnit unit, BlockingQueue<Runnable> queue, ThreadFactory factory) {
+        this(threads(core, most, queue), factory);
     }
 
     public WorldExecutor(
@@ -76,7 +78,7 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
             TimeUnit unit,
             BlockingQueue<Runnable> queue,
             RejectedExecutionHandler unused) {
-        this(core, most, idle, unit, queue);
+        this(threads(core, most, queue));
     }
 
     public WorldExecutor(
@@ -85,14 +87,19 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
             long idle,
             TimeUnit unit,
             BlockingQueue<Runnable> queue,
-            ThreadFactory unused,
-            RejectedExecutionHandler unusedToo) {
-        this(core, most, idle, unit, queue);
+            ThreadFactory factory,
+            RejectedExecutionHandler unused) {
+        this(threads(core, most, queue), factory);
+    }
+
+    /** A pool grows beyond its core only when its queue is full. */
+    private static int threads(int core, int most, BlockingQueue<Runnable> queue) {
+        return queue.remainingCapacity() == 0 ? most : core;
     }
 
     /** A task that is due at a time of its process's clock. */
     private final class Timed<T> extends FutureTask<T> implements ScheduledFuture<T> {
-        private final Life life = Life.current();
+        private final Life life = Life.ofNewThread();
         /** Above 0: a fixed rate; below: a fixed delay; 0: once. */
         private final long periodNanos;
 
@@ -103,7 +110,12 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
             this.periodNanos = periodNanos;
             requireRunning();
             timed.add(this);
-            dueIn(delayNanos);
+            if (delayNanos > 0) {
+                dueIn(delayNanos);
+            } else {
+                dueNanos = life.clock().monotonicNanos();
+                enqueue(life, this);
+            }
         }
 
         private void dueIn(long nanos) {
@@ -147,41 +159,76 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
         }
     }
 
+    /** On the carrier too, so the program's thread factory is called from a thread of the process. */
     private void enqueue(Life life, Runnable task) {
         Lane lane = lanes.computeIfAbsent(life, first -> new Lane());
         lane.waiting.add(task);
-        addWorker(life, lane);
-    }
-
-    private void addWorker(Life life, Lane lane) {
-        if (lane.workers.size() < threads && !lane.waiting.isEmpty()) {
-            Runnable task = lane.waiting.remove();
-            Strand worker = new Strand(life, life.name(), () -> work(life, lane, task), null);
-            lane.workers.add(worker);
-            life.start(worker);
+        if (!lane.idle.isEmpty()) {
+            lane.idle.pop().wake();
+        } else if (lane.size < Math.max(1, getCorePoolSize())) {
+            addWorker(life, lane);
         }
     }
 
-    private void work(Life life, Lane lane, Runnable task) {
+    private void addWorker(Life life, Lane lane) {
+        lane.size++;
+        life.execute(() -> Threads.start(getThreadFactory().newThread(() -> work(life, lane))));
+    }
+
+    private void work(Life life, Lane lane) {
+        Strand worker = Strand.current();
+        lane.workers.add(worker);
         try {
-            task.run();
+            while (!lane.waiting.isEmpty() || !isShutDown) {
+                if (lane.waiting.isEmpty()) {
+                    lane.idle.push(worker);
+                    worker.idle(() -> !lane.idle.contains(worker));
+                } else {
+                    run(lane.waiting.remove());
+                }
+            }
         } finally {
-            lane.workers.remove(Strand.current());
-            addWorker(life, lane);
+            lane.workers.remove(worker);
+            lane.size--;
+            if (!lane.waiting.isEmpty()) {
+                addWorker(life, lane);
+            }
             checkTermination();
         }
     }
 
-    private void checkTermination() {
-        if (isShutDown) {
-            lanes.entrySet()
-                    .removeIf(lane -> !lane.getKey().host().isAlive()
-                            || lane.getValue().workers.isEmpty());
-            if (lanes.isEmpty()
-                    && timed.stream().noneMatch(task -> task.life.host().isAlive())) {
-                termination.complete(true);
-            }
+    private void run(Runnable task) {
+        boolean unused = Thread.interrupted(); // it was meant for the task before
+        beforeExecute(Threads.currentThread(), task);
+        try {
+            task.run();
+        } catch (RuntimeException | Error e) {
+            afterExecute(task, e);
+            throw e;
         }
+        afterExecute(task, null);
+    }
+
+    private void checkTermination() {
+        if (isShutDown
+                && !termination.isDone()
+                && lanes.entrySet().stream()
+                        .noneMatch(lane -> lane.getKey().host().isAlive() && lane.getValue().size > 0)
+                && timed.stream().noneMatch(task -> task.life.host().isAlive())) {
+            terminated();
+            termination.complete(true);
+        }
+    }
+
+    /** It would start a real thread. */
+    @Override
+    public boolean prestartCoreThread() {
+        return false;
+    }
+
+    @Override
+    public int prestartAllCoreThreads() {
+        return 0;
     }
 
     @Override
@@ -202,7 +249,7 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
 
     @Override
     public <T> Future<T> submit(Callable<T> task) {
-        FutureTask<T> future = new FutureTask<>(task);
+        RunnableFuture<T> future = newTaskFor(task);
         execute(future);
         return future;
     }
@@ -237,7 +284,17 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
     @Override
     public void shutdown() {
         isShutDown = true;
-        List.copyOf(timed).stream().filter(task -> task.periodNanos != 0).forEach(task -> task.cancel(false));
+        for (Timed<?> task : List.copyOf(timed)) {
+            if (!(task.periodNanos == 0
+                    ? getExecuteExistingDelayedTasksAfterShutdownPolicy()
+                    : getContinueExistingPeriodicTasksAfterShutdownPolicy())) {
+                task.cancel(false);
+            }
+        }
+        for (Lane lane : lanes.values()) {
+            lane.idle.forEach(Strand::wake);
+            lane.idle.clear();
+        }
         checkTermination();
     }
 
@@ -247,7 +304,7 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
         for (Lane lane : lanes.values()) {
             dropped.addAll(lane.waiting);
             lane.waiting.clear();
-            lane.workers.forEach(worker -> worker.thread().interrupt());
+            lane.workers.forEach(Strand::interrupt);
         }
         List.copyOf(timed).forEach(task -> task.cancel(false));
         shutdown();

@@ -2,6 +2,7 @@ package dev.akkad.engine.worlds;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
@@ -9,6 +10,8 @@ import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
+import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
@@ -40,6 +43,7 @@ final class AnswerCheck {
     private final NavigableMap<ByteString, NavigableMap<Long, KeyValue>> history = new TreeMap<>(KEY_ORDER);
     private final Set<Long> claimed = new HashSet<>();
     private long known = 1;
+    /** The highest revision that any answer has shown. */
     private long floor;
 
     /** @param changesAt what a revision changed; a deletion has version 0 */
@@ -49,37 +53,90 @@ final class AnswerCheck {
         this.violated = violated;
     }
 
-    /** The highest revision that any answer has shown. */
-    long floor() {
-        return floor;
+    /** Call it when a call begins. */
+    OfCall ofCall(String method) {
+        return new OfCall(method);
     }
 
-    /** @param floorAtCall {@link #floor} when the call began */
-    void check(String method, @Nullable Message request, byte[] answer, long floorAtCall) {
+    /** Checks the answers of one call. Of a stream with several watches, it follows the first. */
+    final class OfCall {
+        private final String method;
+        /** What a linearizable answer must not be older than. */
+        private final long floorAtCall = floor;
+
+        private long watchId;
+        /** The first revision that the watch has not delivered; 0 until it is created. */
+        private long next;
+
+        private OfCall(String method) {
+            this.method = method;
+        }
+
+        void answered(@Nullable Message request, byte[] answer) {
+            catchUp();
+            Message response = Messages.response(method, answer);
+            if (request == null || response == null) {
+                return;
+            }
+            if (!(request instanceof WatchRequest watch
+                    ? continues(watch.getCreateRequest(), (WatchResponse) response)
+                    : fits(request, response, floorAtCall))) {
+                violated.accept("a program that " + Messages.asked(method, request) + " is told \""
+                        + Messages.answered(response) + "\", against the committed history");
+            }
+        }
+
+        private boolean continues(WatchCreateRequest watch, WatchResponse response) {
+            if (response.getCreated() && next == 0) {
+                watchId = response.getWatchId();
+                next = watch.getStartRevision() > 0
+                        ? watch.getStartRevision()
+                        : response.getHeader().getRevision() + 1;
+            }
+            List<KeyValue> events =
+                    response.getEventsList().stream().map(Event::getKv).toList();
+            if (events.isEmpty()
+                    || response.getWatchId() != watchId
+                    || watch.getFragment()
+                    || watch.getKey().isEmpty()) {
+                return events.stream()
+                        .allMatch(kv -> changesAt.apply(kv.getModRevision()).contains(kv));
+            }
+            long from = next;
+            next = events.get(events.size() - 1).getModRevision() + 1;
+            return events.equals(LongStream.range(from, next)
+                    .mapToObj(changesAt)
+                    .flatMap(List::stream)
+                    .filter(kv -> covers(watch.getKey(), watch.getRangeEnd(), kv.getKey()))
+                    .filter(kv -> !watch.getFiltersList()
+                            .contains(
+                                    kv.getVersion() == 0
+                                            ? WatchCreateRequest.FilterType.NODELETE
+                                            : WatchCreateRequest.FilterType.NOPUT))
+                    .toList());
+        }
+    }
+
+    private void catchUp() {
         for (; known < lastRevision.getAsLong(); known++) {
             for (KeyValue change : changesAt.apply(known + 1)) {
                 history.computeIfAbsent(change.getKey(), key -> new TreeMap<>()).put(known + 1, change);
             }
         }
-        Message response = Messages.response(method, answer);
-        if (request != null && response != null && !fits(request, response, floorAtCall)) {
-            violated.accept(
-                    "a program that %s is told \"%s\", against the committed history; revision %d had been shown before"
-                            .formatted(Messages.asked(method, request), Messages.answered(response), floorAtCall));
-        }
     }
 
     private boolean fits(Message request, Message response, long floorAtCall) {
-        if (response instanceof WatchResponse watch) {
-            return watch.getEventsList().stream()
-                    .map(Event::getKv)
-                    .allMatch(kv -> changesAt.apply(kv.getModRevision()).contains(kv));
-        }
         if (request instanceof RangeRequest range && response instanceof RangeResponse found) {
             long revision = found.getHeader().getRevision();
             return (range.getSerializable() || isFresh(revision, floorAtCall)) && shows(range, found, revision);
         }
         long made = Messages.made(response);
+        if (request instanceof TxnRequest txn
+                && response instanceof TxnResponse done
+                && done.getSucceeded()
+                        != holdsAt(txn, made > 0 ? made - 1 : done.getHeader().getRevision())) {
+            return false;
+        }
         if (made > 0) {
             return isFresh(made, floorAtCall + 1)
                     && claimed.add(made)
@@ -88,7 +145,10 @@ final class AnswerCheck {
         }
         if (request instanceof TxnRequest txn && response instanceof TxnResponse done) {
             var ops = done.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
-            return ops.size() == done.getResponsesCount()
+            boolean mayBeStale = Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                    .allMatch(op -> op.getRequestRange().getSerializable());
+            return (mayBeStale || isFresh(done.getHeader().getRevision(), floorAtCall))
+                    && ops.size() == done.getResponsesCount()
                     && IntStream.range(0, ops.size())
                             .filter(i -> ops.get(i).hasRequestRange())
                             .allMatch(i -> shows(
@@ -102,6 +162,35 @@ final class AnswerCheck {
                     && state(delete.getKey(), delete.getRangeEnd(), revision).isEmpty();
         }
         return true;
+    }
+
+    private boolean holdsAt(TxnRequest txn, long revision) {
+        return txn.getCompareList().stream().allMatch(compare -> {
+            List<KeyValue> found = state(compare.getKey(), compare.getRangeEnd(), revision);
+            // What is absent has zeros, and no value.
+            return found.isEmpty()
+                    ? compare.getTarget() != Compare.CompareTarget.VALUE
+                            && holds(compare, KeyValue.getDefaultInstance())
+                    : found.stream().allMatch(kv -> holds(compare, kv));
+        });
+    }
+
+    private static boolean holds(Compare compare, KeyValue kv) {
+        int order = switch (compare.getTarget()) {
+            case VERSION -> Long.compare(kv.getVersion(), compare.getVersion());
+            case CREATE -> Long.compare(kv.getCreateRevision(), compare.getCreateRevision());
+            case MOD -> Long.compare(kv.getModRevision(), compare.getModRevision());
+            case VALUE -> KEY_ORDER.compare(kv.getValue(), compare.getValue());
+            case LEASE -> Long.compare(kv.getLease(), compare.getLease());
+            case UNRECOGNIZED -> 0;
+        };
+        return switch (compare.getResult()) {
+            case EQUAL -> order == 0;
+            case GREATER -> order > 0;
+            case LESS -> order < 0;
+            case NOT_EQUAL -> order != 0;
+            case UNRECOGNIZED -> true;
+        };
     }
 
     private boolean isFresh(long revision, long least) {

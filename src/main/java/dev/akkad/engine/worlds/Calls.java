@@ -50,7 +50,7 @@ final class Calls {
 
     /** The process is gone, and its connections with it. */
     void hangUp(Life life) {
-        List.copyOf(open).stream().filter(exchange -> exchange.isOf(life)).forEach(Exchange::hangUp);
+        List.copyOf(open).stream().filter(exchange -> exchange.isOf(life)).forEach(Exchange::abandon);
     }
 
     boolean loses() {

@@ -38,8 +38,7 @@ final class Exchange implements Wire.Call {
     private final Queue<Runnable> arrived = new ArrayDeque<>();
 
     private Venue.@Nullable Door door;
-    /** What a linearizable answer must not be older than. */
-    private long floor;
+    private final AnswerCheck.OfCall check;
 
     private boolean isBroken;
     private boolean isOver;
@@ -51,6 +50,7 @@ final class Exchange implements Wire.Call {
         this.head = head;
         this.listener = listener;
         this.told = told;
+        this.check = calls.answers().ofCall(head.method());
         this.transport = new WorldTransport(this, head.headers());
     }
 
@@ -59,7 +59,9 @@ final class Exchange implements Wire.Call {
     }
 
     void begin() {
-        floor = calls.answers().floor();
+        if (head.timeoutNanos() <= 0) {
+            end(GrpcErrors.DEADLINE_EXCEEDED);
+        }
         life.after(head.timeoutNanos(), () -> end(GrpcErrors.DEADLINE_EXCEEDED));
         toMember.add(() -> calls.ports().start(Objects.requireNonNull(door), head.method(), transport));
         dial();
@@ -138,7 +140,7 @@ final class Exchange implements Wire.Call {
     }
 
     void fromMember(byte[] message) {
-        calls.answers().check(head.method(), told.request(), message, floor);
+        check.answered(told.request(), message);
         told.memberAnswers(message);
         if (!isBroken && calls.loses()) {
             breakOff("the answer was lost");
@@ -176,16 +178,23 @@ final class Exchange implements Wire.Call {
     }
 
     /** The member hears, after all that is under way, that the client is gone. */
-    void hangUp() {
+    private void hangUp() {
         sendToMember(transport::close);
         isBroken = true;
+    }
+
+    /** The process is gone. */
+    void abandon() {
+        hangUp();
         calls.closed(this);
+        told.isLeft();
     }
 
     private void end(GrpcError status) {
         if (!isOver) {
             isOver = true;
             hangUp();
+            calls.closed(this);
             told.ends(status);
             tell(() -> listener.onEnd(status.code().number(), status.text()));
         }

@@ -133,6 +133,7 @@ final class Messages {
     }
 
     private static String condition(Compare compare) {
+        String key = text(compare.getKey());
         String relation = switch (compare.getResult()) {
             case GREATER -> " > ";
             case LESS -> " < ";
@@ -140,20 +141,22 @@ final class Messages {
             default -> " = ";
         };
         return switch (compare.getTarget()) {
-            case MOD -> "its revision" + relation + compare.getModRevision();
-            case CREATE -> "its first revision" + relation + compare.getCreateRevision();
-            case VERSION -> "its version" + relation + compare.getVersion();
-            case VALUE -> "its value" + relation + text(compare.getValue());
-            default -> "its lease" + relation + compare.getLease();
+            case MOD -> "the revision of " + key + relation + compare.getModRevision();
+            case CREATE -> "the first revision of " + key + relation + compare.getCreateRevision();
+            case VERSION -> "the version of " + key + relation + compare.getVersion();
+            case VALUE -> key + relation + text(compare.getValue());
+            default -> "the lease of " + key + relation + compare.getLease();
         };
     }
 
     static String answered(@Nullable Message response) {
         if (response instanceof RangeResponse range) {
-            return range.getKvsCount() == 0 ? "nothing" : some(range.getKvsList(), Messages::entry);
+            return range.getKvsCount() == 0
+                    ? (range.getCount() == 0 ? "nothing" : range.getCount() + " keys")
+                    : some(range.getKvsList(), Messages::entry);
         }
         if (response instanceof TxnResponse txn && !txn.getSucceeded()) {
-            return "the condition does not hold";
+            return "the condition does not hold" + (made(txn) > 0 ? "; else-branch done at revision " + made(txn) : "");
         }
         if (response instanceof WatchResponse watch) {
             return watch.getCompactRevision() > 0

@@ -47,15 +47,26 @@ final class Processes {
         this.pausePermille = FAULT_PERMILLE[random.nextInt(FAULT_PERMILLE.length)];
     }
 
-    /** Returns its first life. */
-    Life start(Cast.Role role) {
+    /** For the test method: the threads that it starts last as long as the world. */
+    void startLasting(Cast.Role role) {
+        Life life = new Life(scheduler, role.name, new SimClock(venue.loop(), 1), random.nextLong());
+        life.makeLasting();
         unfinished++;
-        double drift = (random.nextDouble() * 2 - 1) * venue.options().of(Setting.DRIFT_PERMILLE) / 1000;
-        return start(role, new SimClock(venue.loop(), 1 + drift));
+        run(life, role, () -> running.remove(life));
     }
 
-    private Life start(Cast.Role role, SimClock clock) {
+    void start(Cast.Role role) {
+        unfinished++;
+        double drift = (random.nextDouble() * 2 - 1) * venue.options().of(Setting.DRIFT_PERMILLE) / 1000;
+        start(role, new SimClock(venue.loop(), 1 + drift));
+    }
+
+    private void start(Cast.Role role, SimClock clock) {
         Life life = new Life(scheduler, role.name, clock, random.nextLong());
+        run(life, role, () -> end(life));
+    }
+
+    private void run(Life life, Cast.Role role, Runnable afterwards) {
         running.put(life, role);
         life.execute(() -> {
             try {
@@ -65,10 +76,9 @@ final class Processes {
             }
             scheduler.onLoop(() -> {
                 unfinished--;
-                end(life);
+                afterwards.run();
             });
         });
-        return life;
     }
 
     private void end(Life life) {

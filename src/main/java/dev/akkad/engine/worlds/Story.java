@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,8 @@ final class Story {
     static final String LOST_ANSWERS = "lost answers";
     static final String LOST_LEASES = "lost leases";
     static final String CALLS = "calls";
+
+    private static final Pattern OTHER_WRITES = Pattern.compile("/(Lock|Unlock|Campaign|Proclaim|Resign|LeaseRevoke)$");
 
     private static final int SURPRISES_SHOWN = 4;
     private static final int LINES_AFTER_A_SURPRISE = 2;
@@ -61,12 +64,13 @@ final class Story {
 
     /** A fault of a process. */
     void befalls(String process, String text) {
-        add(process, "", () -> true, () -> text);
+        add(process, "", () -> true, text, () -> "");
     }
 
-    private void add(String process, String where, BooleanSupplier surprises, Supplier<String> text) {
-        lines.add(new Line(venue.loop().nowNanos(), process, where, surprises, text));
-        venue.tell("process", process, text);
+    /** @param truth not in the trace, which is written before it is known */
+    private void add(String process, String where, BooleanSupplier surprises, String text, Supplier<String> truth) {
+        lines.add(new Line(venue.loop().nowNanos(), process, where, surprises, () -> text + truth.get()));
+        venue.tell("process", process, () -> text);
     }
 
     void count(String what) {
@@ -124,6 +128,7 @@ final class Story {
         private long arrivedAt;
 
         private boolean isAnswered;
+        private boolean isHeard;
         private long madeAt;
 
         private Call(String process, String method, String where) {
@@ -162,6 +167,7 @@ final class Story {
         }
 
         void hears(byte[] message) {
+            isHeard = true;
             Message response = Messages.response(method, message);
             boolean isLeaseLost = response instanceof LeaseKeepAliveResponse alive && alive.getTTL() <= 0;
             boolean isCompacted = response instanceof WatchResponse watch && watch.getCompactRevision() > 0;
@@ -172,7 +178,7 @@ final class Story {
                 venue.writeAnswered();
             }
             String text = Messages.asked(method, request) + ": " + Messages.answered(response);
-            add(process, where, () -> isLeaseLost || isCompacted, () -> text);
+            add(process, where, () -> isLeaseLost || isCompacted, text, () -> "");
         }
 
         void ends(GrpcError status) {
@@ -181,7 +187,7 @@ final class Story {
             }
             boolean isLeaseLost = status.code() == GrpcCode.NOT_FOUND && !method.endsWith("LeaseRevoke");
             boolean isUnknown = SmallClient.isUnknown(status.code().number());
-            if (isLeaseLost || isUnknown && arrivedAt > 0) {
+            if (isLeaseLost || isUnknown && status.code() != GrpcCode.UNKNOWN && arrivedAt > 0) {
                 count(isLeaseLost ? LOST_LEASES : LOST_ANSWERS);
             }
             String text = "%s: %s, %s%s"
@@ -190,30 +196,48 @@ final class Story {
                             status.code().name(),
                             status.text(),
                             trouble.isEmpty() ? "" : " (" + trouble + ")");
-            add(
-                    process,
-                    where,
-                    () -> isLeaseLost || isUnknown && doneAt() > 0,
-                    () -> text + (isUnknown && isWrite() ? truth() : ""));
+            add(process, where, () -> isLeaseLost || isUnknown && wasDone(), text, () -> isUnknown ? truth() : "");
+        }
+
+        /** Its process has ended or died. */
+        void isLeft() {
+            if (!isHeard && isWrite()) {
+                add(
+                        process,
+                        where,
+                        this::wasDone,
+                        Messages.asked(method, request) + ": the process is gone",
+                        this::truth);
+            }
         }
 
         private boolean isWrite() {
-            return Messages.writes(request).findAny().isPresent();
+            return Messages.writes(request).findAny().isPresent()
+                    || OTHER_WRITES.matcher(method).find();
         }
 
-        /** Where no member has answered, the history tells: by a revision with these changes that nobody was told of. */
+        private boolean wasDone() {
+            return doneAt() > 0 || isAnswered && OTHER_WRITES.matcher(method).find();
+        }
+
+        /** Where no member has answered: a revision with these changes that nobody was told of. */
         private long doneAt() {
-            return isAnswered || arrivedAt == 0 || !isWrite() ? madeAt : answers.unclaimedAfter(arrivedAt, request);
+            return isAnswered || arrivedAt == 0 || request == null
+                    ? madeAt
+                    : answers.unclaimedAfter(arrivedAt, request);
         }
 
         private String truth() {
             long revision = doneAt();
+            if (OTHER_WRITES.matcher(method).find()) {
+                return isAnswered ? "; BUT " + member + " DID IT" : "";
+            }
             if (revision == 0) {
-                return "; it was not done";
+                return isWrite() ? "; it was not done" : "";
             }
             return isAnswered
                     ? "; BUT " + member + " DID IT, at revision " + revision
-                    : "; BUT IT WAS DONE, or an equal unanswered write was, at revision " + revision;
+                    : "; BUT IT WAS DONE at revision " + revision + ", by this call or by something unanswered like it";
         }
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The options of a user's world: those of {@code akkad sim}, without its clients and with more faults. */
@@ -98,17 +97,5 @@ final class WorldOptions {
                 .filter(fault -> options.perMinute(fault) != implied.applyAsLong(fault))
                 .map(fault -> fault.key() + "=" + options.perMinute(fault))
                 .toList();
-    }
-
-    /** The faults that are on. */
-    static String faults(Options options) {
-        return Stream.concat(
-                        Stream.of(Setting.CLIENT_LOSS_PERMILLE, Setting.COMPACT_MILLIS, Setting.KEPT_MILLIS)
-                                .filter(setting -> options.of(setting) > 0)
-                                .map(Setting::key),
-                        Stream.of(Fault.values())
-                                .filter(fault -> options.perMinute(fault) > 0)
-                                .map(Fault::key))
-                .collect(Collectors.joining(" "));
     }
 }

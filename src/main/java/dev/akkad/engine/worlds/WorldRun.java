@@ -81,7 +81,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     }
 
     Outcome run(WorldEngine.Body test) {
-        processes.start(new Cast.Role("test", me -> setUp(test))).lendToCarrier();
+        processes.startLasting(new Cast.Role("test", me -> setUp(test)));
         awaitProcesses("the test method does not return");
         venue.start();
         runWithFaults();
@@ -114,7 +114,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         cast.complete();
     }
 
-    /** The processes start once there has been a leader, or a short program would see nothing but the first election. */
+    /** The processes start once there has been a leader, or a short program would see only the first election. */
     private void runWithFaults() {
         long end = TimeUnit.SECONDS.toNanos(venue.options().of(Setting.SECONDS));
         venue.run(end, () -> failure != null || venue.leaders() > 0);
@@ -224,6 +224,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
                 .findFirst()
                 .orElse(1);
         return IntStream.range(Math.max(0, first - 1), stack.length)
+                .filter(i -> !stack[i].getClassName().equals(Processes.class.getName()))
                 .filter(i -> i < first + FRAMES_SHOWN
                                 && !stack[i].getClassName()
                                         .matches("dev\\.akkad\\.engine\\.threads\\..*|java\\.lang\\.VirtualThread.*")

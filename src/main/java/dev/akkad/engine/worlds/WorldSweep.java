@@ -35,7 +35,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     /** With fewer worlds, chance alone may keep all faults away. */
     private static final int COVERING_WORLDS_MIN = 20;
 
-    private static final long SHRINKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+    private static final long SHRINKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
     private static final int STUCK_SECONDS = 30;
 
     private final WorldEngine.Plan plan;
@@ -63,6 +63,11 @@ final class WorldSweep implements WorldEngine.Sweep {
         WorldRun.Outcome outcome = plan.isOneSeed() ? runTraced(options, trace) : run(options, Trace.NONE);
         add(outcome);
         Failure failure = outcome.failure();
+        if (failure != null
+                && failure.cause() instanceof RuntimeException aborted
+                && aborted.getClass().getName().equals("org.opentest4j.TestAbortedException")) {
+            throw aborted;
+        }
         boolean hasLeft = failure != null && failure.kind().equals(Failure.BORDER);
         if (!plan.isOneSeed() && !hasLeft && (failure != null || seed % REPEAT_EVERY == 1)) {
             requireSame(options, outcome, failure == null ? run(options, Trace.NONE) : runTraced(options, trace));
@@ -74,10 +79,7 @@ final class WorldSweep implements WorldEngine.Sweep {
         text.addAll(outcome.essence());
         text.add("again:     " + WorldOptions.annotation(options));
         if (!plan.isOneSeed() && !hasLeft) {
-            Options smallest = shrink(options, failure);
-            text.add("smallest:  " + WorldOptions.annotation(smallest));
-            String faults = WorldOptions.faults(smallest);
-            text.add("it needs:  " + (faults.isEmpty() ? "no fault of the cluster" : faults));
+            text.add("smaller:   " + WorldOptions.annotation(shrink(options, failure)));
         }
         if (plan.isOneSeed() || !hasLeft) {
             text.add("watch it:  " + trace + ", dropped on the page's Raft screen");
@@ -104,12 +106,11 @@ final class WorldSweep implements WorldEngine.Sweep {
                 ? "its calls were the same, but not its threads' turns or its result"
                 : "first:   " + lineOf(first, line) + "\n  then:    " + lineOf(second, line);
         Failure failure = first.failure() != null ? first.failure() : second.failure();
-        throw new AssertionError("""
-                %s, seed %d, does not replay: two runs went different ways
-                  %s
-                  Look before that for a HashSet or HashMap of objects without their own hashCode, Set.of or Map.of, a file,\
-                 or a system property.%s""".formatted(
-                plan.name(), options.seed(), where, failure == null ? "" : "\n  One run failed: " + failure.text()));
+        throw new AssertionError(
+                plan.name() + ", seed " + options.seed() + ", does not replay: two runs went different ways\n  " + where
+                        + "\n  Look before that for a HashSet or HashMap of objects without their own hashCode,"
+                        + " for a thread's default name, a file or a system property."
+                        + (failure == null ? "" : "\n  One run failed: " + failure.text()));
     }
 
     private static String kind(WorldRun.Outcome outcome) {

@@ -40,7 +40,8 @@ final class Rewrite {
     /**
      * For the native driver, which compacts a key range through all levels, one table at a time.
      *
-     * <p>Slices are as large as the room allows. Each copies all of level 1, whatever its keys: see {@link RewriteBrake}.
+     * <p>Slices are as large as the room allows. Each copies all of level 1, whatever its keys: see {@link
+     * RewriteBrake}.
      */
     void inSlices(DB db, RewriteBrake brake) throws IOException {
         byte[] begin = from;

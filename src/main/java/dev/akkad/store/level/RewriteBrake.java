@@ -5,9 +5,9 @@ import java.io.IOException;
 /**
  * Holds writes back when they would keep a rewrite of the native driver from ending.
  *
- * <p>A rewrite begins by merging level 0 into level 1, again and again until level 0 is empty. Every batch of ours holds
- * the first key and the last, so each merge copies all of level 1, and nothing drains that level meanwhile. Once a merge
- * takes longer than the writers need to fill a table, the next one is longer still, without end.
+ * <p>A rewrite begins by merging level 0 into level 1, again and again until level 0 is empty. Every batch of ours
+ * holds the first key and the last, so each merge copies all of level 1, and nothing drains that level meanwhile. Once
+ * a merge takes longer than the writers need to fill a table, the next one is longer still, without end.
  */
 final class RewriteBrake {
     /** By how much level 1 may outgrow what the first two levels held when the rewrite began. */

@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
+import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The history is k = a at revision 2, and k = b at revision 3. */
@@ -46,9 +51,22 @@ final class AnswerCheckTest {
                 .build();
     }
 
+    /** @param floor a revision that another answer has shown before this call */
     private boolean passes(String method, Message request, Message.Builder response, long floor) {
+        if (floor > 1) {
+            check.ofCall("etcdserverpb.KV/Range")
+                    .answered(
+                            RangeRequest.newBuilder()
+                                    .setKey(ByteString.copyFromUtf8("absent"))
+                                    .build(),
+                            RangeResponse.newBuilder()
+                                    .setHeader(header(floor))
+                                    .build()
+                                    .toByteArray());
+        }
         violations.clear();
-        check.check("etcdserverpb." + method, request, response.build().toByteArray(), floor);
+        check.ofCall("etcdserverpb." + method)
+                .answered(request, response.build().toByteArray());
         return violations.isEmpty();
     }
 
@@ -83,21 +101,54 @@ final class AnswerCheckTest {
     }
 
     @Test
-    void aWriteIsAtItsRevisionWhichIsNobodyElses() {
-        assertThat(puts("a", 2, 2)).as("shown before it was asked for").isFalse();
+    void aWriteIsAtItsRevisionAndAfterWhatWasShown() {
         assertThat(puts("a", 2, 1)).isTrue();
         assertThat(puts("a", 2, 1)).as("twice").isFalse();
         assertThat(puts("c", 3, 1)).as("another value").isFalse();
+        assertThat(puts("b", 3, 3)).as("shown before it was asked for").isFalse();
     }
 
     @Test
-    void anEventIsOfTheHistory() {
-        for (KeyValue kv : List.of(at(2), at(2).toBuilder().setModRevision(3).build())) {
-            WatchResponse.Builder event =
-                    WatchResponse.newBuilder().addEvents(Event.newBuilder().setKv(kv));
-            assertThat(passes("Watch/Watch", WatchRequest.getDefaultInstance(), event, 0))
-                    .isEqualTo(kv.equals(at(2)));
-        }
+    void aTransactionTakesTheBranchOfItsCondition() {
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(KEY)
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(2))
+                .build();
+
+        assertThat(passes(
+                        "KV/Txn",
+                        txn,
+                        TxnResponse.newBuilder().setHeader(header(2)).setSucceeded(true),
+                        0))
+                .isTrue();
+        assertThat(passes(
+                        "KV/Txn",
+                        txn,
+                        TxnResponse.newBuilder().setHeader(header(3)).setSucceeded(true),
+                        0))
+                .isFalse();
+        assertThat(passes("KV/Txn", txn, TxnResponse.newBuilder().setHeader(header(3)), 0))
+                .isTrue();
+    }
+
+    private boolean delivers(long... revisions) {
+        WatchRequest watch = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(1))
+                .build();
+        WatchResponse.Builder response = WatchResponse.newBuilder().setCreated(true);
+        LongStream.of(revisions)
+                .forEach(revision -> response.addEvents(Event.newBuilder().setKv(at(revision))));
+        return passes("Watch/Watch", watch, response, 0);
+    }
+
+    @Test
+    void aWatchDeliversEachChangeOnceAndInOrder() {
+        assertThat(delivers(2, 3)).isTrue();
+        assertThat(delivers(3)).as("a gap").isFalse();
+        assertThat(delivers(2, 2, 3)).as("twice").isFalse();
+        assertThat(delivers(3, 2)).as("backwards").isFalse();
     }
 
     @Test

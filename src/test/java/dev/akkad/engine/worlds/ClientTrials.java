@@ -12,6 +12,7 @@ import dev.akkad.embed.sim.SimulatedGrpc;
 import dev.akkad.embed.sim.World;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
@@ -19,18 +20,23 @@ import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.Observers;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 /** Programs that use each client. {@code WorldsIT} runs them on Java 25; all must pass. */
 final class ClientTrials {
-    private static final String CALM =
-            "members=3 faults=0 client-loss-permille=0 drift-permille=0 minority=0 compact-millis=0 kept-millis=0 loss-permille=0 tick-millis=20 election-ticks=20 link-mean-micros=500";
+    private static final String CALM = "members=3 faults=0 client-loss-permille=0 drift-permille=0 minority=0"
+            + " compact-millis=0 kept-millis=0 loss-permille=0 tick-millis=20 election-ticks=20 link-mean-micros=500";
 
     private int holders;
 
@@ -56,6 +62,7 @@ final class ClientTrials {
                     .isInstanceOf(Etcd.Refused.class)
                     .hasMessage("etcdserver: key is not provided");
 
+            etcd.put("leader", "stays");
             Etcd.Lease lease = etcd.lease(Duration.ofMillis(1500));
             lease.put("leased", "v");
             lease.keepAlive();
@@ -105,10 +112,11 @@ final class ClientTrials {
 
     @EtcdWorlds(value = 1, set = CALM)
     void jetcdKeepsLeasesAliveAndHoldsLocksAndOffices(World world) {
+        ClientBuilder shared = Client.builder().interceptor(MetadataUtils.newAttachHeadersInterceptor(new Metadata()));
         for (String name : List.of("a", "b")) {
             world.process(name, me -> {
                 me.sleep(Duration.ofSeconds(2));
-                try (Client client = SimulatedGrpc.connect(me, Client.builder()).build()) {
+                try (Client client = SimulatedGrpc.connect(me, shared).build()) {
                     long lease = client.getLeaseClient().grant(3).get().getID();
                     client.getLeaseClient().keepAlive(lease, Observers.<LeaseKeepAliveResponse>observer(renewed -> {}));
                     ByteSequence key = client.getLockClient()
@@ -132,6 +140,33 @@ final class ClientTrials {
             });
         }
         world.always("one holds the lock at most", () -> holders <= 1);
+    }
+
+    /** Nothing is asserted but what every world checks: each answer against the history, and that it replays. */
+    @EtcdWorlds(value = 2, set = "client-loss-permille=40 members=3")
+    void jetcdsLocksAndLeasesReplayUnderFaults(World world) {
+        world.sometimes("the lock is held");
+        for (String name : List.of("a", "b")) {
+            world.mayPause(name).process(name, me -> {
+                try (Client client = SimulatedGrpc.connect(me, Client.builder()).build()) {
+                    for (int n = 0; n < 4; n++) {
+                        try {
+                            long lease = client.getLeaseClient().grant(3).get().getID();
+                            try (var renewals = client.getLeaseClient()
+                                    .keepAlive(lease, Observers.<LeaseKeepAliveResponse>observer(renewed -> {}))) {
+                                Objects.requireNonNull(renewals);
+                                client.getLockClient()
+                                        .lock(bytes("lock"), lease)
+                                        .get(10, java.util.concurrent.TimeUnit.SECONDS);
+                                world.sometimes("the lock is held");
+                            }
+                        } catch (ExecutionException | TimeoutException e) {
+                            // The lease runs out.
+                        }
+                    }
+                }
+            });
+        }
     }
 
     @EtcdWorlds(value = 3, set = "client-loss-permille=200 compact-millis=0 kept-millis=0 members=3")

@@ -6,18 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.embed.sim.EtcdWorlds;
 import dev.akkad.embed.sim.World;
+import dev.failsafe.Failsafe;
+import dev.failsafe.Fallback;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -33,7 +37,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 
@@ -44,8 +50,34 @@ final class ThreadTrials {
     private static final Object SHARED = new Object();
     private static int instances;
 
+    private static boolean isSetUp;
+
+    /** A library with a thread of its own. */
+    private static final class Library {
+        private static final BlockingQueue<Runnable> WORK = new LinkedBlockingQueue<>();
+
+        static {
+            new Thread(Library::work).start();
+        }
+
+        private static void work() {
+            try {
+                while (true) {
+                    WORK.take().run();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     private final List<String> order = new ArrayList<>();
     private int count;
+
+    @BeforeAll
+    static void beforeAll() {
+        isSetUp = true;
+    }
 
     @BeforeEach
     void before() {
@@ -63,6 +95,7 @@ final class ThreadTrials {
         @EtcdWorlds(value = 2, set = CALM)
         void eachWorldHasFreshClassesAndItsOwnSetUp(World world) {
             assertThat(instances).isOne();
+            assertThat(isSetUp).isTrue();
             assertThat(order).containsExactly("before");
         }
     }
@@ -196,6 +229,64 @@ final class ThreadTrials {
         });
     }
 
+    @EtcdWorlds(value = 3, set = CALM)
+    void aPoolKeepsItsThreadAndItsOrder(World world) {
+        world.process("p", me -> {
+            ScheduledExecutorService one = Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "mine"));
+            ReentrantLock lock = new ReentrantLock();
+            one.submit(lock::lock).get();
+            one.submit(lock::unlock).get();
+            List<String> ran = new ArrayList<>();
+            Stream.of("a", "b", "c", "d").forEach(task -> one.schedule(() -> ran.add(task), 10, MILLISECONDS));
+            one.schedule(() -> ran.add(Thread.currentThread().getName()), 10, MILLISECONDS)
+                    .get();
+            assertThat(ran).containsExactly("a", "b", "c", "d", "mine");
+        });
+    }
+
+    @EtcdWorlds(value = 1, set = CALM)
+    void aLibrarysThreadOutlivesTheProcessThatMetItFirst(World world) {
+        for (int seconds : List.of(1, 2)) {
+            world.process("p" + seconds, me -> {
+                me.sleep(Duration.ofSeconds(seconds));
+                CountDownLatch done = new CountDownLatch(1);
+                Library.WORK.add(done::countDown);
+                done.await();
+            });
+        }
+    }
+
+    @EtcdWorlds(value = 1, set = CALM)
+    void wrappersOverridesAndFailsafeWork(World world) {
+        world.process("p", me -> {
+            List<String> list = Collections.synchronizedList(new ArrayList<>());
+            Thread adder = new Thread(() -> list.add("x")) {
+                @Override
+                public synchronized void start() {
+                    count++;
+                    super.start();
+                }
+            };
+            synchronized (list) {
+                adder.start();
+                me.sleep(Duration.ofSeconds(1));
+                assertThat(list.size()).isZero();
+            }
+            adder.join();
+            assertThat(List.of(count, list.size())).containsOnly(1);
+
+            takes(
+                    5,
+                    () -> Failsafe.with(
+                                    Fallback.of(0),
+                                    dev.failsafe.Timeout.<Integer>builder(Duration.ofSeconds(5))
+                                            .withInterrupt()
+                                            .build())
+                            .getAsync(() -> new LinkedBlockingQueue<Integer>().take())
+                            .get());
+        });
+    }
+
     /** All of it goes into the digest, which must be the same in the second run. */
     @EtcdWorlds(value = 1, set = CALM)
     void clocksAndChanceReplay(World world) {
@@ -213,7 +304,16 @@ final class ThreadTrials {
                                             new SplittableRandom().nextLong(),
                                             new SecureRandom().nextLong(),
                                             ThreadLocalRandom.current().nextInt(5, 1 << 30),
-                                            System.currentTimeMillis())
+                                            System.currentTimeMillis(),
+                                            ThreadLocal.withInitial(Random::new)
+                                                    .get()
+                                                    .nextLong(),
+                                            ThreadLocalRandom.current().nextGaussian(),
+                                            Stream.generate(java.time.LocalDateTime::now)
+                                                    .findFirst()
+                                                    .orElseThrow()
+                                                    .toString(),
+                                            Thread.currentThread().getId())
                                     .toString());
         });
     }
