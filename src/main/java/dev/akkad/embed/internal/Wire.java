@@ -31,4 +31,7 @@ public interface Wire {
     }
 
     Call open(Head head, Listener listener);
+
+    /** What the process gets from its next {@code Vertx.vertx()}, which is otherwise refused. */
+    void offerVertx(Object standIn);
 }

@@ -1,5 +1,6 @@
 package dev.akkad.embed.sim;
 
+import dev.akkad.embed.internal.Wire;
 import io.etcd.jetcd.ClientBuilder;
 import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +58,14 @@ final class SimulatedJetcd {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("a world knows jetcd 0.8, and this is another", e);
         }
-        return own.target("ip:///127.0.0.1:2379")
-                .executorService(process.executor())
-                .vertx((Vertx) new SimulatedJetcd(process, grpc).proxy(internal("VertxInternal")));
+        Vertx timers = (Vertx) new SimulatedJetcd(process, grpc).proxy(internal("VertxInternal"));
+        if (Stream.of(ClientBuilder.class.getMethods())
+                .anyMatch(method -> method.getName().equals("vertx"))) {
+            own.vertx(timers);
+        } else {
+            ((Wire) process).offerVertx(timers); // jetcd 0.8.3 makes its own
+        }
+        return own.target("ip:///127.0.0.1:2379").executorService(process.executor());
     }
 
     private static Class<?> internal(String name) {

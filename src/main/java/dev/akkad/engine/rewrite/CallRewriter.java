@@ -65,6 +65,14 @@ final class CallRewriter extends MethodVisitor {
             call(replacement);
             return;
         }
+        if (owner.equals("io/vertx/core/Vertx") && name.equals("vertx")) {
+            if (!descriptor.startsWith("()")) {
+                super.visitInsn(Opcodes.POP); // the options
+            }
+            call(Border.class, name, "()Ljava/lang/Object;");
+            super.visitTypeInsn(Opcodes.CHECKCAST, owner);
+            return;
+        }
         if (Replacements.isRefused(files, owner, name)) {
             tellBorder("refuse", spelled(owner, name));
         }

@@ -51,7 +51,7 @@ final class Replacements {
             Map.entry("createSocket", List.of("javax/net/SocketFactory")),
             Map.entry("newHttpClient", List.of("java/net/http/HttpClient")),
             Map.entry("build", List.of("java/net/http/HttpClient$Builder")),
-            Map.entry("vertx", List.of("io/vertx/core/Vertx")),
+            Map.entry("builder", List.of("io/vertx/core/Vertx")),
             Map.entry("invoke", List.of("java/util/concurrent/ForkJoinPool")),
             Map.entry("newWorkStealingPool", List.of("java/util/concurrent/Executors")),
             Map.entry("fork", List.of("java/util/concurrent/ForkJoinTask")),

@@ -1,5 +1,7 @@
 package dev.akkad.engine.threads;
 
+import java.util.Queue;
+
 /** Where a world ends. Rewritten classes call this just before they would leave it. */
 public final class Border {
     private Border() {}
@@ -20,5 +22,14 @@ public final class Border {
         if (life != null) {
             life.scheduler().listener().noticed(call);
         }
+    }
+
+    /** Takes the place of {@code Vertx.vertx()}, for a jetcd that cannot be given one. */
+    public static Object vertx() {
+        Queue<Object> offered = Life.current().vertxOffered();
+        if (offered.isEmpty()) {
+            refuse("Vertx.vertx()");
+        }
+        return offered.remove();
     }
 }

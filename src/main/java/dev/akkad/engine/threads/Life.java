@@ -2,11 +2,13 @@ package dev.akkad.engine.threads;
 
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,7 @@ public final class Life {
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
 
+    private final Queue<Object> vertxOffered = new ArrayDeque<>();
     private long timersSet;
 
     public Life(Scheduler scheduler, String name, SimClock clock, long seed) {
@@ -98,6 +101,11 @@ public final class Life {
 
     public Random random() {
         return random;
+    }
+
+    /** See {@link Border#vertx}. */
+    public Queue<Object> vertxOffered() {
+        return vertxOffered;
     }
 
     Scheduler scheduler() {

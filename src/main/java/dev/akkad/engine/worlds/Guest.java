@@ -72,4 +72,9 @@ final class Guest implements WorldProcess, Wire {
         life.requireOwnThread();
         return calls.open(life, head, listener);
     }
+
+    @Override
+    public void offerVertx(Object standIn) {
+        life.vertxOffered().add(standIn);
+    }
 }

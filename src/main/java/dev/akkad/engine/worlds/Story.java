@@ -182,7 +182,7 @@ final class Story {
         }
 
         void ends(GrpcError status) {
-            if (status.code() == GrpcCode.OK || status.code() == GrpcCode.CANCELLED && !isWrite()) {
+            if (status.code() == GrpcCode.OK || status.code() == GrpcCode.CANCELLED && (isHeard || !isWrite())) {
                 return;
             }
             boolean isLeaseLost = status.code() == GrpcCode.NOT_FOUND && !method.endsWith("LeaseRevoke");
