@@ -29,6 +29,7 @@ public final class Venue implements AutoCloseable {
     private static final long ANSWER_BYTES_MAX = 256L << 20;
 
     private final World world;
+    private boolean isRecovering;
 
     public Venue(Options options, Trace trace) {
         Chance.seedThisThread(options.seed());
@@ -129,15 +130,12 @@ public final class Venue implements AutoCloseable {
         keepHealed();
     }
 
-    /** A fault from before may still end a member or raise an alarm. */
+    /** A fault from before may still end a member or raise an alarm. Recovery has faults of its own. */
     private void keepHealed() {
-        world.nemesis().healAndSuspendUntil(Long.MAX_VALUE);
-        long since = world.loop().nowNanos();
-        world.laterMillis(1000, () -> {
-            if (world.calmSinceNanos() <= since) { // recovery has faults of its own
-                keepHealed();
-            }
-        });
+        if (!isRecovering) {
+            world.nemesis().healAndSuspendUntil(Long.MAX_VALUE);
+            world.laterMillis(1000, this::keepHealed);
+        }
     }
 
     /** Runs until every voter that can come back knows the one leader and has all that is committed. */
@@ -160,6 +158,7 @@ public final class Venue implements AutoCloseable {
 
     /** The cluster's own last checks, which write keys of their own: it must serve, and its members must agree. */
     public void recover() {
+        isRecovering = true;
         new Recovery(world).run();
     }
 

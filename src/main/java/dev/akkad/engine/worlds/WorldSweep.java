@@ -9,7 +9,6 @@ import dev.akkad.sim.TraceFile;
 import dev.akkad.sim.loop.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,11 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +31,6 @@ final class WorldSweep implements WorldEngine.Sweep {
     private static final int COVERING_WORLDS_MIN = 20;
 
     private static final long SHRINKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
-    private static final int STUCK_SECONDS = 30;
 
     private final WorldEngine.Plan plan;
     private final ClassFiles files;
@@ -153,45 +147,8 @@ final class WorldSweep implements WorldEngine.Sweep {
         }
     }
 
-    /** On a thread of its own: the program may take it and never give it back. */
     private WorldRun.Outcome run(Options options, Trace trace) throws InterruptedException {
-        AtomicReference<WorldRun> running = new AtomicReference<>();
-        FutureTask<WorldRun.Outcome> result = new FutureTask<>(() -> {
-            try (WorldRun world = new WorldRun(options, trace, files)) {
-                running.set(world);
-                return world.run(plan.body());
-            }
-        });
-        Thread carrier = new Thread(null, result, "akkad-world-" + options.seed(), 0, false);
-        carrier.setDaemon(true);
-        carrier.setContextClassLoader(WorldSweep.class.getClassLoader());
-        carrier.start();
-        long steps = -1;
-        while (true) {
-            try {
-                return result.get(STUCK_SECONDS, TimeUnit.SECONDS);
-            } catch (ExecutionException e) {
-                throw new AssertionError(
-                        "akkad's simulation has failed; please report it with " + WorldOptions.annotation(options),
-                        e.getCause());
-            } catch (TimeoutException e) {
-                WorldRun world = running.get();
-                if (world != null && world.steps() == steps && !isDebugged()) {
-                    throw new AssertionError(
-                            ("%s, seed %d: a thread has not let go of the world for %d s of real time. It"
-                                            + " loops without waiting, waits for something real, or waits in a static"
-                                            + " initializer%s")
-                                    .formatted(plan.name(), options.seed(), STUCK_SECONDS, world.runningFrames()),
-                            e);
-                }
-                steps = world == null ? -1 : world.steps();
-            }
-        }
-    }
-
-    private static boolean isDebugged() {
-        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .anyMatch(option -> option.contains("jdwp"));
+        return Carrier.run(plan, files, options, trace);
     }
 
     @Override
