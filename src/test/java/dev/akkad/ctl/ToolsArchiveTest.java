@@ -1,5 +1,6 @@
 package dev.akkad.ctl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Slow;
@@ -55,7 +56,15 @@ final class ToolsArchiveTest {
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
         calls = Files.writeString(root.resolve("calls"), "");
-        archive = root.resolve("cache/archive/edition-ctl-17.0.1.jsa");
+        archive = root.resolve("cache/archive/edition-" + place(home) + "-ctl-17.0.1.jsa");
+    }
+
+    /** What the launcher calls an installation's directory. */
+    private static String place(Path home) throws IOException {
+        Process sum = new ProcessBuilder(
+                        "sh", "-c", "echo \"$0\" | cksum", home.toRealPath().toString())
+                .start();
+        return new String(sum.getInputStream().readAllBytes(), UTF_8).split(" ", -1)[0];
     }
 
     /** Returns the exit code. */
