@@ -21,6 +21,7 @@ record PackageRoot(Path directory) {
     /** Returns what dpkg and the scripts printed. */
     String install(Path deb) {
         try {
+            Files.createDirectories(resolve("etc"));
             Path database = resolve("var/lib/dpkg");
             Files.createDirectories(database.resolve("info"));
             Files.createDirectories(database.resolve("updates"));
