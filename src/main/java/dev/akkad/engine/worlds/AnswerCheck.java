@@ -251,7 +251,7 @@ final class AnswerCheck {
     }
 
     /** Whether the request asks for every change of that revision. */
-    boolean couldHaveMade(@Nullable Message request, long revision) {
+    private boolean couldHaveMade(@Nullable Message request, long revision) {
         return changesAt.apply(revision).stream()
                 .allMatch(change -> Messages.writes(request).anyMatch(write -> makes(write, change)));
     }

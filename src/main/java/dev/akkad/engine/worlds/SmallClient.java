@@ -1,15 +1,15 @@
 package dev.akkad.engine.worlds;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.akkad.base.Bytes;
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.embed.sim.Etcd;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.mvcc.KeyRange;
 import dev.akkad.raft.Entry;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcErrors;
@@ -68,15 +68,12 @@ final class SmallClient implements Etcd {
         return UNKNOWN.contains(code);
     }
 
-    /** The end of the range of keys with a prefix; UTF-8 has no byte 0xff that could overflow. */
-    static ByteString end(String prefix) {
-        byte[] end = prefix.isEmpty() ? new byte[] {-1} : prefix.getBytes(UTF_8);
-        end[end.length - 1]++;
-        return ByteString.copyFrom(end);
+    static ByteString begin(String prefix) {
+        return ByteString.copyFrom(KeyRange.prefixed(Bytes.utf8(prefix)).key().unsafeArray());
     }
 
-    static ByteString begin(String prefix) {
-        return prefix.isEmpty() ? end(prefix) : ByteString.copyFromUtf8(prefix);
+    static ByteString end(String prefix) {
+        return ByteString.copyFrom(KeyRange.prefixed(Bytes.utf8(prefix)).end().unsafeArray());
     }
 
     static Entry entry(KeyValue kv) {

@@ -1,6 +1,5 @@
 package dev.akkad.engine.worlds;
 
-import com.google.protobuf.ByteString;
 import dev.akkad.embed.internal.WorldEngine;
 import dev.akkad.embed.sim.Program;
 import dev.akkad.engine.rewrite.ClassFiles;
@@ -12,6 +11,7 @@ import dev.akkad.sim.Options;
 import dev.akkad.sim.Setting;
 import dev.akkad.sim.Trace;
 import dev.akkad.sim.Venue;
+import dev.akkad.wire.KeyValues;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.util.List;
 import java.util.Map;
@@ -68,16 +68,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     }
 
     private List<KeyValue> changesAt(long revision) {
-        return venue.changesAt(revision).stream()
-                .map(kv -> KeyValue.newBuilder()
-                        .setKey(ByteString.copyFrom(kv.key().unsafeArray()))
-                        .setValue(ByteString.copyFrom(kv.value().unsafeArray()))
-                        .setCreateRevision(kv.createRevision())
-                        .setModRevision(kv.modRevision())
-                        .setVersion(kv.version())
-                        .setLease(kv.lease())
-                        .build())
-                .toList();
+        return venue.changesAt(revision).stream().map(KeyValues::proto).toList();
     }
 
     Outcome run(WorldEngine.Body test) {
