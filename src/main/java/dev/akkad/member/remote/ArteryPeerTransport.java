@@ -39,7 +39,7 @@ public final class ArteryPeerTransport implements PeerTransport {
     /** The rest of a frame is its header. */
     static final int PIECE_BYTES = FRAME_BYTES_MAX - 1024;
 
-    /** A system this young has quarantined nobody, and its first probe makes it known to its peers. */
+    /** A system this young is outside the Akka Cluster, so its joiner's probes make it known to its peers. */
     private static final long YOUNG_SECONDS = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(ArteryPeerTransport.class);

@@ -17,6 +17,8 @@ import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -208,8 +210,7 @@ class ArteryPeerTransportTest {
 
         two.close();
         one.transport.send(2, Lane.RAFT, Bytes.utf8("lost"));
-        two = new Node(2, ports.get(1));
-        meet();
+        restartTwo();
 
         assertThat(Node.sendUntilReceived(one, two, Lane.RAFT, Bytes.utf8("again"))
                         .from())
@@ -227,10 +228,10 @@ class ArteryPeerTransportTest {
     /** Akka compresses frequently used references, and may have seen this one before its actor existed. */
     @Test
     void aPeerContactedBeforeItListensStaysReachable() throws Exception {
-        two.close();
+        one.transport.resolve(3, List.of(Node.peerUrl(ports.get(2))));
         Config config = ConfigFactory.parseString(
                         "akka.remote.artery.advanced.compression.actor-refs.advertisement-interval = 100 ms")
-                .withFallback(Node.config(ports.get(1)));
+                .withFallback(Node.config(ports.get(2)));
         ActorSystem<Void> early = ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, config);
         try {
             AtomicLong lost = new AtomicLong();
@@ -245,7 +246,7 @@ class ArteryPeerTransportTest {
                                     "lost",
                                     Props.empty())));
             Eventually.holds("payloads are lost", () -> {
-                one.transport.send(2, Lane.RAFT, Bytes.utf8("too early"));
+                one.transport.send(3, Lane.RAFT, Bytes.utf8("too early"));
                 return lost.get() > 10;
             });
 
@@ -255,14 +256,14 @@ class ArteryPeerTransportTest {
                     new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {}),
                     new PeerTraffic(),
                     Node.CLUSTER,
-                    2,
+                    3,
                     1L << 50);
             transport.receiver((from, payload) -> received.add(payload));
-            one.transport.send(2, Lane.RAFT, Bytes.utf8("listening"));
+            one.transport.send(3, Lane.RAFT, Bytes.utf8("listening"));
             Eventually.holds(
                     "the new listener receives", () -> Bytes.utf8("listening").equals(received.poll()));
             for (int i = 0; i < 40; i++) {
-                one.transport.send(2, Lane.RAFT, Bytes.utf8("m" + i));
+                one.transport.send(3, Lane.RAFT, Bytes.utf8("m" + i));
                 assertThat(received.poll(5, TimeUnit.SECONDS)).isEqualTo(Bytes.utf8("m" + i));
                 assertThat(received.poll(50, TimeUnit.MILLISECONDS)).isNull();
             }
@@ -284,8 +285,7 @@ class ArteryPeerTransportTest {
         }
 
         assertThat(one.system.whenTerminated().isCompleted()).isFalse();
-        two = new Node(2, ports.get(1));
-        meet();
+        restartTwo();
         assertThat(Node.sendUntilReceived(one, two, Lane.RAFT, Bytes.utf8("back"))
                         .from())
                 .isEqualTo(1);
@@ -315,6 +315,12 @@ class ArteryPeerTransportTest {
         one.transport.send(2, Lane.RAFT, Bytes.utf8("fine"));
 
         assertThat(next(two).payload()).isEqualTo(Bytes.utf8("fine"));
+    }
+
+    /** As a member starts: its probes end the quarantine that its orderly stop has left at the other. */
+    private void restartTwo() {
+        two = new Node(2, ports.get(1));
+        two.membersAre(new TreeMap<>(Map.of(1L, one.peerUrl, 2L, two.peerUrl)));
     }
 
     private Node.Received connect() throws InterruptedException {
