@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
  * receives those keep-alives.
  */
 final class KeptLease {
+    static final String PREFIX = LeaseHolder.PREFIX + "kept";
+
     private static final long POLL_MILLIS = 100;
     private static final int ELECTIONS = 4;
     private static final long ATTEMPT_MILLIS = 1000;
@@ -28,9 +30,9 @@ final class KeptLease {
     private boolean released;
 
     /** @param members the members that the holder uses, in turn */
-    KeptLease(World world, String name, List<SimMember> members) {
+    KeptLease(World world, String suffix, List<SimMember> members) {
         this.world = world;
-        this.key = LeaseHolder.PREFIX + name;
+        this.key = PREFIX + suffix;
         this.members = members;
         this.seconds = 1
                 + TimeUnit.NANOSECONDS.toSeconds(
@@ -61,7 +63,7 @@ final class KeptLease {
         if (!world.isInFaultPhase()) {
             return;
         }
-        KeptLease lease = new KeptLease(world, "kept" + number, world.members());
+        KeptLease lease = new KeptLease(world, String.valueOf(number), world.members());
         lease.poll(() -> keep(world, number + 1));
     }
 

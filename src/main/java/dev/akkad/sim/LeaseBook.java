@@ -74,8 +74,8 @@ final class LeaseBook {
 
     /** Whether all leased keys are gone, as they must be some time after the last renewal. */
     boolean isOver(RevisionHistory revisions) {
-        // Without our holders there is one such key, and others of that prefix are a user's.
-        return revisions.isWithout(LeaseHolder.PREFIX + (world.options().of(Setting.LEASES) == 0 ? "kept" : ""));
+        // Without our holders, other keys of their short prefix are a user's.
+        return revisions.isWithout(world.options().of(Setting.LEASES) == 0 ? KeptLease.PREFIX : LeaseHolder.PREFIX);
     }
 
     /** Expiries and revocations, each as one delete operation for the history checks. */

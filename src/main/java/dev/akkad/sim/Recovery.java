@@ -131,7 +131,7 @@ final class Recovery {
         if (core.isEmpty() || others.isEmpty()) {
             return world.findings().isEmpty();
         }
-        KeptLease lease = new KeptLease(world, "kept", core);
+        KeptLease lease = new KeptLease(world, "", core);
         if (!await(lease::isHeld, timeoutNanos())) {
             liveness("all healed, but no lease is granted: " + world.states());
             return false;

@@ -67,7 +67,11 @@ final class WorldsIT {
         String output = trials(Jdks.newest(), "-XX:hashCode=0", "ThreadTrials", "ClientTrials");
         Map<String, String> failures = byFirstGroup(Pattern.compile("(?m)^FAILED (\\w*): (.*(?:\\R  .*)*)"), output);
 
-        assertThat(failures).as(output).hasSize(6);
+        assertThat(failures).as(output).hasSize(10);
+        assertThat(failures.get("anAssertionInAFutureThatNobodyAsksIsFound")).contains("[submitted]");
+        assertThat(failures.get("anAssertionInARepeatedTaskIsFound")).contains("[repeated]");
+        assertThat(failures.get("anAssertionInTheCommonPoolIsFound")).contains("[common]");
+        assertThat(failures.get("threadsThatWakeEachOtherForEverAreFound")).contains("and no time passes");
         assertThat(failures.get("aTimerIsRefusedEvenIfCaught")).contains("p calls new Timer()", "(ThreadTrials.java:");
         assertThat(failures.get("aWaitOnTheRealClockIsFound"))
                 .contains("p waits on the real clock", "CyclicBarrier.await", "(ThreadTrials.java:");

@@ -7,6 +7,7 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -109,8 +110,7 @@ final class SimulatedJetcd {
             if (!repeats) {
                 timers.remove(id);
             }
-            // As in Vert.x, a periodic timer outlives a failure of its handler.
-            var unused = process.executor().submit(() -> handler.handle(id));
+            process.executor().execute(() -> handle(handler, id));
         };
         timers.put(
                 id,
@@ -118,6 +118,15 @@ final class SimulatedJetcd {
                         ? process.executor().scheduleAtFixedRate(fire, delay, period, TimeUnit.MILLISECONDS)
                         : process.executor().schedule(fire, delay, TimeUnit.MILLISECONDS));
         return id;
+    }
+
+    /** As in Vert.x, an exception is logged and the timer goes on. A failed assertion ends the world. */
+    private static void handle(Handler<Long> handler, long id) {
+        try {
+            handler.handle(id);
+        } catch (RuntimeException e) {
+            System.getLogger(SimulatedJetcd.class.getName()).log(Level.ERROR, "a handler of jetcd's timers failed", e);
+        }
     }
 
     private boolean cancel(long id) {

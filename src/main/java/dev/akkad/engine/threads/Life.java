@@ -125,6 +125,13 @@ public final class Life {
         return strand.thread();
     }
 
+    /** A future keeps a failed assertion to itself, and the test would pass if nobody asks it. */
+    void failIfAssertion(@Nullable Throwable thrown) {
+        if (thrown instanceof AssertionError) {
+            scheduler.listener().failed(this, thrown);
+        }
+    }
+
     void start(Strand strand) {
         strands.add(strand);
         scheduler.start(strand);

@@ -26,7 +26,10 @@ public class PlainForkJoinPool extends ForkJoinPool {
 
     @Override
     public void execute(ForkJoinTask<?> task) {
-        execute(task::quietlyInvoke);
+        execute(() -> {
+            task.quietlyInvoke();
+            Life.current().failIfAssertion(task.getException());
+        });
     }
 
     @Override

@@ -97,8 +97,20 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
         return queue.remainingCapacity() == 0 ? most : core;
     }
 
+    private static class Task<T> extends FutureTask<T> {
+        private Task(Callable<T> work) {
+            super(work);
+        }
+
+        @Override
+        protected void setException(Throwable thrown) {
+            Life.current().failIfAssertion(thrown);
+            super.setException(thrown);
+        }
+    }
+
     /** A task that is due at a time of its process's clock. */
-    private final class Timed<T> extends FutureTask<T> implements ScheduledFuture<T> {
+    private final class Timed<T> extends Task<T> implements ScheduledFuture<T> {
         private final Life life = Life.ofNewThread();
         /** Above 0: a fixed rate; below: a fixed delay; 0: once. */
         private final long periodNanos;
@@ -235,6 +247,11 @@ public class WorldExecutor extends ScheduledThreadPoolExecutor {
     public void execute(Runnable task) {
         requireRunning();
         enqueue(Life.current(), Objects.requireNonNull(task));
+    }
+
+    @Override
+    protected <T> RunnableFuture<T> newTaskFor(Callable<T> task) {
+        return new Task<>(task);
     }
 
     @Override

@@ -72,9 +72,8 @@ final class AnswerCheck {
             this.method = method;
         }
 
-        void answered(@Nullable Message request, byte[] answer) {
+        void answered(@Nullable Message request, @Nullable Message response) {
             catchUp();
-            Message response = Messages.response(method, answer);
             if (request == null || response == null) {
                 return;
             }

@@ -1,5 +1,6 @@
 package dev.akkad.engine.worlds;
 
+import com.google.protobuf.Message;
 import dev.akkad.api.call.Transport;
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.engine.threads.Life;
@@ -140,14 +141,15 @@ final class Exchange implements Wire.Call {
     }
 
     void fromMember(byte[] message) {
-        check.answered(told.request(), message);
-        told.memberAnswers(message);
+        Message response = Messages.response(head.method(), message);
+        check.answered(told.request(), response);
+        told.memberAnswers(response);
         if (!isBroken && calls.loses()) {
             breakOff("the answer was lost");
         }
         sendToClient(() -> {
             if (!isOver) {
-                told.hears(message);
+                told.hears(response);
                 tell(() -> listener.onMessage(message));
             }
         });

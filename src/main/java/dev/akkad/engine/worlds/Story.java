@@ -161,14 +161,13 @@ final class Story {
             trouble = why;
         }
 
-        void memberAnswers(byte[] message) {
+        void memberAnswers(@Nullable Message response) {
             isAnswered = true;
-            madeAt = Messages.made(Messages.response(method, message));
+            madeAt = Messages.made(response);
         }
 
-        void hears(byte[] message) {
+        void hears(@Nullable Message response) {
             isHeard = true;
-            Message response = Messages.response(method, message);
             boolean isLeaseLost = response instanceof LeaseKeepAliveResponse alive && alive.getTTL() <= 0;
             boolean isCompacted = response instanceof WatchResponse watch && watch.getCompactRevision() > 0;
             if (isLeaseLost) {

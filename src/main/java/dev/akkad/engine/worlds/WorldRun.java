@@ -145,7 +145,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
 
     private void found(Findings.Finding finding) {
         failure = null;
-        if (finding.text().contains("without time moving on")) {
+        if (venue.loop().isInLivelock()) {
             fail(new Failure(
                     "livelock", "threads wake each other for ever, and no time passes: " + finding.text(), null));
         }

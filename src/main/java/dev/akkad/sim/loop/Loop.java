@@ -181,10 +181,16 @@ public final class Loop implements AutoCloseable {
         }
     }
 
+    /** Whether the loop has given up, because tasks made each other ready and no time passed. */
+    public boolean isInLivelock() {
+        return stepsInInstant > STEPS_IN_AN_INSTANT_MAX;
+    }
+
     private boolean step(long untilNanos) {
         if (!ready.isEmpty()) {
             Task task = take(pick());
-            if (++stepsInInstant > STEPS_IN_AN_INSTANT_MAX) {
+            stepsInInstant++;
+            if (isInLivelock()) {
                 broken.accept(
                         "more than " + STEPS_IN_AN_INSTANT_MAX + " steps without time moving on, now of " + task.host);
                 return false;

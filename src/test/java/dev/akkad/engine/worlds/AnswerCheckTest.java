@@ -59,14 +59,10 @@ final class AnswerCheckTest {
                             RangeRequest.newBuilder()
                                     .setKey(ByteString.copyFromUtf8("absent"))
                                     .build(),
-                            RangeResponse.newBuilder()
-                                    .setHeader(header(floor))
-                                    .build()
-                                    .toByteArray());
+                            RangeResponse.newBuilder().setHeader(header(floor)).build());
         }
         violations.clear();
-        check.ofCall("etcdserverpb." + method)
-                .answered(request, response.build().toByteArray());
+        check.ofCall("etcdserverpb." + method).answered(request, response.build());
         return violations.isEmpty();
     }
 

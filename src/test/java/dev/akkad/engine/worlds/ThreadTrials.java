@@ -28,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -330,8 +331,44 @@ final class ThreadTrials {
     }
 
     @EtcdWorlds(value = 1, set = CALM)
+    void anAssertionInAFutureThatNobodyAsksIsFound(World world) {
+        world.process("p", me -> {
+            me.executor().submit(() -> assertThat(count).as("submitted").isOne());
+            me.sleep(Duration.ofSeconds(1));
+        });
+    }
+
+    @EtcdWorlds(value = 1, set = CALM)
+    void anAssertionInARepeatedTaskIsFound(World world) {
+        world.process("p", me -> {
+            me.executor()
+                    .scheduleAtFixedRate(
+                            () -> assertThat(count++).as("repeated").isZero(), 1, 1, SECONDS);
+            me.sleep(Duration.ofSeconds(3));
+        });
+    }
+
+    @EtcdWorlds(value = 1, set = CALM)
+    void anAssertionInTheCommonPoolIsFound(World world) {
+        world.process("p", me -> {
+            ForkJoinPool.commonPool()
+                    .submit(() -> assertThat(count).as("common").isOne());
+            me.sleep(Duration.ofSeconds(1));
+        });
+    }
+
+    @EtcdWorlds(value = 1, set = CALM)
+    void threadsThatWakeEachOtherForEverAreFound(World world) {
+        world.process("p", me -> {
+            while (count == 0) {
+                me.executor().submit(() -> {}).get();
+            }
+        });
+    }
+
+    @EtcdWorlds(value = 1, set = CALM)
     void aWaitOnTheRealClockIsFound(World world) {
-        world.process("p", me -> new CyclicBarrier(2).await(1, SECONDS));
+        world.process("p", me -> new CyclicBarrier(2).await(600, SECONDS));
     }
 
     @EtcdWorlds(value = 1, set = CALM)
