@@ -51,6 +51,7 @@ export function ofTrace(text) {
     if (what === 'cut') film.cuts.push({ at, until: Infinity, from: who, to });
     if (what === 'mend') Object.assign(film.cuts.findLast((cut) => cut.from === who && cut.to === to) ?? {}, { until: at });
     if (what === 'note') film.notes.push({ at, text: String(event.text) });
+    if (what === 'process') film.notes.push({ at, text: `${who} ${event.text}` });
     if (!isStory && TOLD.includes(what)) film.notes.push({ at, text: `${what}: ${who} ${event.text}` });
   }
   // A lost message flies for as long as the one before it did, and gets halfway.

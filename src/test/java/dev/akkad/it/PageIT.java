@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -100,6 +101,13 @@ final class PageIT {
         Shell.run(Duration.ofMinutes(2), Map.of(), List.of("bin/akkad", "sim", "--seed", "1", "--trace", "" + trace))
                 .ok();
         browser.choose(trace).press("]").shows("start: m");
+
+        Path ofWorld = Files.writeString(directory.resolve("world.jsonl"), """
+                {"schema":1}
+                {"at":0,"what":"state","who":"m1","role":"leader"}
+                {"at":1000000,"what":"process","who":"worker1","text":"reads counter: nothing"}
+                """);
+        browser.choose(ofWorld).press("]").shows("worker1 reads counter: nothing");
     }
 
     private void fillTheQuota(ProcessCluster cluster, Browser browser) throws IOException {
