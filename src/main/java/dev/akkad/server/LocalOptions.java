@@ -32,7 +32,7 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
     /** Two higher is where kubeadm puts etcd's metrics. */
     private static final int PAGE_ABOVE_CLIENTS = 3;
 
-    private static final int PORTS_APART = 10;
+    static final int PORTS_APART = 10;
     private static final int BASE_PORT_MAX = 65_535 - PORTS_APART * MEMBERS_MAX;
     private static final List<String> OWN_FLAGS = List.of("members", "base-port", "data-dir");
 
@@ -70,7 +70,7 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
             }
         }
         if (training && basePort == 0) {
-            basePort = Ports.freePair();
+            basePort = Ports.freeRun(PORTS_APART * members);
         }
         return new LocalOptions(members, basePort, dataDir, ephemeral, training, List.copyOf(others));
     }

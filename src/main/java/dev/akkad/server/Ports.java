@@ -19,10 +19,15 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Detects occupied ports before anything is started or written. */
 final class Ports {
-    private static final int PAIR_ATTEMPTS = 100;
+    private static final int ABOVE_EPHEMERAL = 61_000;
+    /** So that processes that look at the same time find different ports. */
+    private static final int SPREAD = 4000;
+
+    private static final int PORT_MAX = 65_535;
 
     private Ports() {}
 
@@ -55,18 +60,34 @@ final class Ports {
         }
     }
 
-    /** Returns a loopback port that, like the next one, was free a moment ago. */
-    static int freePair() {
-        for (int attempt = 0; attempt < PAIR_ATTEMPTS; attempt++) {
-            InetAddress loopback = InetAddress.getLoopbackAddress();
-            try (ServerSocket first = new ServerSocket(0, 1, loopback);
-                    ServerSocket second = new ServerSocket(first.getLocalPort() + 1, 1, loopback)) {
-                return second.getLocalPort() - 1;
-            } catch (IOException | IllegalArgumentException e) {
-                // The port above is taken or does not exist: the next attempt gets another one.
+    /**
+     * The first of {@code count} loopback ports in a row that were free a moment ago. They lie above those that Linux
+     * gives to outgoing connections, which could take one before it is bound.
+     */
+    static int freeRun(int count) {
+        return freeRun(count, ABOVE_EPHEMERAL + ThreadLocalRandom.current().nextInt(SPREAD));
+    }
+
+    /** The same from the port {@code lowest} on. */
+    static int freeRun(int count, int lowest) {
+        int first = lowest;
+        for (int port = lowest; port <= PORT_MAX; port++) {
+            if (!isFree(port)) {
+                first = port + 1;
+            } else if (port - first + 1 == count) {
+                return first;
             }
         }
-        throw StartupException.refused("no two free ports in a row on the loopback interface");
+        throw StartupException.refused("no " + count + " free ports in a row on the loopback interface");
+    }
+
+    private static boolean isFree(int port) {
+        try {
+            close(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static ServerSocket bind(EtcdUrl url, boolean isShared) {

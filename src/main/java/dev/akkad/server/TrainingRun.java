@@ -46,7 +46,8 @@ final class TrainingRun {
         try {
             TlsFiles files = SelfSigned.files(directory, List.of(HOST), Instant.now(), 1, new SecureRandom());
             // Started at once, so that both clusters wait for their first election together.
-            List<ServerSettings> pair = pairWithTls(files, directory);
+            List<ServerSettings> pair =
+                    pairWithTls(files, directory, url(all.get(all.size() - 1)).port() + LocalOptions.PORTS_APART);
             List<RunningMember> secure = start(pair);
             awaitReady(members);
             Training.everyKind(SocketFactory.getDefault(), url(all.get(0)));
@@ -67,8 +68,9 @@ final class TrainingRun {
     }
 
     /** Two members with mutual TLS on both ports. They idle beside the load, with heartbeats enough for a profile. */
-    private static List<ServerSettings> pairWithTls(TlsFiles files, Path directory) {
-        List<Integer> ports = List.of(Ports.freePair(), Ports.freePair());
+    private static List<ServerSettings> pairWithTls(TlsFiles files, Path directory, int lowestPort) {
+        int first = Ports.freeRun(4, lowestPort);
+        List<Integer> ports = List.of(first, first + 2);
         List<ServerSettings> pair = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
             int port = ports.get(i);
