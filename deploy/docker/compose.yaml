@@ -1,5 +1,5 @@
 # Three members on one machine, for experiments, on client ports 2379, 22379 and 32379. Run in the checkout:
-#   docker compose -f deploy/docker/compose.yaml up --build
+#   AKKAD_VERSION=$(deploy/version) docker compose -f deploy/docker/compose.yaml up --build
 # Each member has its own volume. In production, run each on its own machine.
 name: akkad
 
@@ -30,6 +30,8 @@ services:
     build:
       context: ../..
       dockerfile: deploy/docker/Dockerfile
+      args:
+        VERSION: ${AKKAD_VERSION:-}
     environment:
       <<: *environment
       ETCD_NAME: n1

@@ -108,7 +108,7 @@ public final class Launcher {
         } else {
             String caller = JsonLine.caller(Launcher.class.getName());
             JsonLine line = new JsonLine("fatal", Instant.now(), caller, "cannot start").field("error", refusal.text());
-            Remedies.of(refusal.text(), System.getProperty("user.name")).ifPresent(text -> line.field("remedy", text));
+            Remedies.of(refusal.text(), Remedies.user()).ifPresent(text -> line.field("remedy", text));
             err.println(line.end());
         }
         return refusal.exitCode();

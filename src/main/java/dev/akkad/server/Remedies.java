@@ -1,11 +1,23 @@
 package dev.akkad.server;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
 /** What an operator can do about a refusal of the operating system. */
 final class Remedies {
     private Remedies() {}
+
+    /** By number where that is known: a container's user may have no name, or another one on its host. */
+    static String user() {
+        try {
+            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").toString();
+        } catch (IOException | UnsupportedOperationException e) {
+            return System.getProperty("user.name");
+        }
+    }
 
     /** Goes by the reason's words, because LevelDB, Netty and the JDK each wrap it in exceptions of their own. */
     static Optional<String> of(String reason, String user) {

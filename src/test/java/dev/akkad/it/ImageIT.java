@@ -130,7 +130,7 @@ final class ImageIT {
                 "--listen-peer-urls=http://127.0.0.1:" + node.peer());
 
         assertThat(refused.exit()).isOne();
-        assertThat(refused.stderr()).hasLineCount(1).contains("/root", ": permission denied", "chown -R akkad");
+        assertThat(refused.stderr()).hasLineCount(1).contains("/root", ": permission denied", "chown -R 10001 ");
     }
 
     @ParameterizedTest
@@ -181,7 +181,9 @@ final class ImageIT {
         Eventually.holds(
                 "the first node is removed",
                 LIMIT,
-                () -> etcdctl(first, "member", "remove", id).exit() == 0);
+                () -> etcdctl(nodes.get(2), "member", "remove", id)
+                        .toString()
+                        .matches("(?s).*(removed from|member not found).*"));
         assertThat(Shell.ends(started.get(0), LIMIT)).isTrue();
         awaitProbes(nodes.get(2));
         assertThat(etcdctl(nodes.get(2), "get", "/registry/", "--prefix", "--print-value-only")
@@ -190,7 +192,7 @@ final class ImageIT {
         assertThat(etcdctl(nodes.get(2), "member", "list").lines()).hasSize(2);
     }
 
-    /** kubeadm repeats the addition, which is refused until the members have been connected for five seconds. */
+    /** kubeadm repeats what is refused: an addition in the first five seconds, a promotion before the log is there. */
     private void join(Node node, List<Node> all) throws IOException {
         Node first = all.get(0);
         Eventually.holds(
@@ -203,7 +205,10 @@ final class ImageIT {
         assertThat(etcdctl(first, "member", "promote", id).stderr()).contains("in sync with leader");
 
         awaitLog(node, startPod(node, all), "ready to serve client requests");
-        etcdctl(first, "member", "promote", id).ok();
+        Eventually.holds(
+                node.name() + " is promoted",
+                LIMIT,
+                () -> etcdctl(first, "member", "promote", id).exit() == 0);
         awaitProbes(node);
     }
 
