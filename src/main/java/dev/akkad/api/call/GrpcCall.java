@@ -157,9 +157,9 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             transport.pause();
             ifPromoted(() -> {
                 openStream(bidi);
-                if (message != null) {
-                    onMessage(message);
-                } // the gateway starts a call with its first message
+                if (message != null && !ended) { // the gateway starts a call with its first message
+                    deliver(message);
+                }
                 transport.resume();
             });
             return;
@@ -186,6 +186,10 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
         method.metrics().onReceived();
         loop.metrics().onReceivedBytes(received.length);
+        deliver(received);
+    }
+
+    private void deliver(byte[] received) {
         GrpcStream open = stream;
         if (open == null) {
             message = received;

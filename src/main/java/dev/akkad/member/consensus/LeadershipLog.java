@@ -98,6 +98,15 @@ final class LeadershipLog {
         }
     }
 
+    /** Call this too before feeding the state machine: a call that waits for the promotion then looks at the view. */
+    void notePromotion(Raft raft) {
+        RaftView old = raftState.view;
+        if (old.learner() && !raft.membership().learners().contains(raft.id())) {
+            raftState.view = new RaftView(
+                    old.term(), old.leader(), old.committed(), old.leaderChanges(), old.leaderSinceMillis(), false);
+        }
+    }
+
     private void noteLeader(long leader) {
         long now = env.clock().monotonicMillis();
         if (leader == 0) {

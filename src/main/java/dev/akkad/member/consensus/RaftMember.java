@@ -512,6 +512,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         stepIfAny(changes.isEmpty() ? null : changes.next(raft));
         compactLog();
         leadership.noteConfirmedChange(raft);
+        leadership.notePromotion(raft);
         keyspace.ifPresent(this::feedMachine); // first, because a client may be waiting
         flush();
         boolean hasLost = lost.putBackLost(raft);
