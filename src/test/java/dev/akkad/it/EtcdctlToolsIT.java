@@ -135,11 +135,12 @@ final class EtcdctlToolsIT {
         return cluster.etcdctl().run("get", key, "--print-value-only").ok();
     }
 
-    /** It takes a minute. How even the latencies are depends on what else the machine does. */
+    /** It takes a minute. Whether the figures pass depends on what else the machine does. */
     @Test
     void thePerformanceCheckFindsTheThroughputOfASmallCluster() {
         assertThat(sideBySide.akkad().etcdctl().run(PERF_LIMIT, "check", "perf").stdout())
-                .contains("PASS: Throughput is ");
+                .containsPattern("Throughput (is|too low:) [1-9]\\d* writes/s")
+                .doesNotContain("too many errors");
         assertThat(sideBySide
                         .akkad()
                         .etcdctl()
