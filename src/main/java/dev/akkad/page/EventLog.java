@@ -6,11 +6,9 @@ import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.Pauses;
 import dev.akkad.member.node.Inspection;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** The last things that happened to a member, noted where they happen and so never missed by sampling. Thread-safe. */
 final class EventLog {
@@ -75,13 +73,7 @@ final class EventLog {
     private String stalls() {
         long window =
                 member.settings().timing().electionTimeout().multipliedBy(3).toNanos();
-        return Arrays.stream(member.member()
-                        .meters()
-                        .pauses()
-                        .during(member.clock().monotonicNanos(), window)
-                        .split("; ", -1))
-                .filter(stall -> !stall.startsWith(Pauses.LEADERLESS))
-                .collect(Collectors.joining("; "));
+        return member.member().meters().pauses().stallsDuring(member.clock().monotonicNanos(), window);
     }
 
     synchronized void note(String text) {

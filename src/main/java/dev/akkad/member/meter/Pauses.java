@@ -50,12 +50,21 @@ public final class Pauses {
      * kind are summed: {@code garbage collection (Allocation Failure) 24 times, 1790ms}.
      */
     public String during(long endNanos, long nanos) {
+        return describe(endNanos, nanos, true);
+    }
+
+    /** The same without the periods that had no leader: only what held this process up. */
+    public String stallsDuring(long endNanos, long nanos) {
+        return describe(endNanos, nanos, false);
+    }
+
+    private String describe(long endNanos, long nanos, boolean withLeaderless) {
         Map<String, LongSummaryStatistics> found = new LinkedHashMap<>();
         synchronized (pauses) {
             for (Pause pause : pauses) {
                 boolean isOver = pause.endNanos - (endNanos - nanos) < 0;
                 boolean isYetToCome = pause.endNanos - pause.nanos - endNanos > 0;
-                if (!isOver && !isYetToCome) {
+                if (!isOver && !isYetToCome && (withLeaderless || !pause.what.equals(LEADERLESS))) {
                     found.computeIfAbsent(pause.what, what -> new LongSummaryStatistics())
                             .accept(pause.nanos);
                 }
