@@ -48,15 +48,7 @@ final class RewriteBrake {
 
     private boolean isOutrun() {
         try {
-            if (rewrites == 0 || manifest.follow().bytesAt(1) <= levelBytesMax) {
-                return false;
-            }
-            if (manifest.bytesAt(0) > 0) {
-                return true;
-            }
-            // The merging is over. The rest of the slice ends whatever is written, and may take long.
-            levelBytesMax = manifest.bytesAt(1) + GROWTH_BYTES_MAX;
-            return false;
+            return rewrites > 0 && manifest.follow().bytesAt(1) > levelBytesMax;
         } catch (IOException e) {
             return false; // too many open files, say, are no reason to fail the write
         }
