@@ -378,6 +378,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             try {
                 ports.stores().adopt(index);
                 machineState.storeReplaced(); // or a repeated request would be accepted before the new store is open
+                // The leader's data needs no initial check, which could wait for a dead peer until the next snapshot.
+                machineState.comparedFirst = true;
                 env.meters().raft().adopting.decrement();
                 Milestones.appliedSnapshot(index);
             } catch (IOException e) {
