@@ -27,7 +27,9 @@ public enum Protocol {
     /** Adds permissions of unknown types. */
     THIRD("3.7.0"),
     /** Adds the pictures that a member's page asks the others for. */
-    FOURTH("3.7.0");
+    FOURTH("3.7.0"),
+    /** Adds nothing that an older member cannot read: it tells the others that this member fills in newer fields. */
+    FIFTH("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];
