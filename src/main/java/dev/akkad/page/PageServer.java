@@ -22,12 +22,16 @@ public final class PageServer {
     private static final long SAMPLE_MILLIS = 1000;
     private static final int METHOD_NOT_ALLOWED = 405;
 
+    /** The cluster's health: the only route that tells nothing of keys, clients or users. */
+    private static final String NOW = "GET /api/now";
+
     /** The faults that the page offers. Ending the process is not among them, for nothing here could bring it back. */
     private static final List<String> FAULTS = List.of("kill", "pause", "disk", "link", "heal");
 
     /**
      * @param tls null = none
      * @param hosts the names that may be used for this member, beside localhost
+     * @param restriction why only the cluster's health is shown; null = this port demands what the client port does
      * @param lab null without {@code --lab}
      */
     public record Settings(
@@ -35,11 +39,13 @@ public final class PageServer {
             int port,
             @Nullable TlsContext tls,
             List<String> hosts,
+            @Nullable String restriction,
             @Nullable LabRelay lab) {}
 
     private final Vertx vertx;
     private final Context loop;
     private final Inspection member;
+    private final @Nullable String restriction;
     private final Gate gate;
     private final Assets assets;
     private final Logins logins;
@@ -56,14 +62,15 @@ public final class PageServer {
         this.vertx = ClientPort.vertx(1);
         this.loop = vertx.getOrCreateContext();
         this.member = member;
+        this.restriction = settings.restriction();
         this.gate = new Gate(settings.hosts());
         this.assets = new Assets(settings.lab() != null);
         this.logins = new Logins(member, tls != null && tls.settings().namesUsers());
         this.recorder = new Recorder(member);
-        this.viewers = new Viewers(member, recorder, settings.lab() != null);
+        this.viewers = new Viewers(member, recorder, settings.lab() != null, restriction);
         KeyRoutes keys = new KeyRoutes(member, workers);
         routes.put("POST /api/login", logins::login);
-        route("GET /api/now", Privilege.AUTHENTICATED, this::now);
+        route(NOW, Privilege.AUTHENTICATED, this::now);
         route("GET /api/follow", Privilege.AUTHENTICATED, viewers::follow);
         route("GET /api/folders", Privilege.AUTHENTICATED, keys::folders);
         route("GET /api/value", Privilege.AUTHENTICATED, keys::value);
@@ -162,9 +169,13 @@ public final class PageServer {
             return;
         }
         Exchange exchange = new Exchange(request, loop, () -> logins.of(request));
-        Consumer<Exchange> route = routes.get(request.method() + " " + path);
+        String name = request.method() + " " + path;
+        Consumer<Exchange> route = routes.get(name);
         if (route == null) {
             exchange.fail(isGet || path.startsWith("/api/") ? Exchange.NOT_FOUND : METHOD_NOT_ALLOWED, "no such route");
+        } else if (restriction != null && (!name.equals(NOW) || member.member().isAuthEnabled())) {
+            // With users even health needs a login, and a login would let anybody try passwords.
+            exchange.fail(Exchange.FORBIDDEN, restriction);
         } else if (member.authRevision() == 0) { // until then it is unknown who may see what
             exchange.fail(Exchange.UNAVAILABLE, "This member is starting: it is still opening its data.");
         } else {

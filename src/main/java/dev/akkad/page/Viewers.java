@@ -6,6 +6,7 @@ import dev.akkad.member.node.Inspection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The open streams of a member's page. Used on the loop. */
 final class Viewers {
@@ -14,13 +15,15 @@ final class Viewers {
     private final Inspection member;
     private final Recorder recorder;
     private final boolean hasLab;
+    private final @Nullable String restriction;
     /** Each stream, with what it does once a second. */
     private final Map<Exchange, Consumer<String>> streams = new LinkedHashMap<>();
 
-    Viewers(Inspection member, Recorder recorder, boolean hasLab) {
+    Viewers(Inspection member, Recorder recorder, boolean hasLab, @Nullable String restriction) {
         this.member = member;
         this.recorder = recorder;
         this.hasLab = hasLab;
+        this.restriction = restriction;
     }
 
     boolean isAnybodyLooking() {
@@ -33,6 +36,7 @@ final class Viewers {
             open(exchange, exchange::line);
             exchange.line(recorder.past()
                     .put("lab", hasLab)
+                    .put("restriction", restriction)
                     .put("user", user(exchange))
                     .toString());
         }
@@ -68,7 +72,11 @@ final class Viewers {
 
     /** Call after each sample. Rights are checked anew, for authentication may have been turned on meanwhile. */
     void sampled() {
-        if (!streams.isEmpty()) {
+        if (restriction != null && member.member().isAuthEnabled()) {
+            for (Exchange exchange : streams.keySet()) {
+                exchange.fail(Exchange.FORBIDDEN, restriction);
+            }
+        } else if (!streams.isEmpty()) {
             String line = recorder.latest().toString();
             streams.forEach((exchange, eachSecond) -> member.member()
                     .as(exchange.caller())

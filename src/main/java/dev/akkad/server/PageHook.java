@@ -4,10 +4,12 @@ import dev.akkad.member.node.Inspection;
 import dev.akkad.page.LabRelay;
 import dev.akkad.page.PageServer;
 import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.config.PageAccess;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.tls.TlsContext;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +24,7 @@ final class PageHook {
     /** For the member's status. */
     static List<String> notices(ServerSettings settings) {
         EtcdUrl url = settings.client().pageUrl();
-        return url == null || url.isTls() || url.host().matches("localhost|127\\..*|::1")
+        return url == null || url.isTls() || url.isLoopback()
                 ? List.of()
                 : List.of("page: " + url + " is served without TLS beyond this machine");
     }
@@ -38,6 +40,8 @@ final class PageHook {
             return () -> {};
         }
         notices(settings).forEach(LOG::warn);
+        Optional<String> restriction = PageAccess.restriction(settings);
+        restriction.ifPresent(text -> LOG.warn("page: {}: {}", url, text));
         LabHook.Api api = lab.api();
         PageServer page = PageServer.start(
                 member,
@@ -46,6 +50,7 @@ final class PageHook {
                         url.port(),
                         url.isTls() ? tls : null,
                         settings.client().hostWhitelist(),
+                        restriction.orElse(null),
                         api == null ? null : relay(api)));
         var unused = page.port().whenComplete((port, failure) -> {
             if (failure == null) {

@@ -17,6 +17,7 @@ function Lab(props) {
 }
 
 const SCREENS = { Now, Keys, Watches, Leases, Raft };
+const HEALTH_SCREENS = ['Now', 'Raft'];
 const root = document.documentElement;
 
 function changeTheme() {
@@ -41,6 +42,11 @@ function Login({ onDone }) {
   </form>`;
 }
 
+const Restricted = ({ live }) => html`<section aria-labelledby="restricted">
+  <h2 id="restricted">This address shows only the cluster's health</h2>
+  <p>${live.restriction}</p>
+</section>`;
+
 function App() {
   const route = useRoute();
   const [logins, setLogins] = useState(0);
@@ -48,7 +54,8 @@ function App() {
   const live = useLive(logins);
   const { now } = live;
   const screens = Object.entries(live.lab ? { ...SCREENS, Lab } : SCREENS);
-  const [title, Screen] = screens.find(([name]) => name.toLowerCase() === route.screen) ?? screens[0];
+  const [title, Chosen] = screens.find(([name]) => name.toLowerCase() === route.screen) ?? screens[0];
+  const Screen = live.restriction && !HEALTH_SCREENS.includes(title) ? Restricted : Chosen;
   const state = live.broken ? 'No news' : now?.verdict.title;
   useEffect(() => {
     document.title = now ? `${state} · ${now.self} · akkad` : 'akkad';

@@ -13,12 +13,14 @@ const SEVERITIES = ['good', 'warning', 'failing'];
  * @property {object[]} frames the lines since the page was opened
  * @property {{at: number, leader: string, term: number, revision: number, sync: number, severity: string}[]} samples
  * @property {{at: number, text: string}[]} events
+ * @property {string} [restriction] why this address shows no data
  * @property {{text: string, status?: number}} [broken] why nothing arrives
  */
 const NOTHING = { frames: [], samples: [], events: [] };
 
 function next(live, line) {
-  const before = line.first ? { ...NOTHING, frames: live.frames, lab: line.lab, user: line.user } : live;
+  const { lab, user, restriction } = line;
+  const before = line.first ? { ...NOTHING, frames: live.frames, lab, user, restriction } : live;
   const samples = line.samples.map(([at, leader, term, revision, sync, severity]) => ({
     at, leader, term, revision, sync, severity: SEVERITIES[severity],
   }));
@@ -68,8 +70,8 @@ export function useLive(logins) {
         remembered = next(remembered, line);
         set(remembered);
       });
+      if (status === 401 || status === 403) remembered = NOTHING;
       if (status === 401) {
-        remembered = NOTHING;
         set({ ...NOTHING, broken: { status } });
         return;
       }

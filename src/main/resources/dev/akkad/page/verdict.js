@@ -22,7 +22,10 @@ function Largest() {
 
 function Broken({ live: { now, broken } }) {
   return html`<section class="verdict warning" role="alert">
-    <h2><span aria-hidden="true">? </span>No news from ${visible(now?.self ?? 'this member')}</h2>
+    <h2>
+      <span aria-hidden="true">? </span>
+      ${broken.status === 403 ? 'No access' : `No news from ${visible(now?.self ?? 'this member')}`}
+    </h2>
     <p class="headline">${broken.text || 'It has stopped, or this browser cannot reach it.'}</p>
     <p>
       ${now && `What you see below is of ${clock(now.at)}. `}${broken.wait > 0 && `Trying again in ${broken.wait} s.`}
@@ -45,7 +48,7 @@ export function Verdict({ live, isWhole }) {
     <p class="headline">${visible(verdict.headline)} ${isGood && visible(verdict.because.join(' '))}</p>
     ${isWhole && !isGood && html`<dl>
       <dt>Why</dt><dd>${sentences(verdict.because)}</dd>
-      ${['no-space', 'near-quota'].includes(verdict.kind) && html`<${Largest} />`}
+      ${['no-space', 'near-quota'].includes(verdict.kind) && !live.restriction && html`<${Largest} />`}
       <dt>What to do</dt><dd>${sentences(verdict.advice)}</dd>
       <${OtherPages} now=${live.now} />
     </dl>`}

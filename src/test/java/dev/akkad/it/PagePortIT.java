@@ -4,22 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.akkad.Eventually;
+import dev.akkad.Judges;
+import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Whom the page's port answers, and what a viewer may cost. */
 @SharesTheMachine
 final class PagePortIT {
+    private static final List<String> DATA_ROUTES =
+            List.of("follow", "folders", "value", "download", "history", "size", "largest", "watches", "leases");
+
     private final int port = Ports.free(1).get(0);
 
     private SingleMember start(String... flags) {
@@ -111,6 +121,98 @@ final class PagePortIT {
             etcdctl.run("--user=root:secret", "user", "delete", "guest").ok();
             assertThat(status("/api/now", "Host: localhost", guest)).isEqualTo(401);
         }
+    }
+
+    /** The flags of a client port that demands certificates, by {@code --trusted-ca-file} alone. */
+    private static List<String> certificateFlags(Pki authority, String clientUrl) {
+        Pki.Pair server = authority.issue("server");
+        return List.of(
+                "--listen-client-urls=" + clientUrl,
+                "--cert-file=" + server.certificate(),
+                "--key-file=" + server.key(),
+                "--trusted-ca-file=" + authority.certificate());
+    }
+
+    private static Function<String, Shell.Result> etcdctl(Pki authority, Pki.Pair client, String url) {
+        String flags = "--cacert=%s --cert=%s --key=%s "
+                .formatted(authority.certificate(), client.certificate(), client.key());
+        return command -> new Etcdctl(url).run((flags + command).split(" ", -1));
+    }
+
+    @Test
+    void withoutTheClientPortsCertificateOnlyHealthIsShown(@TempDir Path directory) throws IOException {
+        Pki authority = new Pki(directory, "authority");
+        List<Integer> ports = Ports.free(3);
+        String url = "https://127.0.0.1:" + ports.get(0);
+        String metrics = "http://127.0.0.1:" + ports.get(1);
+        List<String> flags = new ArrayList<>(certificateFlags(authority, url));
+        flags.addAll(List.of(
+                "--listen-metrics-urls=" + metrics, "--lab", "--listen-lab-url=http://127.0.0.1:" + ports.get(2)));
+        Function<String, Shell.Result> etcdctl = etcdctl(authority, authority.issue("client"), url);
+        try (SingleMember member = start(flags.toArray(String[]::new));
+                Browser browser = new Browser()) {
+            etcdctl.apply("put a hidden").ok();
+            String page = "http://127.0.0.1:" + port;
+
+            assertThat(DATA_ROUTES).allMatch(route -> status("/api/" + route + "?key=YQ", "Host: localhost") == 403);
+            assertThat(status("/api/lab", "Host: localhost")).isEqualTo(403);
+            assertThat(post("/api/lab/heal", "{}")).isEqualTo(403);
+            assertThat(List.of("/debug/vars", "/v3/kv/range", "/api/folders"))
+                    .allMatch(path -> HttpPage.get(metrics + path).status() == 404);
+            browser.open(page).shows("1 of 1 voting members", "The last minutes");
+            browser.press("g", "k").shows("the client port demands a certificate", "https --listen-page-url");
+            browser.audit("keys-restricted").press("g", "n").shows("The last minutes");
+
+            // A password does not replace the certificate, and cannot be tried without it.
+            Stream.of("user add root:secret", "user grant-role root root", "auth enable")
+                    .forEach(command -> etcdctl.apply(command).ok());
+            browser.shows("No access", "the client port demands a certificate");
+            assertThat(browser.text()).doesNotContain("The last minutes", "Log in");
+            assertThat(post("/api/login", "{\"name\":\"root\",\"password\":\"secret\"}"))
+                    .isEqualTo(403);
+            assertThat(member.here().termination()).isNotDone();
+        }
+    }
+
+    @Test
+    void overTlsItAcceptsTheCertificatesThatTheClientPortAccepts(@TempDir Path directory) {
+        Pki authority = new Pki(directory, "authority");
+        Pki.Pair client = authority.issue("client");
+        Pki.Pair revoked = authority.issue("revoked");
+        String url = "https://127.0.0.1:" + Ports.free(1).get(0);
+        List<String> flags = new ArrayList<>(certificateFlags(authority, url));
+        flags.addAll(List.of(
+                "--listen-page-url=https://127.0.0.1:" + port,
+                "--client-cert-allowed-cn=client,revoked",
+                "--client-crl-file=" + authority.revoke(directory.resolve("crl"), revoked)));
+        try (SingleMember member = SingleMember.akkadHere(flags.toArray(String[]::new))) {
+            etcdctl(authority, client, url).apply("put a shown").ok();
+
+            Eventually.holds(
+                    "the page listens", () -> download(authority, client).exit() == 0);
+            assertThat(download(authority, client).ok()).isEqualTo("shown");
+            assertThat(Stream.of(
+                            null, revoked, authority.issue("unlisted"), new Pki(directory, "other").issue("stranger")))
+                    .allSatisfy(
+                            pair -> assertThat(download(authority, pair).exit()).isNotZero());
+            assertThat(member.here().termination()).isNotDone();
+        }
+    }
+
+    private Shell.Result download(Pki authority, Pki.@Nullable Pair pair) {
+        List<String> command = new ArrayList<>(List.of(
+                Judges.curl().toString(),
+                "-sS",
+                "--noproxy",
+                "*",
+                "--cacert",
+                authority.certificate().toString()));
+        if (pair != null) {
+            command.addAll(List.of(
+                    "--cert", pair.certificate().toString(), "--key", pair.key().toString()));
+        }
+        command.add("https://127.0.0.1:" + port + "/api/download?key=YQ");
+        return Shell.run(Duration.ofSeconds(30), Map.of(), command);
     }
 
     private String login(String user) {

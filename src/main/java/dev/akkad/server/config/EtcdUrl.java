@@ -1,5 +1,7 @@
 package dev.akkad.server.config;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +93,16 @@ public record EtcdUrl(String scheme, String host, int port) implements Comparabl
     /** Whether a listener may use it without asking a name server: an IP address or {@code localhost}. */
     public boolean isBindable() {
         return host.equals("localhost") || host.indexOf(':') >= 0 || isIpv4();
+    }
+
+    /** Whether only this machine can reach a listener here. Asks no name server. */
+    public boolean isLoopback() {
+        try {
+            return host.equals("localhost")
+                    || !isUnix() && isBindable() && InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException malformed) {
+            return false;
+        }
     }
 
     private boolean isIpv4() {
