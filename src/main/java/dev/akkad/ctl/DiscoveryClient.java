@@ -11,6 +11,7 @@ import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoParse;
+import dev.akkad.input.Secrets;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.tls.ClientTls;
@@ -58,7 +59,9 @@ public final class DiscoveryClient {
                         return members.get();
                     }
                 } catch (RpcException e) {
-                    LOG.warn("retry connecting to discovery service: {} {}", e.getMessage(), e.tried());
+                    LOG.warn(
+                            "retry connecting to discovery service: {}",
+                            Secrets.redact(e.getMessage() + " " + e.tried()));
                     client.failOver(Deadline.NEVER);
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());

@@ -1,5 +1,6 @@
 package dev.akkad.api.http;
 
+import dev.akkad.input.Secrets;
 import dev.akkad.member.MemberStatus;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -27,7 +28,7 @@ final class DebugVars {
         ProcessHandle.Info info = ProcessHandle.current().info();
         List<String> words = new ArrayList<>();
         info.command().ifPresent(words::add);
-        words.addAll(List.of(info.arguments().orElse(new String[0])));
+        words.addAll(Secrets.redactArguments(List.of(info.arguments().orElse(new String[0]))));
         page.append('[');
         for (int i = 0; i < words.size(); i++) {
             JsonText.quote(words.get(i), page.append(i == 0 ? "" : ","));

@@ -50,8 +50,8 @@ public final class Environment {
             }
             values.set(flag, value);
         }
-        unknown.forEach(
-                (variable, value) -> warnings.add("unrecognized environment variable " + variable + "=" + value));
+        // Without the value, which may be a password under a misspelt name.
+        unknown.keySet().forEach(variable -> warnings.add("unrecognized environment variable " + variable));
         return warnings;
     }
 }

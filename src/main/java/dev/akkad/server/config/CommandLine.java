@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.input.Secrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -31,7 +32,7 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
             }
             String body = argument.substring(argument.startsWith("--") ? 2 : 1);
             if (body.isEmpty() || body.charAt(0) == '-' || body.charAt(0) == '=') {
-                throw StartupException.flags("bad flag syntax: " + argument);
+                throw StartupException.flags("bad flag syntax: " + Secrets.redactAssignment(argument));
             }
             int equals = body.indexOf('=');
             String spelling = equals < 0 ? body : body.substring(0, equals);
@@ -54,13 +55,15 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
             variables.add(Flag.variable(spelling));
         }
         if (next < arguments.size()) {
-            throw StartupException.settings("'" + arguments.get(next) + "' is not a valid flag. See 'akkad --help'.");
+            throw StartupException.settings(
+                    "'" + Secrets.redactAssignment(arguments.get(next)) + "' is not a valid flag. See 'akkad --help'.");
         }
         return new CommandLine(values, variables, false);
     }
 
     private static StartupException unknown(String spelling) {
-        return StartupException.flags("flag provided but not defined: -" + spelling + ". See 'akkad --help'.");
+        return StartupException.flags(
+                "flag provided but not defined: -" + Secrets.redactAssignment(spelling) + ". See 'akkad --help'.");
     }
 
     private static void set(FlagValues values, Flag flag, String spelling, String value) {

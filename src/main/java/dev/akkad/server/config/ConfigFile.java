@@ -3,6 +3,7 @@ package dev.akkad.server.config;
 import dev.akkad.base.TextFiles;
 import dev.akkad.input.FileText;
 import dev.akkad.input.GoParse;
+import dev.akkad.input.Secrets;
 import dev.akkad.input.Suggestions;
 import java.io.IOException;
 import java.io.StringReader;
@@ -87,7 +88,9 @@ final class ConfigFile {
             Iterator<Node> documents = new Yaml(options).composeAll(reader).iterator();
             return documents.hasNext() ? documents.next() : null;
         } catch (MarkedYAMLException e) {
-            throw refused("line " + (e.getProblemMark().getLine() + 1) + ": " + e.getProblem());
+            // An unquoted password that begins with * or ! is read as an alias or a tag.
+            String problem = e.getProblem().replaceFirst("(undefined alias|undefined tag handle) .*", "$1");
+            throw refused("line " + (e.getProblemMark().getLine() + 1) + ": " + problem);
         } catch (YAMLException | IllegalArgumentException e) {
             throw refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -129,7 +132,7 @@ final class ConfigFile {
                 .map(name -> name.substring(prefix.length()))
                 .toList();
         String nearest = Suggestions.of(key.replace('_', '-'), known);
-        warnings.add(file + ", " + line(node) + "unknown key " + key + " is ignored"
+        warnings.add(file + ", " + line(node) + "unknown key " + Secrets.redactAssignment(key) + " is ignored"
                 + (nearest.isEmpty() ? "" : "; did you mean " + nearest + "?"));
     }
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * The {@code ETCD_*} variables: {@code ETCD_LISTEN_CLIENT_URLS} stands for {@code --listen-client-urls}.
  *
  * <p>An empty variable counts as unset. Setting both a variable and its flag is an error; an unknown variable only
- * causes a warning.
+ * causes a warning, without its value: images keep passwords in such variables.
  */
 final class Environment {
     private Environment() {}
@@ -28,7 +28,7 @@ final class Environment {
             }
             String spelling = spellingByVariable.get(variable);
             if (spelling == null) {
-                warnings.add("unrecognized environment variable " + variable + "=" + value);
+                warnings.add("unrecognized environment variable " + variable);
             } else {
                 set(commandLine.values(), spelling, variable, value);
             }

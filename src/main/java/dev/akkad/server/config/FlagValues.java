@@ -2,6 +2,7 @@ package dev.akkad.server.config;
 
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoText;
+import dev.akkad.input.Secrets;
 import dev.akkad.input.TypedPaths;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -62,8 +63,7 @@ public final class FlagValues {
         SortedMap<String, Object> shown = new TreeMap<>();
         Flags.sections().stream()
                 .flatMap(section -> section.flags().stream())
-                .filter(flag ->
-                        flag.support() == Flag.Support.HONOURED && !flag.name().matches("discovery-(user|password)"))
+                .filter(flag -> flag.support() == Flag.Support.HONOURED && !Secrets.isSecret(flag.name()))
                 .forEach(flag -> shown.put(
                         flag.name(),
                         switch (flag.kind()) {
@@ -71,7 +71,7 @@ public final class FlagValues {
                             case INT, UINT -> number(flag.name());
                             case URLS -> urls(flag.name());
                             case DURATION -> GoText.duration(duration(flag.name()));
-                            case TEXT, CLUSTER_STATE -> text(flag.name());
+                            case TEXT, CLUSTER_STATE -> Secrets.redact(text(flag.name()));
                         }));
         return shown;
     }

@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.input.GoText;
+import dev.akkad.input.Secrets;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.MemberSettings;
@@ -120,7 +121,7 @@ public final class SettingsReader {
                 security,
                 lab,
                 values.shown(),
-                List.copyOf(warnings));
+                warnings.stream().map(Secrets::redact).toList());
     }
 
     private void warnOfIgnored() {

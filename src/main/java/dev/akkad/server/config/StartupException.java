@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.input.FileText;
+import dev.akkad.input.Secrets;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.io.Serial;
@@ -14,7 +15,7 @@ public final class StartupException extends RuntimeException {
     private final boolean isPlain;
 
     private StartupException(int exitCode, boolean isPlain, String text) {
-        super(text);
+        super(Secrets.redact(text));
         this.isPlain = isPlain;
         this.exitCode = exitCode;
     }

@@ -32,8 +32,9 @@ class EnvironmentTest {
 
     @Test
     void anUnknownVariableIsOnlyWorthAWarning() {
-        assertThat(ServerSettings.of(List.of(), Map.of("ETCD_WHAT", "3")).warnings())
-                .containsExactly("unrecognized environment variable ETCD_WHAT=3");
+        assertThat(ServerSettings.of(List.of(), Map.of("ETCD_ROOT_PASSWORD", "hunter2"))
+                        .warnings())
+                .containsExactly("unrecognized environment variable ETCD_ROOT_PASSWORD");
     }
 
     @Test
