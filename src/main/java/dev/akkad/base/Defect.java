@@ -126,6 +126,16 @@ public enum Defect {
     UNCONFIRMED_CHANGE_COMPACTED,
     /** A leader transfers leadership to the longest log even if that member is unresponsive. */
     HEIR_UNHEARD,
+    /** A follower whose disk was slow for one tick waits a second election timeout before it campaigns. */
+    SLOW_SYNC_RESTARTS_WAIT,
+    /** A member that is loading its store campaigns as early as the others. */
+    LOADING_CAMPAIGNS,
+    /** A member that is loading its store accepts a leadership transfer. */
+    LOADING_INHERITS,
+    /** A leader that is loading its store stays leader although another member could serve. */
+    LOADING_LEADS,
+    /** The initial corruption check begins anew with each snapshot that is adopted. */
+    SNAPSHOT_RESTARTS_CHECK,
     /** A new RaftMember does not ask to be woken for reads. */
     READS_WAKE_NOBODY,
     /** An actor is restarted however often it fails. */
@@ -198,6 +208,11 @@ public enum Defect {
                     STUCK_STORE_LEADS,
                     PROPOSALS_STAY_LOST,
                     HEIR_UNHEARD,
+                    SLOW_SYNC_RESTARTS_WAIT,
+                    LOADING_CAMPAIGNS,
+                    LOADING_INHERITS,
+                    LOADING_LEADS,
+                    SNAPSHOT_RESTARTS_CHECK,
                     READS_WAKE_NOBODY,
                     RESTARTS_UNLIMITED,
                     PROGRESS_AWAITS_NEW_WATCH,

@@ -21,6 +21,9 @@ final class Core {
     private long commit;
     private long released;
     private Role role;
+    private boolean isLoading;
+    private long loadingTick;
+    private long leaderTick;
 
     Core(RaftSettings settings, RandomGenerator random, RaftLog log, long appliedIndex) {
         log.checkComplete();
@@ -57,6 +60,31 @@ final class Core {
 
     Role role() {
         return role;
+    }
+
+    /** Whether the state machine is loading its store, so that this member could renew no lease as a leader. */
+    boolean isLoading() {
+        return isLoading;
+    }
+
+    /** For how long the state machine has been loading; 0 if it is not. */
+    long loadingTicks() {
+        return isLoading ? ticks - loadingTick : 0;
+    }
+
+    void loading(boolean isNow) {
+        loadingTick = isLoading ? loadingTick : ticks;
+        isLoading = isNow;
+    }
+
+    /** A leader was heard, or a candidate got this member's vote. */
+    void expectLeader() {
+        leaderTick = ticks;
+    }
+
+    /** Ticks since {@link #expectLeader}, or since the start. Unlike a role's timer, it outlasts a change of term. */
+    long leaderlessTicks() {
+        return ticks - leaderTick;
     }
 
     /** The configuration in force: who votes, and whose votes and replicas count. */

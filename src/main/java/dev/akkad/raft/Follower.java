@@ -4,6 +4,7 @@ import static dev.akkad.base.Checks.violation;
 import static dev.akkad.raft.Core.NOBODY;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.ForwardedProposal;
 import dev.akkad.raft.Message.Heartbeat;
@@ -21,7 +22,10 @@ final class Follower extends Role {
     /** A forwarded read takes up to three round trips, and under a healthy leader each may take an election timeout. */
     static final int READ_ELECTIONS = 3;
 
-    private final long leader;
+    /** Election timeouts that a loading member waits longer than the others, so that each of them has tried before. */
+    static final int LOADING_ELECTIONS = 2;
+
+    private long leader;
     private final Replica replica;
     private final ForwardedReads reads;
     private final int waitTicks;
@@ -61,18 +65,39 @@ final class Follower extends Role {
         if (elapsedTicks < waitTicks) {
             return;
         }
-        // A member whose disk stalls cannot win, because its own vote would queue behind the pending writes.
-        if (core.mayCampaign() && elapsedTicks - slowTicks >= waitTicks) {
+        if (core.mayCampaign() && ticksUntilCampaign() <= 0) {
             core.campaign(false);
         } else if (leader != NOBODY) {
-            core.follow(NOBODY);
+            forgetLeader();
+        }
+    }
+
+    private long ticksUntilCampaign() {
+        // A member whose disk stalls cannot win, because its own vote would queue behind the pending writes.
+        int left = waitTicks - (elapsedTicks - slowTicks);
+        if (!core.isLoading() || core.membership().voters().size() == 1 || Defect.LOADING_CAMPAIGNS.isOn()) {
+            return left;
+        }
+        // Not by this role's timer: without pre-vote, each term of a candidate that cannot win would restart the wait.
+        return Math.max(left, waitTicks + LOADING_ELECTIONS * core.settings.electionTicks() - core.leaderlessTicks());
+    }
+
+    /** The election timer goes on: a campaign that is put off by a tick must not wait for another timeout. */
+    private void forgetLeader() {
+        leader = NOBODY;
+        reads.drain().forEach(this::drop);
+        if (Defect.SLOW_SYNC_RESTARTS_WAIT.isOn()) {
+            resetElectionTimer();
         }
     }
 
     @Override
     int ticksUntilDue() {
-        // Past its wait, this member is a learner or its disk stalls.
-        return elapsedTicks < waitTicks ? waitTicks - elapsedTicks : core.settings.heartbeatTicks();
+        if (elapsedTicks < waitTicks) {
+            return waitTicks - elapsedTicks;
+        }
+        boolean isCounting = core.mayCampaign() && !core.durability.isSlow();
+        return isCounting ? (int) ticksUntilCampaign() : core.settings.heartbeatTicks();
     }
 
     @Override
@@ -105,14 +130,21 @@ final class Follower extends Role {
     @Override
     void onHeartbeat(Heartbeat heartbeat) {
         onLeaderContact(heartbeat.from()).replica.onHeartbeat(heartbeat);
-        core.out.send(new HeartbeatResponse(core.term(), core.id(), heartbeat.from(), heartbeat.round()));
+        answer(heartbeat, heartbeat.round());
     }
 
     @Override
     void onTimeoutNow(TimeoutNow request) {
-        if (core.membership().isVoter(core.id())) {
+        if (core.isLoading() && !Defect.LOADING_INHERITS.isOn()) {
+            answer(request, 0); // so that the leader chooses another at once
+        } else if (core.membership().isVoter(core.id())) {
             core.campaign(true);
         }
+    }
+
+    private void answer(Message fromLeader, long round) {
+        boolean loading = core.isLoading() && !Defect.LOADING_INHERITS.isOn();
+        core.out.send(new HeartbeatResponse(core.term(), core.id(), fromLeader.from(), round, loading));
     }
 
     @Override
@@ -155,6 +187,7 @@ final class Follower extends Role {
         if (leader == NOBODY) {
             Follower follower = new Follower(core, from);
             core.become(follower);
+            core.expectLeader();
             return follower;
         }
         if (leader != from) {
@@ -167,6 +200,7 @@ final class Follower extends Role {
     private void resetElectionTimer() {
         elapsedTicks = 0;
         slowTicks = 0;
+        core.expectLeader();
     }
 
     private void forward(List<Entry.Kind> kinds, List<Bytes> payloads) {

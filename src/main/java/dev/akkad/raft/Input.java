@@ -13,6 +13,12 @@ public sealed interface Input {
     /** Brings the next campaign closer by {@code ticks}; ignored once a leader is known. */
     record AdvanceElection(int ticks) implements Input {}
 
+    /**
+     * The state machine has begun or finished loading its store. Meanwhile this member leads only if no other can. It
+     * votes and replicates as usual.
+     */
+    record Loading(boolean isLoading) implements Input {}
+
     record Receive(Message message) implements Input {}
 
     /** Commands to replicate, in this order. At a follower they are forwarded; without a leader they are dropped. */
@@ -27,7 +33,7 @@ public sealed interface Input {
     /** All events of steps up to {@link Step#sequence} {@code sequence} are durable. */
     record Persisted(long sequence) implements Input {}
 
-    /** Hand leadership to {@code to}; ignored by a non-leader. */
+    /** Hand leadership to {@code to}; ignored by a non-leader, and while {@code to} is loading. */
     record TransferLeadership(long to) implements Input {}
 
     /** Drop the log up to {@code index}; the machine's store already holds its effects durably. */

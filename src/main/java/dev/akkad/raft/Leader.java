@@ -17,6 +17,7 @@ import dev.akkad.raft.Message.TimeoutNow;
 import dev.akkad.raft.RaftEvent.EntriesAppended;
 import dev.akkad.raft.Step.LeadershipYielded;
 import dev.akkad.raft.Step.ReadDropped;
+import dev.akkad.raft.Step.YieldedWhileLoading;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +37,8 @@ final class Leader extends Role {
     private long transferTo = NOBODY;
     private long transferDeadlineTick;
     private boolean hasYielded;
+    // The earliest tick of the next transfer that this leader begins because it is loading.
+    private long yieldAgainTick;
     // Forwarded proposals that arrived during a leadership transfer.
     private final List<ForwardedProposal> held = new ArrayList<>();
     private long heldBytes;
@@ -88,6 +91,7 @@ final class Leader extends Role {
 
     @Override
     void onExit() {
+        core.expectLeader();
         for (ReadQueue.Read read : reads.drain()) {
             if (read.from() == core.id()) {
                 core.out.signal(new ReadDropped(read.context()));
@@ -103,9 +107,9 @@ final class Leader extends Role {
             return;
         }
         if (transferTo != NOBODY && core.ticks() >= transferDeadlineTick) {
-            transferTo = NOBODY;
-            takeHeld();
+            abandonTransfer();
         }
+        yieldIfLoading();
         if (!diskLag.isTooLong()) {
             hasYielded = false;
         } else if (transferTo == NOBODY && !yieldLeadership()) {
@@ -182,7 +186,8 @@ final class Leader extends Role {
         }
     }
 
-    private void takeHeld() {
+    private void abandonTransfer() {
+        transferTo = NOBODY;
         List<ForwardedProposal> waiting = List.copyOf(held);
         held.clear();
         heldBytes = 0;
@@ -202,7 +207,10 @@ final class Leader extends Role {
     @Override
     void onTransferLeadership(long to) {
         Progress peer = replication.get(to);
-        if (to == transferTo || peer == null || !core.membership().isVoter(to)) {
+        if (to == transferTo
+                || peer == null
+                || peer.isLoading()
+                || !core.membership().isVoter(to)) {
             return;
         }
         transferTo = to;
@@ -256,6 +264,10 @@ final class Leader extends Role {
         }
         peer.heard(core.ticks());
         peer.confirmed(response.round());
+        peer.loading(response.loading());
+        if (response.loading() && transferTo == response.from()) {
+            abandonTransfer();
+        }
         advanceReads();
         replication.onAlive(response.from(), peer);
     }
@@ -429,6 +441,25 @@ final class Leader extends Role {
         hasYielded = true;
         onTransferLeadership(heir);
         return true;
+    }
+
+    /**
+     * A loading member is elected when the others' logs are too short, or when they are loading too. It makes room as
+     * soon as one of them can serve. A store that opens within an election timeout is not worth a change of leader.
+     */
+    private void yieldIfLoading() {
+        int electionTicks = core.settings.electionTicks();
+        boolean isDue = core.loadingTicks() >= electionTicks && core.ticks() >= yieldAgainTick;
+        if (!isDue || transferTo != NOBODY || Defect.LOADING_LEADS.isOn()) {
+            return;
+        }
+        long heir = replication.heir();
+        Progress peer = replication.get(heir);
+        if (peer != null && peer.match() >= Math.max(firstIndex, core.commit())) {
+            yieldAgainTick = core.ticks() + 2L * electionTicks; // writes get a turn if the transfer fails
+            core.out.signal(new YieldedWhileLoading(heir));
+            onTransferLeadership(heir);
+        }
     }
 
     private void finishTransfer(Progress peer) {

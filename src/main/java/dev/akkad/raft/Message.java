@@ -1,6 +1,7 @@
 package dev.akkad.raft;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.LaterField;
 import java.util.List;
 
 /** Raft messages between members. {@code term} is the sender's term, or the term asked for in a pre-vote. */
@@ -41,7 +42,17 @@ public sealed interface Message {
     /** Asserts leadership. {@code round} is the leader's latest read round; a response confirms that round. */
     record Heartbeat(long term, long from, long to, long commit, long round) implements Message {}
 
-    record HeartbeatResponse(long term, long from, long to, long round) implements Message {}
+    /** @param loading the sender is loading its store and takes no leadership; it answers {@link TimeoutNow} so too */
+    record HeartbeatResponse(
+            long term,
+            long from,
+            long to,
+            long round,
+            @LaterField boolean loading) implements Message {
+        public HeartbeatResponse(long term, long from, long to, long round) {
+            this(term, from, to, round, false);
+        }
+    }
 
     /** The snapshot at ({@code index}, {@code snapshotTerm}) has been delivered separately; install it. */
     record InstallSnapshot(long term, long from, long to, long index, long snapshotTerm, Membership membership)

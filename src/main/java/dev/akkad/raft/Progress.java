@@ -24,6 +24,7 @@ final class Progress {
     private long commitSent;
     private long confirmedRound;
     private long heardTick;
+    private boolean isLoading;
     private long sentTick;
     private long giveUpTick = Long.MAX_VALUE;
     private long departsAt;
@@ -129,6 +130,15 @@ final class Progress {
 
     void heard(long nowTicks) {
         heardTick = nowTicks;
+    }
+
+    void loading(boolean isNow) {
+        isLoading = isNow;
+    }
+
+    /** According to its last heartbeat response. */
+    boolean isLoading() {
+        return isLoading;
     }
 
     long heardTick() {

@@ -25,6 +25,7 @@ public final class Raft {
     private static final Dispatch<Raft, Input, Raft> STEP = Dispatch.<Raft, Input, Raft>over(Input.class)
             .on(Input.Tick.class, run((r, i) -> r.core.tick()))
             .on(Input.AdvanceElection.class, run((r, i) -> r.currentRole().onAdvanceElection(i.ticks())))
+            .on(Input.Loading.class, run((r, i) -> r.core.loading(i.isLoading())))
             .on(Input.Receive.class, run((r, i) -> r.messages.receive(i.message())))
             .on(Input.Propose.class, run((r, i) -> r.currentRole().onPropose(i.payloads())))
             .on(Input.ProposeChange.class, run((r, i) -> r.currentRole().onProposeChange(i.change())))
@@ -184,12 +185,18 @@ public final class Raft {
                 && leader.replication().isActive(peer);
     }
 
+    /** Whether {@code id} last told this leader that it is loading its store. */
+    public boolean isLoading(long id) {
+        Progress peer = peer(id);
+        return peer != null && peer.isLoading();
+    }
+
     /** The target of this leader's current leadership transfer, 0 = none. */
     public long transferring() {
         return core.role() instanceof Leader leader ? leader.transferTo() : Core.NOBODY;
     }
 
-    /** The best target for a leadership transfer; 0 if no other voter is active, or this member is not the leader. */
+    /** The best target for a leadership transfer; 0 if no other voter is active and loaded, or at a non-leader. */
     public long heir() {
         return core.role() instanceof Leader leader ? leader.replication().heir() : Core.NOBODY;
     }

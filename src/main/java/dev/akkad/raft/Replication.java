@@ -218,15 +218,18 @@ final class Replication {
     }
 
     /**
-     * The best successor, 0 = no other voter is active. Prefers voters that answered the latest heartbeats, then the
-     * longest log. A member that just died has as long a log as the others, and choosing it would cost an election.
+     * The best successor, 0 = no other voter is active and loaded. Prefers voters that answered the latest heartbeats,
+     * then the longest log. A member that just died has as long a log as the others, and choosing it would cost an
+     * election.
      */
     long heir() {
         long heir = Core.NOBODY;
         Progress best = null;
         for (Map.Entry<Long, Progress> peer : peers.entrySet()) {
             boolean isCounted = core.membership().isVoter(peer.getKey()) && isActive(peer.getValue());
-            if (isCounted && (best == null || isBetterSuccessor(peer.getValue(), best))) {
+            if (isCounted
+                    && !peer.getValue().isLoading()
+                    && (best == null || isBetterSuccessor(peer.getValue(), best))) {
                 heir = peer.getKey();
                 best = peer.getValue();
             }

@@ -27,10 +27,9 @@ import java.util.List;
  * (recovery)    Follower      always, with no known leader                         Core
  * any           Follower      message with a higher term (1)                       MessageHandler.receive
  * Follower      Follower      first message from the leader of this term           Follower.onLeaderContact
- * Follower      Follower      election timeout, but it may not campaign or its     Follower.onTick
- *                             disk is stalled: forgets the leader
- * Follower      PreCandidate  election timeout (2)                                 Follower.onTick
- * Follower      Candidate     TimeoutNow from the leader, if it is a voter         Follower.onTimeoutNow
+ * Follower      PreCandidate  election timeout (2); later if its disk stalls or    Follower.onTick
+ *                             it is loading, and until then it knows no leader
+ * Follower      Candidate     TimeoutNow, if it is a voter and not loading         Follower.onTimeoutNow
  * non-leader    PreCandidate  Input.Campaign, if it may campaign (2)               Raft.campaign
  * PreCandidate  Candidate     a quorum granted the pre-vote                        PreCandidate.onWon
  * PreCandidate  Follower      it granted its vote to another candidate             PreCandidate.onVoteGranted

@@ -51,6 +51,9 @@ public record Step(
      */
     public record LeadershipYielded(long to) implements Signal {}
 
+    /** This leader is loading its store, and transfers leadership to {@code to}, which is not. */
+    public record YieldedWhileLoading(long to) implements Signal {}
+
     /**
      * The entry that this member committed at {@code index} has another term at the leader, so some member has lost
      * durable data. The member must not continue.

@@ -206,6 +206,16 @@ public enum Scenario {
             EnumSet.of(Defect.REMOVED_LEAVES_EARLY, Defect.UNCONFIRMED_CHANGE_COMPACTED)),
     /** A leader transfers leadership just after an up-to-date follower has crashed. */
     DEAD_HEIR(Script.DEAD_HEIR.setting() + " members=5 election-ticks=50", EnumSet.of(Defect.HEIR_UNHEARD)),
+    /** Leaders die while their followers sync. */
+    SLOW_SYNCS(Script.SLOW_SYNCS.setting() + " election-ticks=50", EnumSet.of(Defect.SLOW_SYNC_RESTARTS_WAIT)),
+    /** Leaders die and hand over while another member loads its store. */
+    LOADING_MEMBER(
+            Script.LOADING_MEMBER.setting() + " election-ticks=50",
+            EnumSet.of(Defect.LOADING_CAMPAIGNS, Defect.LOADING_INHERITS, Defect.LOADING_LEADS)),
+    /** A member starts under load, and its initial corruption check waits for a dead peer. */
+    CHECK_BESIDE_THE_DEAD(
+            Script.CHECK_BESIDE_THE_DEAD.setting() + " members=5 election-ticks=100 compare-millis=60000 queues=1",
+            EnumSet.of(Defect.SNAPSHOT_RESTARTS_CHECK)),
     /** A read arrives while the actor system is being replaced. */
     LOST_WAKE_UP(Script.LOST_WAKE_UP.setting() + " tick-millis=100", EnumSet.of(Defect.READS_WAKE_NOBODY)),
     /** Every message kills an actor. */

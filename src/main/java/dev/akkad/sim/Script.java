@@ -18,6 +18,7 @@ import dev.akkad.raft.RaftEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -27,6 +28,9 @@ import java.util.stream.IntStream;
 enum Script {
     REMOVED_IN_PARTITION(Script::removeInPartition),
     DEAD_HEIR(Script::handOverBesideTheDead),
+    SLOW_SYNCS(ElectionScripts::failOverWithSlowSyncs),
+    LOADING_MEMBER(ElectionScripts::electBesideALoadingMember),
+    CHECK_BESIDE_THE_DEAD(Script::startBesideADeadPeerUnderLoad),
     LOST_WAKE_UP(Script::readWhileRebuilding),
     POISON(Script::failAtEveryMessage),
     OVERTAKEN_WATCH(Script::compactPastAWatcher),
@@ -209,6 +213,25 @@ enum Script {
                 "the member is ready",
                 SECOND.multipliedBy(5),
                 () -> member.node().whenReady().isDone());
+    }
+
+    /** While the initial corruption check waits for the dead peer, the member's log fills and it needs a snapshot. */
+    private static void startBesideADeadPeerUnderLoad(Stage stage) {
+        SimMember leader = stage.leader();
+        SimMember member = stage.followers().get(0);
+        stage.ask(member, Stage.put("k", 1, 0));
+        stage.pass(SECOND.multipliedBy(2)); // until the put is in the store
+        stage.followers().get(1).crash();
+        member.crash();
+        long started = stage.world.loop().nowNanos();
+        member.start();
+        BooleanSupplier isReady = () -> member.node().whenReady().isDone();
+        for (int i = 0; i < 1_000 && !isReady.getAsBoolean(); i++) {
+            stage.send(leader, new Question.Submit(Stage.put("k", 500, 0)));
+            stage.pass(Duration.ofMillis(10));
+        }
+        stage.expect("the member has needed a snapshot", member.hasAdoptedSince(started));
+        stage.await("the member is ready while the writes go on", Duration.ZERO, isReady);
     }
 
     /** The leader compacts its log several times while the follower writes a snapshot. */

@@ -65,6 +65,7 @@ final class SimMember {
     /** When the store of the last adopted snapshot is open. */
     private long adoptedNanos;
 
+    private long nextOpeningNanos;
     private long appliedIndex;
     private long storedIndex;
     private long publishedIndex = Long.MAX_VALUE;
@@ -257,8 +258,17 @@ final class SimMember {
         boot(started);
     }
 
+    /** Lets a script slow down the next opening of the store, once. */
+    void nextOpeningTakes(Duration time) {
+        nextOpeningNanos = time.toNanos();
+    }
+
     private long openingNanos() {
-        return random.nextLong(1 + TimeUnit.MILLISECONDS.toNanos(world.options().of(Setting.OPENING_MILLIS)));
+        long scripted = nextOpeningNanos;
+        nextOpeningNanos = 0;
+        return scripted
+                + random.nextLong(
+                        1 + TimeUnit.MILLISECONDS.toNanos(world.options().of(Setting.OPENING_MILLIS)));
     }
 
     private void boot(Process booting) {

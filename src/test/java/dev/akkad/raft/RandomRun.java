@@ -93,6 +93,7 @@ final class RandomRun {
                     cluster.restart(member.id);
                 }
                 cluster.releaseWrites(member.id);
+                cluster.step(member.id, new Input.Loading(seed % 3 == 0)); // loading members too must elect
             }
             cluster.settle();
             // Elections, lost snapshots and abandoned reads all resolve within a few election timeouts.
@@ -157,6 +158,8 @@ final class RandomRun {
             cluster.step(member.id, new Input.TransferLeadership(anyMember().id));
         } else if (dice < 170) {
             cluster.step(member.id, new Input.Unreachable(anyMember().id));
+        } else if (dice < 175) {
+            cluster.step(member.id, new Input.Loading(random.nextBoolean()));
         } else if (dice < 350) {
             tick(member);
         } else if (dice < 500 && slowDisks) {

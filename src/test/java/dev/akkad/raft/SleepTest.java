@@ -39,6 +39,33 @@ final class SleepTest {
     }
 
     @Test
+    void aSlowSyncPutsTheCampaignOffByItsOwnLength() {
+        IntStream.range(0, 100).forEach(seed -> {
+            int quick = ticksUntilCampaign(afterSync(seed, 1), true);
+            assertThat(ticksUntilCampaign(afterSync(seed, 4), true)).isEqualTo(quick);
+        });
+    }
+
+    /** A follower that has just synced its leader's last entry. */
+    private static Raft afterSync(int seed, int syncTicks) {
+        Raft raft = follower(seed);
+        Step append = raft.step(Cores.receive(Cores.append(1, 2, 1, 0, 0, 0, 1)));
+        Cores.tick(raft, syncTicks);
+        Cores.persist(raft, append);
+        return raft;
+    }
+
+    @Test
+    void aSleepingFollowerThatIsLoadingCampaignsTwoTimeoutsLater() {
+        IntStream.range(0, 100).forEach(seed -> {
+            Raft loading = follower(seed);
+            loading.step(new Input.Loading(true));
+            assertThat(ticksUntilCampaign(loading, true))
+                    .isEqualTo(ticksUntilCampaign(follower(seed), true) + 2 * ELECTION);
+        });
+    }
+
+    @Test
     void aLeaderSleepsUntilItsNextHeartbeat() {
         Raft raft = follower(1);
         raft.step(Input.Campaign.INSTANCE);

@@ -73,6 +73,10 @@ final class LeadershipLog {
                 to == 0 ? "stepping down" : "transferring leadership to " + Long.toHexString(to));
     }
 
+    void loading(long heir) {
+        LOG.info("the store is still loading; transferring leadership to {}", Long.toHexString(heir));
+    }
+
     void storeStuck(long heir) {
         LOG.warn(
                 "store has made no progress for a request timeout; transferring leadership to {}",

@@ -108,6 +108,7 @@ public final class LogPressure {
     private static long nextInRing(Raft raft) {
         List<Long> able = raft.membership().voters().stream()
                 .filter(id -> id != raft.id() && raft.recentlyActive(id) && raft.matchIndex(id) >= raft.committed())
+                .filter(id -> !raft.isLoading(id))
                 .toList();
         return able.stream().filter(id -> id > raft.id()).findFirst().orElse(able.isEmpty() ? 0 : able.get(0));
     }

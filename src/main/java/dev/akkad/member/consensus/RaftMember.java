@@ -99,6 +99,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     .on(Step.SnapshotAccepted.class, run(RaftMember::onSnapshotAccepted))
                     .on(Step.ReadDropped.class, run((raft, dropped) -> raft.rounds.dropped(dropped.context())))
                     .on(Step.LeadershipYielded.class, run((raft, yielded) -> raft.leadership.yielded(yielded.to())))
+                    .on(Step.YieldedWhileLoading.class, run((raft, yielded) -> raft.leadership.loading(yielded.to())))
                     .on(Step.Diverged.class, run((raft, diverged) -> raft.logLoss.diverged(diverged)))
                     .onEach(Step.ElectionNotice.class, run((raft, notice) -> raft.elections.log(notice)))
                     .build();
@@ -228,6 +229,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         String range = raft.firstIndex() + ".." + raft.lastIndex();
         context.getLog().info("raft recovered: term {} log {} applied {}", raft.term(), range, applied);
         leadership.observe(raft);
+        awaitKeyspace();
     }
 
     @Override
@@ -242,6 +244,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessageEquals(SendCommitNotices.INSTANCE, this::onSendCommitNotices)
                 .onMessage(StoreDurable.class, this::onStoreDurable)
                 .onMessage(ApplyFrom.class, this::onApplyFrom)
+                .onMessageEquals(RaftCommand.KeyspaceLoading.INSTANCE, this::awaitKeyspace)
                 .onMessage(ProposeInTerm.class, this::onProposeInTerm)
                 .onMessage(AskChange.class, this::onAskChange)
                 .onMessage(MoveLeader.class, this::onMoveLeader)
@@ -413,17 +416,25 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onApplyFrom(ApplyFrom from) {
-        keyspace = Optional.of(from.keyspace());
         if (from.applied() + 1 < raft.firstIndex()) {
-            feed.pause();
-            keyspace = Optional.empty(); // it is being replaced; reads wait for its successor
+            awaitKeyspace();
             adoption.begin(raft.firstIndex() - 1, raft);
         } else {
+            keyspace = Optional.of(from.keyspace());
+            perform(raft.step(new Input.Loading(false)));
             feed.restart(from.applied());
             discardSnapshots();
             from.keyspace().tell(KeyspaceCommand.ReadsConfirmed.INSTANCE); // reads may have been confirmed meanwhile
         }
         return settle();
+    }
+
+    /** A store is being opened, or replaced by a snapshot. Entries and reads wait for the next {@link ApplyFrom}. */
+    private Behavior<RaftCommand> awaitKeyspace() {
+        feed.pause();
+        keyspace = Optional.empty();
+        perform(raft.step(new Input.Loading(true)));
+        return this;
     }
 
     private Behavior<RaftCommand> onProposeInTerm(ProposeInTerm proposal) {
@@ -443,23 +454,17 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> onMoveLeader(MoveLeader move) {
         tick(ticker.passed());
         transfers.await(
+                move::to,
                 leader -> leader == move.to(),
                 () -> inFlight.pending.isWaiting(move.id()),
                 () -> inFlight.pending.complete(
                         move.id(), new Outcome.Done(new Response.Done(machineState.revision()))));
-        perform(raft.step(new Input.TransferLeadership(move.to())));
         return settle();
     }
 
     private Behavior<RaftCommand> onHandOver(HandOver request) {
         tick(ticker.passed());
-        long heir = raft.heir();
-        if (heir == 0) {
-            request.done().run();
-            return settle();
-        }
-        transfers.await(leader -> leader != raft.id(), () -> true, request.done());
-        perform(raft.step(new Input.TransferLeadership(heir)));
+        transfers.await(raft::heir, leader -> raft.heir() == 0, () -> true, request.done()); // a non-leader has no heir
         return settle();
     }
 
@@ -510,6 +515,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     /** Ends every turn: feeds the state machine, sends messages, publishes state and starts the journal write. */
     private Behavior<RaftCommand> settle() {
         stepIfAny(changes.isEmpty() ? null : changes.next(raft));
+        stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
         compactLog();
         leadership.noteConfirmedChange(raft);
         leadership.notePromotion(raft);
@@ -575,8 +581,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private void onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
         adoption.begin(snapshot.index(), raft);
-        feed.pause(); // the log now starts after the entry that the state machine needs next
-        keyspace = Optional.empty(); // it is being replaced; reads wait for its successor
+        awaitKeyspace(); // the log now starts after the entry that the state machine needs next
     }
 
     private static Behavior<RaftCommand> crash(Crash crash) {

@@ -175,6 +175,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         if (Defect.COMPACTION_FORGOTTEN.isOn()) {
             shared.maintenance().compactions.clear();
         }
+        parts.guardian().tell(GuardianCommand.KeyspaceLoading.INSTANCE);
         shared.machineState().closeStore();
         CheckpointStore store = parts.stores().open();
         shared.machineState().store(store);

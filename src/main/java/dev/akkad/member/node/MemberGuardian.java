@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import dev.akkad.base.Defect;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
@@ -245,6 +246,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     public Receive<GuardianCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(RaftStarted.class, this::onRaftStarted)
+                .onMessageEquals(GuardianCommand.KeyspaceLoading.INSTANCE, () -> {
+                    raft.tell(RaftCommand.KeyspaceLoading.INSTANCE);
+                    return this;
+                })
                 .onMessage(KeyspaceStarted.class, this::onKeyspaceStarted)
                 .onMessage(LeasesStarted.class, this::onLeasesStarted)
                 .onMessage(LeadershipChanged.class, this::onLeadershipChanged)
@@ -379,7 +384,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 ports.stores().adopt(index);
                 machineState.storeReplaced(); // or a repeated request would be accepted before the new store is open
                 // The leader's data needs no initial check, which could wait for a dead peer until the next snapshot.
-                machineState.comparedFirst = true;
+                machineState.comparedFirst |= !Defect.SNAPSHOT_RESTARTS_CHECK.isOn();
                 env.meters().raft().adopting.decrement();
                 Milestones.appliedSnapshot(index);
             } catch (IOException e) {

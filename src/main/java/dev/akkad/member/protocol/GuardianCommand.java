@@ -12,6 +12,11 @@ public sealed interface GuardianCommand {
 
     record RaftStarted(ActorRef<RaftCommand> raft) implements GuardianCommand {}
 
+    /** Passed on as {@link RaftCommand.KeyspaceLoading}. */
+    enum KeyspaceLoading implements GuardianCommand {
+        INSTANCE
+    }
+
     record KeyspaceStarted(ActorRef<KeyspaceCommand> keyspace) implements GuardianCommand {}
 
     record LeasesStarted(ActorRef<LeaseCommand> leases) implements GuardianCommand {}

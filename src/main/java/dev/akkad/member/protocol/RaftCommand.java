@@ -33,6 +33,11 @@ public sealed interface RaftCommand {
     /** The state machine reports its applied index; feeding resumes after it. */
     record ApplyFrom(long applied, ActorRef<KeyspaceCommand> keyspace) implements RaftCommand {}
 
+    /** The state machine has begun to open its store; {@link ApplyFrom} follows. */
+    enum KeyspaceLoading implements RaftCommand {
+        INSTANCE
+    }
+
     /** A batch was applied up to {@code applied}; the store is durable up to {@code durable}. */
     record Applied(long applied, long durable) implements RaftCommand {}
 

@@ -39,7 +39,7 @@ class PeerCodecTest {
                 new Message.AppendResponse(2, 3, 1, false, 100, 90, 1),
                 "9f64726166749f819f68617070656e6465649f020301f41864185a01ffffffff");
         raft(new Message.Heartbeat(2, 1, 3, 99, 5), "9f64726166749f819f64626561749f020103186305ffffffff");
-        raft(new Message.HeartbeatResponse(2, 3, 1, 5), "9f64726166749f819f6662656174656e9f02030105ffffffff");
+        raft(new Message.HeartbeatResponse(2, 3, 1, 5, true), "9f64726166749f819f6662656174656e9f02030105f5ffffffff");
         raft(
                 new Message.InstallSnapshot(2, 1, 3, 80, 1, new Membership(ids(1L, 3L), ids(4L))),
                 "9f64726166749f819f67696e7374616c6c9f0201031850019f8201038104ffffffffff");
@@ -152,6 +152,8 @@ class PeerCodecTest {
 
     @Test
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
+        assertThat(PeerCodec.decode(bytes("9f64726166749f819f6662656174656e9f02030105ffffffff")))
+                .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5, false))));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
                 .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))

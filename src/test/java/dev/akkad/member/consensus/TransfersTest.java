@@ -2,6 +2,7 @@ package dev.akkad.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.raft.Input;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ final class TransfersTest {
 
     @Test
     void aWaiterIsNotifiedOnceItsTargetLeads() {
-        transfers.await(leader -> leader == 3, () -> true, () -> told.add("three leads"));
+        transfers.await(() -> 3, leader -> leader == 3, () -> true, () -> told.add("three leads"));
 
         transfers.leads(0);
         transfers.leads(2);
@@ -26,7 +27,7 @@ final class TransfersTest {
 
     @Test
     void aWaiterThatGaveUpIsForgotten() {
-        transfers.await(leader -> leader == 3, () -> false, () -> told.add("three leads"));
+        transfers.await(() -> 3, leader -> leader == 3, () -> false, () -> told.add("three leads"));
 
         transfers.leads(2);
 
@@ -36,13 +37,50 @@ final class TransfersTest {
 
     @Test
     void oneLeaderChangeAnswersAllMatchingWaiters() {
-        transfers.await(leader -> leader != 1, () -> true, () -> told.add("one is free"));
-        transfers.await(leader -> leader == 2, () -> true, () -> told.add("two leads"));
-        transfers.await(leader -> leader == 3, () -> true, () -> told.add("three leads"));
+        transfers.await(() -> 2, leader -> leader != 1, () -> true, () -> told.add("one is free"));
+        transfers.await(() -> 2, leader -> leader == 2, () -> true, () -> told.add("two leads"));
+        transfers.await(() -> 3, leader -> leader == 3, () -> true, () -> told.add("three leads"));
 
         transfers.leads(2);
 
         assertThat(told).containsExactly("one is free", "two leads");
         assertThat(transfers.isEmpty()).isFalse();
+    }
+
+    @Test
+    void aTransferWaitsWhileItsTargetIsLoading() {
+        transfers.await(() -> 3, leader -> leader == 3, () -> true, () -> {});
+
+        assertThat(transfers.next(0, id -> true)).isNull();
+        assertThat(transfers.next(0, id -> false)).isEqualTo(new Input.TransferLeadership(3));
+        assertThat(transfers.next(3, id -> false)).isNull();
+    }
+
+    @Test
+    void anotherHeirIsChosenWhenTheFirstTurnsOutToBeLoading() {
+        long[] heir = {2};
+        transfers.await(() -> heir[0], leader -> leader != 1, () -> true, () -> {});
+        assertThat(transfers.next(0, id -> false)).isEqualTo(new Input.TransferLeadership(2));
+
+        heir[0] = 3;
+
+        assertThat(transfers.next(0, id -> id == 2)).isEqualTo(new Input.TransferLeadership(3));
+    }
+
+    @Test
+    void aTransferThatTimedOutIsNotRepeated() {
+        transfers.await(() -> 3, leader -> leader == 3, () -> true, () -> {});
+        assertThat(transfers.next(0, id -> false)).isNotNull();
+
+        assertThat(transfers.next(0, id -> false)).isNull();
+        assertThat(transfers.next(0, id -> true)).isNull();
+        assertThat(transfers.next(0, id -> false)).isNull();
+    }
+
+    @Test
+    void aTransferDoesNotBeginAfterItsCallerGaveUp() {
+        transfers.await(() -> 3, leader -> leader == 3, () -> false, () -> {});
+
+        assertThat(transfers.next(0, id -> false)).isNull();
     }
 }
