@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Load implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(1);
+    private static final Duration THROTTLED_PAUSE = Duration.ofMillis(100);
     private static final int KEYS = 8;
 
     /** How one client divides its time. */
@@ -42,6 +43,7 @@ final class Load implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger spreads = new AtomicInteger();
     private volatile boolean stopping;
+    private volatile Duration pause = PAUSE;
 
     private Load(Members cluster) {
         this.cluster = cluster;
@@ -74,6 +76,19 @@ final class Load implements AutoCloseable {
     /** Sends each client back to its first member: after many faults they would all use the same one. */
     void spread() {
         spreads.incrementAndGet();
+    }
+
+    /**
+     * Runs {@code work} while each client makes ten calls a second. At full speed they take the processors from a JVM
+     * that starts, and the history that grows meanwhile must be replayed and judged.
+     */
+    void throttled(Runnable work) {
+        pause = THROTTLED_PAUSE;
+        try {
+            work.run();
+        } finally {
+            pause = PAUSE;
+        }
     }
 
     /** Writes acknowledged so far. */
@@ -135,7 +150,7 @@ final class Load implements AutoCloseable {
                     member = first;
                 }
                 step(action());
-                Eventually.pass(PAUSE);
+                Eventually.pass(pause);
             }
         }
 

@@ -9,34 +9,44 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * An earlier release of akkad, to run beside this one: built from the history of this repository, once, and kept in the
  * user's cache directory, where later checkouts find it too.
  */
-final class Release {
+enum Release {
     /** The first one. */
-    static final Release FIRST = new Release("31d0aa7");
+    FIRST("31d0aa7", """
+            sed -i.as-it-was -e '/-Xplugin:ErrorProne/d' -e '/-Werror/d' pom.xml
+            ./mvnw -q -Dmaven.test.skip=true pre-integration-test
+            mv target/akkad.deb done/target
+            """),
+    /** The last one of the fourth protocol; without its packages, which take longer than its classes. */
+    SECOND("5741763", """
+            ./mvnw -q -Dakkad.quick -Dmaven.test.skip=true package
+            """);
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** Skips the linters and the tests, which the release has passed. It only has to run. */
     private static final String BUILD = """
             cd "$PART"
             git -C "$CHECKOUT" archive --output="$PART/sources.tar" "$COMMIT" pom.xml mvnw .mvn bin deploy src/main \\
               LICENSE NOTICE CHANGELOG.md
             tar xf sources.tar
-            sed -i.as-it-was -e '/-Xplugin:ErrorProne/d' -e '/-Werror/d' pom.xml
-            ./mvnw -q -Dmaven.test.skip=true pre-integration-test
             mkdir -p done/target
+            sh -e -c "$STEPS"
             mv bin done
-            mv target/akkad.jar target/akkad.deb target/lib done/target
+            mv target/akkad.jar target/lib done/target
             """;
 
     private final String commit;
+    private final String steps;
 
-    private Release(String commit) {
+    /** @param steps skip the linters and the tests, which the release has passed: it only has to run */
+    Release(String commit, String steps) {
         this.commit = commit;
+        this.steps = steps;
     }
 
     /** Its {@code bin/akkad}. */
@@ -44,22 +54,33 @@ final class Release {
         return home().resolve("bin/akkad");
     }
 
-    /** Its Debian package. */
+    /** Its Debian package, if that is built. */
     Path deb() {
         return home().resolve("target/akkad.deb");
     }
 
-    private synchronized Path home() {
-        Path home = userCache().resolve("akkad/packaged-releases").resolve(commit);
-        if (!Files.exists(home)) {
-            assertHistoryIsThere();
-            try {
-                build(home);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return home;
+    private Path home() {
+        buildMissing();
+        return directory();
+    }
+
+    private Path directory() {
+        return userCache().resolve("akkad/packaged-releases").resolve(commit);
+    }
+
+    /** Side by side, because a compiler uses one processor. */
+    private static synchronized void buildMissing() {
+        Stream.of(values())
+                .parallel()
+                .filter(release -> !Files.exists(release.directory()))
+                .forEach(release -> {
+                    release.assertHistoryIsThere();
+                    try {
+                        release.build(release.directory());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
     }
 
     private static Path userCache() {
@@ -88,6 +109,7 @@ final class Release {
                     "PART", part.toString(),
                     "CHECKOUT", Program.CHECKOUT.toString(),
                     "COMMIT", commit,
+                    "STEPS", steps,
                     "JAVA_HOME", System.getProperty("java.home"));
             Shell.run(LIMIT, environment, List.of("sh", "-e", "-c", BUILD)).ok();
             Files.move(part.resolve("done"), home);

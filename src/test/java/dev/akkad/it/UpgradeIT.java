@@ -9,16 +9,18 @@ import dev.akkad.member.Build;
 import dev.akkad.server.config.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster changes to another release's package member by member, under load: nothing is lost, and no read is wrong.
+ * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 final class UpgradeIT {
@@ -33,31 +35,52 @@ final class UpgradeIT {
         assumeTrue(Program.underTest() == Program.AKKAD);
     }
 
+    @Test
+    void rollsFromTheFirstReleasesPackageToThisOneAndBack() {
+        Path first = Release.FIRST.deb();
+        rollThereAndBack(
+                member -> {
+                    root(member).install(first);
+                    root(member).editSettings();
+                    member.program(root(member).launcher())
+                            .environment(
+                                    "AKKAD_CACHE_DIR",
+                                    root(member).resolve("var/cache/akkad").toString());
+                },
+                member -> assertThat(root(member).install(Dist.PACKAGE)).doesNotContain("downgrading"),
+                member -> assertThat(root(member).install(first))
+                        .contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT"));
+    }
+
+    @Test
+    void rollsFromTheSecondReleaseToThisOneAndBack() {
+        Path second = Release.SECOND.executable();
+        rollThereAndBack(
+                member -> member.program(second),
+                member -> member.program(Program.AKKAD.executable()),
+                member -> member.program(second));
+    }
+
+    private PackageRoot root(MemberProcess member) {
+        return new PackageRoot(hosts.resolve(member.name()));
+    }
+
     /**
      * The log is compacted so early that a restarted member needs a snapshot, mostly from a leader of the other
      * release.
      */
-    @Test
-    void rollsFromTheFirstReleaseToThisOneAndBack() {
-        Path first = Release.FIRST.deb();
+    private static void rollThereAndBack(
+            Consumer<MemberProcess> install, Consumer<MemberProcess> upgrade, Consumer<MemberProcess> downgrade) {
         try (ProcessCluster cluster = ProcessCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
-            cluster.members().forEach(member -> {
-                root(member).install(first);
-                root(member).editSettings();
-                member.program(root(member).launcher())
-                        .environment(
-                                "AKKAD_CACHE_DIR",
-                                root(member).resolve("var/cache/akkad").toString());
-            });
+            cluster.members().forEach(install);
             cluster.startAll();
             try (Watchers watchers = Watchers.start(cluster);
                     Load load = Load.start(cluster)) {
                 load.awaitProgress(WRITES, LIMIT);
-                assertThat(roll(cluster, load, Dist.PACKAGE)).noneMatch(said -> said.contains("downgrading"));
-                awaitProtocolOfAll(cluster);
+                roll(cluster, load, upgrade);
+                load.throttled(() -> awaitProtocolOfAll(cluster));
                 load.awaitProgress(WRITES, LIMIT);
-                assertThat(roll(cluster, load, first))
-                        .allMatch(said -> said.contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT"));
+                roll(cluster, load, downgrade);
                 List<Op> ops = load.stop();
 
                 cluster.awaitSameHash(LIMIT);
@@ -67,30 +90,43 @@ final class UpgradeIT {
         }
     }
 
-    private PackageRoot root(MemberProcess member) {
-        return new PackageRoot(hosts.resolve(member.name()));
-    }
-
-    /** Stops and starts each member as systemd would for the package's scripts; returns what each dpkg printed. */
-    private List<String> roll(ProcessCluster cluster, Load load, Path deb) {
-        List<String> said = new ArrayList<>();
+    /** Stops and starts each member as systemd would for the package's scripts. */
+    private static void roll(ProcessCluster cluster, Load load, Consumer<MemberProcess> replace) {
         for (MemberProcess member : cluster.members()) {
             assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
-            said.add(root(member).install(deb));
             load.awaitProgress(WRITES, LIMIT);
-            member.start(cluster.initialCluster());
-            member.awaitReady();
+            load.throttled(() -> {
+                replace.accept(member);
+                member.start(cluster.initialCluster());
+                member.awaitReady();
+            });
+            load.spread();
+            load.awaitProgress(WRITES, LIMIT);
         }
-        return said;
     }
 
-    /** From here on members may write what only this release reads, if a client asks for such a thing. */
+    /** From here on members may send and write what only this release reads. */
     private static void awaitProtocolOfAll(ProcessCluster cluster) {
-        for (MemberProcess member : cluster.members()) {
-            Eventually.holds(
-                    member.name() + " hears that all speak this release's protocol",
-                    LIMIT,
-                    () -> member.log().contains("\"protocol\":\"SECOND\""));
+        List<Map<String, String>> before =
+                cluster.members().stream().map(UpgradeIT::roundTrips).toList();
+        for (int i = 0; i < cluster.size(); i++) {
+            MemberProcess member = cluster.member(i);
+            Map<String, String> earlier = before.get(i);
+            Eventually.holds(member.name() + " hears that all speak this release's protocol", LIMIT, () -> {
+                // The log records the second protocol; later ones are only announced, in each round trip.
+                Map<String, String> renewed = roundTrips(member);
+                renewed.entrySet().removeAll(earlier.entrySet());
+                return renewed.size() == cluster.size() - 1 && member.log().contains("\"protocol\":\"SECOND\"");
+            });
         }
+    }
+
+    /** The count for each peer. */
+    private static Map<String, String> roundTrips(MemberProcess member) {
+        return HttpPage.get(member.clientUrl() + "/metrics")
+                .lines("etcd_network_peer_round_trip_time_seconds_count")
+                .stream()
+                .map(line -> line.split(" ", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
     }
 }
