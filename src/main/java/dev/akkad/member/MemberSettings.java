@@ -2,6 +2,7 @@ package dev.akkad.member;
 
 import static dev.akkad.base.Checks.require;
 
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.auth.AuthSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +72,7 @@ public record MemberSettings(
      * @param snapshotEntries log entries kept at most before the log is compacted
      * @param catchUpEntries entries kept behind the compaction point for slow followers
      * @param logBytesMax size of the log in memory at which it is compacted, whatever the entry count
+     * @param sizes what this member takes from its peers; at least {@code requestBytesMax}
      */
     public record Limits(
             long quotaBytes,
@@ -79,8 +81,17 @@ public record MemberSettings(
             long snapshotEntries,
             long catchUpEntries,
             long logBytesMax,
-            QueueLimits queues) {
-        /** With the production queue limits. */
+            QueueLimits queues,
+            SizeLimits sizes) {
+        public Limits {
+            require(
+                    requestBytesMax <= sizes.entryBytesMax(),
+                    "requestBytesMax: %d (expected: at most %d)",
+                    requestBytesMax,
+                    sizes.entryBytesMax());
+        }
+
+        /** With the production queue limits, and sizes that do not depend on the heap. */
         public Limits(
                 long quotaBytes,
                 int requestBytesMax,
@@ -95,7 +106,8 @@ public record MemberSettings(
                     snapshotEntries,
                     catchUpEntries,
                     logBytesMax,
-                    QueueLimits.forLog(logBytesMax));
+                    QueueLimits.forLog(logBytesMax),
+                    SizeLimits.FORMER);
         }
     }
 

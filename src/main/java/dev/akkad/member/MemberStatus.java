@@ -25,8 +25,10 @@ public record MemberStatus(
     /**
      * @param leaderChanges leaders seen since start, @param pending proposals not answered yet
      * @param failed proposals that timed out or were refused by Raft
+     * @param stalled whether the leader has had entries to commit for a request timeout, and has committed none
      */
-    public record Raft(long term, long committed, long applied, long leaderChanges, long pending, long failed) {}
+    public record Raft(
+            long term, long committed, long applied, long leaderChanges, long pending, long failed, boolean stalled) {}
 
     /**
      * @param cluster such as {@code 3.7.0}, empty when not agreed yet,

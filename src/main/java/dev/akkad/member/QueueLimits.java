@@ -1,5 +1,7 @@
 package dev.akkad.member;
 
+import dev.akkad.base.SizeLimits;
+
 /**
  * Limits on the backlog at each stage between a client and the store. No flag sets these; the simulation draws tiny
  * ones, so that a dozen clients reach them.
@@ -26,7 +28,7 @@ public record QueueLimits(
     /** The production limits. Pending writes may use as much memory as a full log, but not in addition to one. */
     public static QueueLimits forLog(long logBytesMax) {
         long proposalBytes = Math.max(PROPOSAL_BYTES_MIN, LOG_FULL * logBytesMax);
-        return new QueueLimits(50_000, proposalBytes, 20_000, 5_000, 1 << 20, 64L << 20);
+        return new QueueLimits(50_000, proposalBytes, 20_000, 5_000, SizeLimits.BATCH_BYTES, 64L << 20);
     }
 
     /** Size limit of one journal write. */

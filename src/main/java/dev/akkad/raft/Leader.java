@@ -183,6 +183,8 @@ final class Leader extends Role {
         if (heldBytes < core.settings.inflightBytesMax()) {
             held.add(proposal);
             proposal.payloads().forEach(payload -> heldBytes += Entry.OVERHEAD_BYTES + payload.length());
+        } else {
+            core.out.signal(new Step.ForwardDropped(proposal.from()));
         }
     }
 

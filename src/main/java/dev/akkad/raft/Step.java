@@ -60,6 +60,9 @@ public record Step(
      */
     public record Diverged(long index, long term, long leaderTerm) implements Signal {}
 
+    /** A forwarded proposal found no room during a leadership transfer; its client times out. */
+    public record ForwardDropped(long from) implements Signal {}
+
     /** This read will not be answered (leader unknown, deposed, or not yet committed in its term for too long). */
     public record ReadDropped(long context) implements Signal {}
 

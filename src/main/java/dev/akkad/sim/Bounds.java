@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.WatchListener.WatchEvent;
@@ -53,7 +54,8 @@ final class Bounds {
                 scale == 0
                         ? QueueLimits.forLog(LOG_BYTES_MAX)
                         : new QueueLimits(
-                                16 * scale, 1024L * scale, 16L * scale, 64L * scale, 256 * scale, 4096L * scale));
+                                16 * scale, 1024L * scale, 16L * scale, 64L * scale, 256 * scale, 4096L * scale),
+                SizeLimits.FORMER);
     }
 
     MemberSettings.Limits limits() {

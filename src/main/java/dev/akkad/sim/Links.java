@@ -1,11 +1,14 @@
 package dev.akkad.sim;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.link.Connection;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.link.Wire;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.Loop;
@@ -43,7 +46,7 @@ final class Links implements Wire {
         this.self = self;
         this.host = host;
         this.timing = timing;
-        this.rules = new PeerLinks(new Greeting(CLUSTER, self), timing, this);
+        this.rules = new PeerLinks(new Greeting(CLUSTER, self), timing, SizeLimits.FORMER, this);
         rules.advertise(List.of("http://" + host.name() + ":2380"));
         tickLater();
     }
@@ -76,7 +79,7 @@ final class Links implements Wire {
 
     void send(long to, Lane lane, Bytes payload) {
         noticeDeaths();
-        rules.send(to, lane, payload, now());
+        rules.send(to, lane, CompositeBytes.of(payload), now());
     }
 
     void resolve(long memberId, List<String> urls) {
@@ -145,14 +148,14 @@ final class Links implements Wire {
     }
 
     @Override
-    public void write(Connection connection, Bytes payload, boolean withPing) {
+    public void write(Connection connection, CompositeBytes payload, boolean withPing) {
         if (withPing) {
             ping(connection);
         }
         if (isFrozen(connection)) {
             tally.count("packets frozen");
         } else {
-            network.send(host, link(connection), connection.lane(), payload, false);
+            network.send(host, link(connection), connection.lane(), payload.joined(), false);
         }
     }
 
@@ -188,7 +191,7 @@ final class Links implements Wire {
     }
 
     @Override
-    public void dropped(int payloads) {
+    public void dropped(Drops.Reason reason, long peer, int payloads) {
         tally.count("backlogs trimmed");
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -17,8 +18,6 @@ final class SnapshotFormat {
     private static final int MAGIC = 0x414b5331;
     private static final int HEADER_BYTES = 8;
     private static final int END_BYTES = 16;
-    private static final int KEY_BYTES_MAX = 64 * 1024 * 1024;
-    private static final int VALUE_BYTES_MAX = 1024 * 1024 * 1024;
 
     private SnapshotFormat() {}
 
@@ -162,7 +161,7 @@ final class SnapshotFormat {
 
         private boolean record(int keyLength, int valueLength) throws IOException {
             boolean possible =
-                    keyLength > 0 && keyLength <= KEY_BYTES_MAX && valueLength >= 0 && valueLength <= VALUE_BYTES_MAX;
+                    keyLength > 0 && valueLength >= 0 && (long) keyLength + valueLength <= SizeLimits.RECORD_BYTES_MAX;
             if (!possible) {
                 throw new IOException("snapshot stream has a record of impossible length");
             }

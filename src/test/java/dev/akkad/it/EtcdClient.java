@@ -186,7 +186,7 @@ final class EtcdClient implements Endpoint, AutoCloseable {
         channel.shutdownNow();
     }
 
-    private KVGrpc.KVBlockingStub kv(Duration deadline) {
+    KVGrpc.KVBlockingStub kv(Duration deadline) {
         return KVGrpc.newBlockingStub(channel).withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 

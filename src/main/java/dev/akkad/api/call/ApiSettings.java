@@ -3,6 +3,7 @@ package dev.akkad.api.call;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.api.metrics.ServerVersion;
+import dev.akkad.base.SizeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -87,7 +88,7 @@ public record ApiSettings(
      * Bounds on what clients may send.
      *
      * @param requestBytesMax largest proposal, {@code --max-request-bytes}; a message may be
-     *     {@link #MESSAGE_OVERHEAD_BYTES} longer
+     *     {@link SizeLimits#MESSAGE_OVERHEAD_BYTES} longer
      * @param concurrentStreamsMax streams of one connection, at most 2^32 − 1
      * @param resetsMax RST_STREAM frames a connection may send within {@link #RESET_WINDOW_SECONDS}: every cancelled
      *     call is one, so a busy client needs thousands, a flood is millions
@@ -104,7 +105,6 @@ public record ApiSettings(
             long answerBytesMax,
             Duration idlePing,
             Duration pingTimeout) {
-        public static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
         public static final int RESET_WINDOW_SECONDS = 30;
         /** Two fifths of the heap: the index, the log's tail and LevelDB need the rest. */
         public static final long ANSWER_BYTES_MAX = Runtime.getRuntime().maxMemory() / 5 * 2;
@@ -116,7 +116,7 @@ public record ApiSettings(
         public Limits {
             require(answerBytesMax > 0, "answerBytesMax: %d (expected: > 0)", answerBytesMax);
             require(
-                    requestBytesMax > 0 && requestBytesMax <= Integer.MAX_VALUE - MESSAGE_OVERHEAD_BYTES,
+                    requestBytesMax > 0 && requestBytesMax <= Integer.MAX_VALUE - SizeLimits.MESSAGE_OVERHEAD_BYTES,
                     "requestBytesMax: %d (expected: > 0 and below 2 GiB)",
                     requestBytesMax);
             require(
@@ -153,7 +153,7 @@ public record ApiSettings(
 
         /** Longest message accepted from a client. */
         public int messageBytesMax() {
-            return requestBytesMax + MESSAGE_OVERHEAD_BYTES;
+            return requestBytesMax + SizeLimits.MESSAGE_OVERHEAD_BYTES;
         }
     }
 }

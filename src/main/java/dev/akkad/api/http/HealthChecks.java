@@ -34,7 +34,13 @@ final class HealthChecks {
             case HealthCheckNames.DATA_CORRUPTION ->
                 onResult.accept(isRaised(member.status(), Request.AlarmType.CORRUPT) ? "alarm activated: CORRUPT" : "");
             case HealthCheckNames.SERIALIZABLE_READ -> read(true, onResult);
-            case HealthCheckNames.LINEARIZABLE_READ -> read(false, onResult);
+            case HealthCheckNames.LINEARIZABLE_READ -> {
+                if (member.status().raft().stalled()) {
+                    onResult.accept("the leader commits no entries");
+                } else {
+                    read(false, onResult);
+                }
+            }
             case HealthCheckNames.NON_LEARNER ->
                 onResult.accept(member.status().learner() ? EtcdError.LEARNER_RPC_NOT_SUPPORTED.text() : "");
             default -> throw new AssertionError("no check " + name);
@@ -52,6 +58,10 @@ final class HealthChecks {
         }
         if (!serializable && status.leaderId() == 0) {
             onResult.accept("RAFT NO LEADER");
+            return;
+        }
+        if (!serializable && status.raft().stalled()) {
+            onResult.accept("RAFT NO COMMIT");
             return;
         }
         read(serializable, failure -> onResult.accept(failure.isEmpty() ? "" : "RANGE ERROR:" + failure));

@@ -42,6 +42,11 @@ final class PeerMetrics {
                 "akkad_peer_cluster_mismatches_total",
                 "Messages from members of another cluster.",
                 peers.otherClusters());
+        families.counters(
+                "akkad_peer_dropped_messages_total",
+                "Messages to or from other members that were dropped.",
+                "reason",
+                peers.drops.all());
         links(peers);
         snapshots("send", "To", peers.sentSnapshots);
         snapshots("receive", "From", peers.receivedSnapshots);

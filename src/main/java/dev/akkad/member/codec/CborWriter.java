@@ -2,7 +2,13 @@ package dev.akkad.member.codec;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
+import dev.akkad.base.CompositeBytes;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,21 +30,42 @@ final class CborWriter {
     /** Null while the bytes are only counted. */
     private final byte @Nullable [] array;
 
+    /** Byte strings longer than this are not copied; {@link #shared} has them by their place in the array. */
+    private final int copiedBytesMax;
+
+    private final Map<Integer, Bytes> shared = new TreeMap<>();
     private int at;
 
-    private CborWriter(byte @Nullable [] array) {
+    private CborWriter(byte @Nullable [] array, int copiedBytesMax) {
         this.array = array;
+        this.copiedBytesMax = copiedBytesMax;
     }
 
     /** Runs {@code writer} twice, first to count, so that a large payload is copied only once. */
     static <T> Bytes write(T value, BiConsumer<CborWriter, T> writer) {
-        CborWriter counter = new CborWriter(null);
+        return write(value, writer, Integer.MAX_VALUE).joined();
+    }
+
+    /** The result refers to the byte strings that are longer than {@code copiedBytesMax}. */
+    static <T> CompositeBytes write(T value, BiConsumer<CborWriter, T> writer, int copiedBytesMax) {
+        CborWriter counter = new CborWriter(null, copiedBytesMax);
         writer.accept(counter, value);
         byte[] array = new byte[counter.at];
-        CborWriter out = new CborWriter(array);
+        CborWriter out = new CborWriter(array, copiedBytesMax);
         writer.accept(out, value);
         Checks.check(out.at == array.length, "a value changed while it was encoded");
-        return Bytes.wrap(array);
+        if (out.shared.isEmpty()) {
+            return CompositeBytes.of(Bytes.wrap(array));
+        }
+        List<Bytes> parts = new ArrayList<>();
+        int from = 0;
+        for (Map.Entry<Integer, Bytes> part : out.shared.entrySet()) {
+            parts.add(Bytes.wrap(Arrays.copyOfRange(array, from, part.getKey())));
+            parts.add(part.getValue());
+            from = part.getKey();
+        }
+        parts.add(Bytes.wrap(Arrays.copyOfRange(array, from, array.length)));
+        return new CompositeBytes(parts);
     }
 
     /** Begins {@code [name, [field, …]]}; {@link #endKind} ends it. The name is ASCII. */
@@ -72,6 +99,10 @@ final class CborWriter {
 
     CborWriter bytes(Bytes value) {
         head(BYTES, value.length());
+        if (value.length() > copiedBytesMax) {
+            shared.put(at, value);
+            return this;
+        }
         if (array != null) {
             System.arraycopy(value.unsafeArray(), 0, array, at, value.length());
         }

@@ -36,6 +36,7 @@ final class DirectPeerMessages {
         } else if (message instanceof RoundTrip m) {
             out.kind("roundTrip").number(m.sentNanos()).bool(m.echo());
             out.number(m.protocol()).number(m.source()).number(m.wallMillis());
+            out.number(m.entryBytesMax()).bool(m.stalled());
         } else if (message instanceof KeepAliveRequest m) {
             out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
         } else if (message instanceof KeepAliveResponse m) {
@@ -61,7 +62,9 @@ final class DirectPeerMessages {
                         in.bool(),
                         in.hasField() ? in.smallNumber() : 0,
                         in.hasField() ? in.number() : 0,
-                        in.hasField() ? in.number() : 0);
+                        in.hasField() ? in.number() : 0,
+                        in.hasField() ? in.smallNumber() : 0,
+                        in.hasField() && in.bool());
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number());
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
             case "amIKnown" -> empty(in, new AmIKnown());

@@ -1,10 +1,18 @@
 package dev.akkad.member.codec;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 
 /** Encodes messages between members, the same way in production and in the simulation. Thread-safe. */
 public final class PeerCodec {
+    private static final int COPIED_BYTES_MAX = 64 * 1024;
+
     private PeerCodec() {}
+
+    /** The same bytes as {@link #encode}, but large entries are not copied: that would hold up Raft's thread. */
+    public static CompositeBytes encodeBatch(PeerMessage.RaftBatch batch) {
+        return CborWriter.write(batch, DirectPeerMessages::write, COPIED_BYTES_MAX);
+    }
 
     public static Bytes encode(PeerMessage message) {
         return DirectPeerMessages.writes(message)

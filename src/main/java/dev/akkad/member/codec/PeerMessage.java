@@ -133,13 +133,17 @@ public sealed interface PeerMessage {
      * @param protocol the number of the sender's {@link dev.akkad.machine.Protocol}; 0 = the first
      * @param source hash of the snapshot that the sender was restored from; 1 = none, 0 = unknown
      * @param wallMillis the sender's wall clock; 0 = not sent
+     * @param entryBytesMax the largest entry that the sender takes; 0 = not sent
+     * @param stalled whether the sender is a leader that commits nothing
      */
     record RoundTrip(
             long sentNanos,
             boolean echo,
             @LaterField int protocol,
             @LaterField long source,
-            @LaterField long wallMillis)
+            @LaterField long wallMillis,
+            @LaterField int entryBytesMax,
+            @LaterField boolean stalled)
             implements PeerMessage {}
 
     /** Sent once a second while somebody looks at the sender's page. Needs the fourth protocol. */

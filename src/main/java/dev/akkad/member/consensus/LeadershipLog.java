@@ -24,6 +24,7 @@ final class LeadershipLog {
     private final ActorRef<GuardianCommand> guardian;
     private boolean established;
     private boolean sendsHeartbeats;
+    private boolean isStalled;
     private long lastTickMillis;
     private long leaderlessSinceMillis;
     // Term and last CONFIG index at the last check. A confirmed change stays confirmed until one of them changes.
@@ -40,6 +41,7 @@ final class LeadershipLog {
 
     /** Warns when a leader's tick is late: its heartbeats are then late too, and its peers may start an election. */
     void ticked(Raft raft, long nowMillis) {
+        logStall(raft, nowMillis);
         MemberSettings.Timing timing = env.settings().timing();
         long expectedMillis = 2 * timing.tick().toMillis() * timing.heartbeatTicks();
         long late = nowMillis - lastTickMillis - expectedMillis;
@@ -59,6 +61,17 @@ final class LeadershipLog {
                 .addKeyValue("cause", cause(Duration.ofMillis(expectedMillis + late)))
                 .log("leader failed to send out heartbeat on time; took too long, the process was held up;"
                         + " leader is overloaded likely from slow disk");
+    }
+
+    private void logStall(Raft raft, long nowMillis) {
+        boolean wasStalled = isStalled;
+        isStalled = raftState.stall.isOwn(nowMillis);
+        if (isStalled && !wasStalled) {
+            LOG.atWarn()
+                    .addKeyValue("commit-index", raft.committed())
+                    .addKeyValue("last-index", raft.lastIndex())
+                    .log("leader has committed nothing for a request timeout; no majority takes its entries");
+        }
     }
 
     private String cause(Duration held) {
@@ -129,6 +142,8 @@ final class LeadershipLog {
      */
     boolean observe(Raft raft) {
         raftState.tail = raftState.tail.next(raft);
+        boolean isWaiting = raft.leader() == raft.id() && raft.lastIndex() > raft.committed();
+        raftState.stall.observe(isWaiting, raft.committed(), env.clock().monotonicMillis());
         RaftView old = raftState.view;
         boolean learner = raft.membership().learners().contains(raft.id());
         boolean changed = old.leader() != raft.leader();

@@ -3,6 +3,7 @@ package dev.akkad.member.consensus;
 import dev.akkad.base.Defect;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -69,6 +70,14 @@ public final class LogPressure {
      * accepts them anyway: the rest of its log may only commit through an entry of the new term.
      */
     boolean drops(Message message, Raft raft) {
+        boolean isDropped = lacksRoom(message, raft);
+        if (isDropped) {
+            env.dropped(Drops.Reason.LOG_FULL, message.from());
+        }
+        return isDropped;
+    }
+
+    private boolean lacksRoom(Message message, Raft raft) {
         if (!isAbove(QueueLimits.LOG_FULL, raft)) {
             return false;
         }

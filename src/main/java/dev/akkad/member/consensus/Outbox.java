@@ -1,10 +1,18 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import dev.akkad.base.Defect;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
+import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerSizes;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.raft.Entry;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Message.AppendRequest;
 import java.time.Duration;
@@ -13,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the Raft messages of one actor turn into one payload per peer and lane.
+ * Batches the Raft messages of one actor turn into one payload per peer and lane, or into several if a peer could
+ * not receive it.
  *
  * <p>An append without entries is a commit notice: it only carries the commit index. While appends follow each other
  * closely, the notice waits for the next one, which carries that index too; a separate payload would wake
@@ -34,7 +42,8 @@ final class Outbox {
     private static final long RECENT_NANOS = 1_000_000_000;
 
     private final PeerTransport transport;
-    private final Function<PeerMessage, Bytes> codec;
+    private final PeerSizes sizes;
+    private final Drops drops;
     private final Clock clock;
     private final SortedMap<Long, Peer> peers = new TreeMap<>();
 
@@ -68,10 +77,15 @@ final class Outbox {
         }
     }
 
-    Outbox(PeerTransport transport, Function<PeerMessage, Bytes> codec, Clock clock) {
+    Outbox(PeerTransport transport, PeerSizes sizes, Drops drops, Clock clock) {
         this.transport = transport;
-        this.codec = codec;
+        this.sizes = sizes;
+        this.drops = drops;
         this.clock = clock;
+    }
+
+    static Outbox of(MemberEnvironment env, PeerState peers) {
+        return new Outbox(peers.transport(), peers.sizes, env.meters().peers().drops, env.clock());
     }
 
     /** Notes a received message: forwarded proposals and reads show that the peer has waiting clients. */
@@ -137,7 +151,7 @@ final class Outbox {
         List<Message> others = new ArrayList<>();
         peer.due.forEach(message -> (goesWithEntries(message) ? entries : others).add(message));
         peer.due.clear();
-        send(to, PeerTransport.Lane.ENTRIES, entries);
+        sendEntries(to, entries);
         send(to, PeerTransport.Lane.RAFT, others);
     }
 
@@ -150,8 +164,44 @@ final class Outbox {
     }
 
     private void send(long to, PeerTransport.Lane lane, List<Message> messages) {
-        if (!messages.isEmpty()) {
-            transport.send(to, lane, codec.apply(new PeerMessage.RaftBatch(messages)));
+        if (messages.isEmpty()) {
+            return;
         }
+        CompositeBytes payload = PeerCodec.encodeBatch(new PeerMessage.RaftBatch(messages));
+        if (sizes.mayTake(to, payload.length())) {
+            transport.send(to, lane, payload);
+            return;
+        }
+        drops.add(Drops.Reason.TOO_LARGE, to, messages.size(), clock.monotonicMillis());
+    }
+
+    /** Sends as few payloads as any release can receive; a message that is larger goes alone. */
+    private void sendEntries(long to, List<Message> messages) {
+        int first = 0;
+        long bytes = 0;
+        for (int i = 0; i < messages.size(); i++) {
+            long more = entryBytes(messages.get(i));
+            if (bytes + more > SizeLimits.FORMER.entryBytesMax()) {
+                send(to, PeerTransport.Lane.ENTRIES, messages.subList(first, i));
+                first = i;
+                bytes = 0;
+            }
+            bytes += more;
+        }
+        send(to, PeerTransport.Lane.ENTRIES, messages.subList(first, messages.size()));
+    }
+
+    private static long entryBytes(Message message) {
+        long bytes = 0;
+        if (message instanceof AppendRequest append) {
+            for (Entry entry : append.entries()) {
+                bytes += entry.sizeBytes();
+            }
+        } else if (message instanceof Message.ForwardedProposal proposal) {
+            for (Bytes payload : proposal.payloads()) {
+                bytes += Entry.OVERHEAD_BYTES + payload.length();
+            }
+        }
+        return bytes;
     }
 }

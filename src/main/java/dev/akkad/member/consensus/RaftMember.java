@@ -1,6 +1,7 @@
 package dev.akkad.member.consensus;
 
 import static dev.akkad.base.Dispatch.run;
+import static dev.akkad.member.meter.Drops.Reason.LEADER_TRANSFER;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -19,7 +20,6 @@ import dev.akkad.machine.Response;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Identities;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.journal.JournalCommand;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
@@ -94,6 +94,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private static final Dispatch<RaftMember, Step.Signal, RaftMember> SIGNALS =
             Dispatch.<RaftMember, Step.Signal, RaftMember>over(Step.Signal.class)
                     .on(Step.ProposalsDropped.class, run((raft, dropped) -> raft.lost.putBack(dropped.payloads())))
+                    .on(Step.ForwardDropped.class, run((raft, full) -> raft.env.dropped(LEADER_TRANSFER, full.from())))
                     .on(Step.ChangeDropped.class, run((raft, dropped) -> raft.changes.dropped(dropped.change())))
                     .on(Step.SnapshotNeeded.class, run((raft, needed) -> raft.senders.start(needed.to())))
                     .on(Step.SnapshotAccepted.class, run(RaftMember::onSnapshotAccepted))
@@ -200,7 +201,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         long stored = Math.max(machineState.appliedIndex, machineState.durableIndex());
         long applied = Math.max(stored, log.baseIndex());
         this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
-        this.outbox = new Outbox(shared.peerState().transport(), PeerCodec::encode, env.clock());
+        this.outbox = Outbox.of(env, shared.peerState());
         this.feed = new ApplyFeed(applied);
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
         this.pressure = new LogPressure(env, machineState);

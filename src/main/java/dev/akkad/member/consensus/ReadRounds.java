@@ -25,6 +25,9 @@ final class ReadRounds {
     private static final Logger LOG = LoggerFactory.getLogger(ReadRounds.class);
     static final long RETRY_MILLIS = 500;
 
+    /** While the leader is silent, every round is late. */
+    static final long LOG_PERIOD_MILLIS = 5_000;
+
     private record Round(long lateAtMillis, List<PendingRead> reads) {}
 
     private final ReadMeters meters;
@@ -37,6 +40,7 @@ final class ReadRounds {
     private long newest;
     private long retryAtMillis;
     private long tickedAtMillis = Long.MIN_VALUE;
+    private long logAtMillis = Long.MIN_VALUE;
 
     /**
      * @param numbers round numbers that no previous incarnation has used, because a delayed response to such a round
@@ -94,7 +98,10 @@ final class ReadRounds {
     /** Logs rounds that have become late, and closes the oldest rounds while no client is waiting for them. */
     void tick(long nowMillis, LongPredicate isWaiting) {
         for (Round round : rounds.values()) {
-            if (round.lateAtMillis() > tickedAtMillis && round.lateAtMillis() <= nowMillis) {
+            if (round.lateAtMillis() > tickedAtMillis
+                    && round.lateAtMillis() <= nowMillis
+                    && nowMillis >= logAtMillis) {
+                logAtMillis = nowMillis + LOG_PERIOD_MILLIS;
                 LOG.warn("waiting for ReadIndex response took too long, retrying");
                 break;
             }

@@ -21,7 +21,6 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
@@ -34,7 +33,6 @@ import dev.akkad.member.protocol.LeaseCommand.LeadershipChanged;
 import dev.akkad.member.protocol.LeaseCommand.ListLeases;
 import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.LeaderProof;
 import dev.akkad.member.state.MachineState;
@@ -108,6 +106,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final PeerState peerState;
+    private final LeaseMessages messages;
     private final ActorRef<RaftCommand> raft;
     private final LeaseWork unfinished;
     private final HeardTime time;
@@ -144,6 +143,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         this.machineState = shared.machineState();
         this.inFlight = shared.inFlight();
         this.peerState = shared.peerState();
+        this.messages = new LeaseMessages(env, peerState);
         this.raft = raft;
         this.timers = timers;
         this.unfinished = shared.leaseWork();
@@ -298,7 +298,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (leader == 0 || leader == env.settings().memberId()) {
             return; // retried at the next check, until the request times out
         }
-        send(
+        messages.send(
                 leader,
                 command instanceof KeepAlive keepAlive
                         ? new PeerMessage.KeepAliveRequest(keepAlive.id(), keepAlive.leaseId())
@@ -402,9 +402,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             wake();
             unfinished.forwarded.put(LeaseWork.idOf(command), command);
         } else if (command instanceof KeepAlive keepAlive) {
-            send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), -1));
+            messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), -1));
         } else {
-            send(from, new PeerMessage.TimeToLiveResponse(LeaseWork.idOf(command), false, -1, 0, List.of()));
+            messages.send(from, new PeerMessage.TimeToLiveResponse(LeaseWork.idOf(command), false, -1, 0, List.of()));
         }
     }
 
@@ -412,7 +412,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (from == 0) {
             completeKeepAlive(keepAlive, ttlSeconds);
         } else {
-            send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds));
+            messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds));
         }
     }
 
@@ -437,7 +437,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (from == 0) {
             completeTimeToLive(query, remaining, granted, keys);
         } else {
-            send(from, new PeerMessage.TimeToLiveResponse(query.id(), true, remaining, granted, keys));
+            messages.send(from, new PeerMessage.TimeToLiveResponse(query.id(), true, remaining, granted, keys));
         }
     }
 
@@ -531,9 +531,5 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private Behavior<LeaseCommand> onCrash(Crash crash) {
         throw new IllegalStateException("crash injected: " + crash.reason());
-    }
-
-    private void send(long to, PeerMessage message) {
-        peerState.transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
     }
 }

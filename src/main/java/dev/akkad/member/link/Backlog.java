@@ -1,6 +1,6 @@
 package dev.akkad.member.link;
 
-import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -10,14 +10,18 @@ final class Backlog {
     /** Counted for each payload, so that the bound in bytes also holds for very small ones. */
     static final int OVERHEAD_BYTES = 64;
 
-    private record Waiting(Bytes payload, long sinceMillis) {}
+    private record Waiting(CompositeBytes payload, long sinceMillis) {}
 
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long bytes;
 
-    void add(Bytes payload, long nowMillis) {
+    void add(CompositeBytes payload, long nowMillis) {
         waiting.add(new Waiting(payload, nowMillis));
         bytes += payload.length() + OVERHEAD_BYTES;
+    }
+
+    int size() {
+        return waiting.size();
     }
 
     boolean isEmpty() {
@@ -38,14 +42,14 @@ final class Backlog {
         return dropped;
     }
 
-    void drainTo(Consumer<Bytes> target) {
+    void drainTo(Consumer<CompositeBytes> target) {
         while (!waiting.isEmpty()) {
             target.accept(take());
         }
     }
 
-    private Bytes take() {
-        Bytes payload = waiting.remove().payload();
+    private CompositeBytes take() {
+        CompositeBytes payload = waiting.remove().payload();
         bytes -= payload.length() + OVERHEAD_BYTES;
         return payload;
     }

@@ -1,7 +1,9 @@
 package dev.akkad.member.link;
 
-import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import dev.akkad.base.Defect;
+import dev.akkad.base.SizeLimits;
+import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A lane is dialled when it has something to send. The peer's URLs are tried in turn: those in the log, then
  *       those that it named itself. A member that was down while all others were replaced can learn of them in no other
  *       way (thesis 4.1).
+ *   <li>A dial that has no greeting after two election time-outs gets a second one beside it, which is replaced as
+ *       often. The first may only be slow, so it is kept; whichever is greeted is used.
  *   <li>A peer that does not greet is of a former release. Artery serves it, and it is asked again from time to time.
  *   <li>Payloads carry a ping now and then. A connection that leaves one unanswered for an election time-out is dialled
  *       anew. It stays in use until its successor is greeted, so that a peer that only paused loses nothing.
@@ -26,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class PeerLinks {
-    /** What may wait in one lane of a peer that answers: two payloads of the largest size. */
-    static final long QUEUED_BYTES_MAX = 64 * 1024 * 1024;
-
     /** What may wait in one lane of a peer whose last dial failed. */
     static final long ABSENT_BYTES_MAX = 1024 * 1024;
 
@@ -50,6 +51,11 @@ public final class PeerLinks {
         /** The interval of {@link PeerLinks#tick}. */
         public long tickMillis() {
             return Math.max(1, electionMillis / 2);
+        }
+
+        /** With a short election time-out, handshakes must not follow each other faster than they can end. */
+        long secondDialMillis() {
+            return Math.max(500, 2 * electionMillis);
         }
 
         long retryMillis(Connection.Ending ending) {
@@ -108,6 +114,10 @@ public final class PeerLinks {
         private @Nullable Connection open;
         private @Nullable Connection dialling;
         private long dialledMillis;
+        /** Only while there is a first. */
+        private @Nullable Connection secondDial;
+
+        private long lastDialMillis;
         private long receiptMillis;
         /** When the unanswered ping was sent. */
         private long pingMillis = NO_PING;
@@ -115,18 +125,33 @@ public final class PeerLinks {
         Link(Lane lane) {
             this.lane = lane;
         }
+
+        boolean isDialling(Connection connection) {
+            return connection.equals(dialling) || connection.equals(secondDial);
+        }
+
+        /** Forgets a dial that was greeted or has ended; the other, if any, is then the first. */
+        void forget(Connection dial) {
+            if (dial.equals(dialling)) {
+                dialling = secondDial;
+                dialledMillis = lastDialMillis;
+            }
+            secondDial = null;
+        }
     }
 
     private final Greeting self;
     private final Timing timing;
+    private final SizeLimits sizes;
     private final Wire wire;
     private final Map<Long, Peer> peers = new LinkedHashMap<>();
     private List<String> ownUrls = List.of();
     private long connections;
 
-    public PeerLinks(Greeting self, Timing timing, Wire wire) {
+    public PeerLinks(Greeting self, Timing timing, SizeLimits sizes, Wire wire) {
         this.self = self;
         this.timing = timing;
+        this.sizes = sizes;
         this.wire = wire;
     }
 
@@ -151,17 +176,17 @@ public final class PeerLinks {
         return peer != null && peer.isRemoved;
     }
 
-    public void send(long to, Lane lane, Bytes payload, long nowMillis) {
+    public void send(long to, Lane lane, CompositeBytes payload, long nowMillis) {
         Peer peer = peers.get(to);
         if (peer == null || peer.urls.isEmpty()) {
-            wire.sendByArtery(to, lane, payload); // it may have been heard there
+            wire.sendByArtery(to, lane, payload.joined()); // it may have been heard there
             return;
         }
         Link link = peer.link(lane);
         if (link.open != null) {
             write(link, link.open, payload, nowMillis);
         } else if (peer.isFormer) {
-            wire.sendByArtery(to, lane, payload);
+            wire.sendByArtery(to, lane, payload.joined());
         } else {
             link.backlog.add(payload, nowMillis);
             trim(peer, link, nowMillis);
@@ -169,9 +194,9 @@ public final class PeerLinks {
         dialIfNeeded(peer, link, nowMillis);
     }
 
-    private void write(Link link, Connection open, Bytes payload, long nowMillis) {
-        if (wire.queuedBytes(open) + payload.length() > QUEUED_BYTES_MAX) {
-            wire.dropped(1);
+    private void write(Link link, Connection open, CompositeBytes payload, long nowMillis) {
+        if (wire.queuedBytes(open) + payload.length() > sizes.queuedBytesMax()) {
+            wire.dropped(Reason.QUEUE_FULL, open.peer(), 1);
         } else {
             wire.write(open, payload, startsPing(link, timing.electionMillis() / 2, nowMillis));
         }
@@ -186,10 +211,10 @@ public final class PeerLinks {
     }
 
     private void trim(Peer peer, Link link, long nowMillis) {
-        int dropped =
-                link.backlog.trim(peer.isAbsent ? ABSENT_BYTES_MAX : QUEUED_BYTES_MAX, nowMillis - timing.dialMillis());
+        int dropped = link.backlog.trim(
+                peer.isAbsent ? ABSENT_BYTES_MAX : sizes.queuedBytesMax(), nowMillis - timing.dialMillis());
         if (dropped > 0) {
-            wire.dropped(dropped);
+            wire.dropped(Reason.UNREACHABLE, peer.id, dropped);
         }
     }
 
@@ -202,10 +227,31 @@ public final class PeerLinks {
     private void dialIfNeeded(Peer peer, Link link, long nowMillis) {
         boolean asksAgain = peer.isFormer && link.lane == Lane.RAFT && link.open == null && !peer.isRemoved;
         boolean isNeeded = !link.backlog.isEmpty() || isSilent(link, nowMillis) || asksAgain;
-        if (isNeeded && link.dialling == null && nowMillis >= peer.dialAtMillis) {
-            link.dialling = new Connection(++connections, peer.id, link.lane, peer.urls.get(peer.turn));
+        if (!isNeeded || nowMillis < peer.dialAtMillis) {
+            return;
+        }
+        if (link.dialling == null) {
+            link.dialling = dial(peer, link, nowMillis);
             link.dialledMillis = nowMillis;
-            wire.dial(link.dialling);
+        } else if (nowMillis - link.lastDialMillis >= timing.secondDialMillis()) {
+            if (link.secondDial != null) {
+                wire.close(link.secondDial);
+            }
+            link.secondDial = dial(peer, link, nowMillis);
+        }
+    }
+
+    private Connection dial(Peer peer, Link link, long nowMillis) {
+        Connection connection = new Connection(++connections, peer.id, link.lane, peer.urls.get(peer.turn));
+        link.lastDialMillis = nowMillis;
+        wire.dial(connection);
+        return connection;
+    }
+
+    private void closeDials(Link link) {
+        while (link.dialling != null) {
+            wire.close(link.dialling);
+            link.forget(link.dialling);
         }
     }
 
@@ -229,7 +275,7 @@ public final class PeerLinks {
 
     public void onGreeting(Connection connection, Greeting greeting, long nowMillis) {
         Peer peer = peers.get(connection.peer());
-        if (peer == null || !connection.equals(peer.link(connection.lane()).dialling)) {
+        if (peer == null || !peer.link(connection.lane()).isDialling(connection)) {
             return;
         }
         Link link = peer.link(connection.lane());
@@ -246,7 +292,8 @@ public final class PeerLinks {
         if (link.open != null) {
             closeQuietSince(peer, link.pingMillis);
         }
-        link.dialling = null;
+        link.forget(connection);
+        closeDials(link);
         link.open = connection;
         link.receiptMillis = nowMillis;
         link.backlog.drainTo(payload -> write(link, connection, payload, nowMillis));
@@ -289,10 +336,7 @@ public final class PeerLinks {
         Link link = peer.link(connection.lane());
         link.receiptMillis = nowMillis;
         link.pingMillis = NO_PING;
-        if (link.dialling != null) {
-            wire.close(link.dialling);
-            link.dialling = null;
-        }
+        closeDials(link);
     }
 
     public void onEnded(Connection connection, Connection.Ending ending, long nowMillis) {
@@ -304,13 +348,13 @@ public final class PeerLinks {
         if (connection.equals(link.open)) {
             link.open = null;
             link.pingMillis = NO_PING;
-        } else if (connection.equals(link.dialling)) {
+        } else if (link.isDialling(connection)) {
             dialFailed(peer, link, connection, ending, nowMillis);
         }
     }
 
     private void dialFailed(Peer peer, Link link, Connection failed, Connection.Ending ending, long nowMillis) {
-        link.dialling = null;
+        link.forget(failed);
         closeOpen(link); // it is silent, or there had been no dial
         if (failed.url().equals(peer.urls.get(peer.turn))) {
             peer.turn = (peer.turn + 1) % peer.urls.size();
@@ -339,7 +383,7 @@ public final class PeerLinks {
         peer.isFormer = true;
         peer.dialAtMillis = nowMillis + timing.askAgainMillis();
         for (Link link : peer.links.values()) {
-            link.backlog.drainTo(payload -> wire.sendByArtery(peer.id, link.lane, payload));
+            link.backlog.drainTo(payload -> wire.sendByArtery(peer.id, link.lane, payload.joined()));
         }
     }
 
@@ -374,8 +418,9 @@ public final class PeerLinks {
         peers.remove(eldest.id);
         for (Link link : eldest.links.values()) {
             closeOpen(link);
-            if (link.dialling != null) {
-                wire.close(link.dialling);
+            closeDials(link);
+            if (!link.backlog.isEmpty()) {
+                wire.dropped(Reason.UNREACHABLE, eldest.id, link.backlog.size());
             }
         }
     }

@@ -1,6 +1,8 @@
 package dev.akkad.member.link;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 
 /** The network as {@link PeerLinks} uses it. No method blocks, or calls {@code PeerLinks} before it returns. */
@@ -11,7 +13,7 @@ public interface Wire {
     void introduce(Connection connection, Introduction introduction);
 
     /** @param withPing whether a ping goes before the payload */
-    void write(Connection connection, Bytes payload, boolean withPing);
+    void write(Connection connection, CompositeBytes payload, boolean withPing);
 
     /** Asks the acceptor for a receipt. */
     void ping(Connection connection);
@@ -24,5 +26,5 @@ public interface Wire {
     void sendByArtery(long to, Lane lane, Bytes payload);
 
     /** Payloads were dropped because too much was waiting, or for too long. */
-    void dropped(int payloads);
+    void dropped(Drops.Reason reason, long peer, int payloads);
 }

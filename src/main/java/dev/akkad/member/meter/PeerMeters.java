@@ -22,6 +22,8 @@ public final class PeerMeters {
 
     public final Counts disconnects = new Counts();
 
+    public final Drops drops = new Drops();
+
     public final SnapshotMeters sentSnapshots = new SnapshotMeters();
     public final SnapshotMeters receivedSnapshots = new SnapshotMeters();
 

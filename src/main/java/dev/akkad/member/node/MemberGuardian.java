@@ -196,12 +196,9 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 DEFAULT);
         node.connect(raft, readers);
         node.membership().connect(forwarder, raft);
-        this.router = new PeerRouter(
-                env,
-                peerState,
-                raft,
-                context.getSelf(),
-                supervision.spawn(context, "peer-probe", PeerProbe.create(env, machineState, peerState), DEFAULT));
+        ActorRef<PeerProbe.Command> probe = supervision.spawn(
+                context, "peer-probe", PeerProbe.create(env, raftState, machineState, peerState), DEFAULT);
+        this.router = new PeerRouter(env, raftState, peerState, raft, context.getSelf(), probe);
         peerState.transport().receiver(router);
         resolvePeers(env.settings().founding());
     }

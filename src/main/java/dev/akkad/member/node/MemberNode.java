@@ -12,7 +12,6 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
-import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
@@ -82,6 +81,7 @@ public final class MemberNode implements Member {
     private final PeerState peerState;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final MembershipCalls membership;
+    private final EntryCheck entries;
     private final AlarmsUnderWay alarms = new AlarmsUnderWay();
     private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ActorRef<RaftCommand> raft;
@@ -98,6 +98,8 @@ public final class MemberNode implements Member {
         this.inFlight = member.inFlight();
         this.peerState = member.peerState();
         this.membership = new MembershipCalls(env, raftState, machineState, inFlight, peerState);
+        this.entries = new EntryCheck(
+                env.settings().memberId(), env.settings().limits().requestBytesMax(), peerState, env.clock());
         env.meters().raft().proposalsPending = inFlight.pending::proposals;
     }
 
@@ -324,29 +326,12 @@ public final class MemberNode implements Member {
         }
         long id = env.nextId();
         Bytes payload = EntryCodec.encode(id, principal, request);
-        if (payload.length() > env.settings().limits().requestBytesMax()) {
-            refuse(reply, EtcdError.REQUEST_TOO_LARGE);
-            return;
+        Optional<EtcdError> refusal = entries.refusal(request, payload, machine::members, machineState.protocol());
+        if (refusal.isPresent()) {
+            refuse(reply, refusal.get());
+        } else {
+            enqueue(id, payload, reply);
         }
-        if (!(request instanceof Request.Put)
-                && !EntryCodec.isReadable(
-                        payload, !peerState.protocols.allSpeak(Protocol.SECOND, machineState.protocol()))) {
-            refuse(reply, EtcdError.TOO_MANY_OPS); // only excessive nesting makes an entry unreadable
-            return;
-        }
-        if (request instanceof AuthRequest.RoleGrantPermission grant
-                && !grant.permission().type().isKnown()
-                && !allHaveReported(machine, Protocol.THIRD)) {
-            refuse(reply, EtcdError.INVALID_AUTH_MANAGEMENT);
-            return;
-        }
-        enqueue(id, payload, reply);
-    }
-
-    private boolean allHaveReported(Machine machine, Protocol protocol) {
-        return machine.members().stream()
-                .allMatch(other ->
-                        other.id() == env.settings().memberId() || peerState.protocols.speaks(other.id(), protocol));
     }
 
     private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
@@ -522,7 +507,8 @@ public final class MemberNode implements Member {
                 machineState.appliedIndex,
                 view.leaderChanges(),
                 inFlight.pending.size(),
-                env.meters().raft().proposalsFailed.sum());
+                env.meters().raft().proposalsFailed.sum(),
+                raftState.stall.isSeen(view.leader(), env.clock().monotonicMillis()));
         CheckpointStore disk = machineState.store();
         MemberStatus.Store store = new MemberStatus.Store(
                 machineState.revision(),

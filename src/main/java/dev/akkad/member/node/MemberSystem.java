@@ -115,6 +115,8 @@ public final class MemberSystem {
                 new Greeting(settings.clusterId(), settings.memberId()),
                 remote,
                 PeerLinks.Timing.of(settings.timing().electionTimeout().toMillis()),
+                settings.limits().sizes(),
+                member.env().meters().peers().drops,
                 this::portFailed);
         PeerTraffic traffic = peerPort.traffic();
         member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);

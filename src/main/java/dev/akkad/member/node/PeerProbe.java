@@ -13,6 +13,7 @@ import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.RaftState;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -39,22 +40,25 @@ final class PeerProbe {
     record Echoed(long from, long sentNanos, long wallMillis) implements Command {}
 
     private final MemberEnvironment env;
+    private final RaftState raftState;
     private final MachineState machineState;
     private final PeerState peerState;
     private final long startedMillis;
     private final SortedMap<Long, ProbedLink> links = new TreeMap<>();
     private final SortedMap<Long, Boolean> active = new TreeMap<>();
 
-    private PeerProbe(MemberEnvironment env, MachineState machineState, PeerState peerState) {
+    private PeerProbe(MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState) {
         this.env = env;
+        this.raftState = raftState;
         this.machineState = machineState;
         this.peerState = peerState;
         this.startedMillis = env.clock().monotonicMillis();
     }
 
-    static Behavior<Command> create(MemberEnvironment env, MachineState machineState, PeerState peerState) {
+    static Behavior<Command> create(
+            MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            PeerProbe probe = new PeerProbe(env, machineState, peerState);
+            PeerProbe probe = new PeerProbe(env, raftState, machineState, peerState);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
             MemberSettings.Timing timing = env.settings().timing();
             timers.startTimerWithFixedDelay(Probe.GREET, timing.tick().multipliedBy(timing.heartbeatTicks()));
@@ -78,6 +82,7 @@ final class PeerProbe {
         links.keySet().retainAll(peers.keySet());
         peerState.connections.keepOnly(peers.keySet());
         peerState.protocols.keepOnly(peers.keySet());
+        peerState.sizes.keepOnly(peers.keySet());
         peers.keySet().forEach(this::probe);
         return Behaviors.same();
     }
@@ -96,14 +101,17 @@ final class PeerProbe {
         return Behaviors.same();
     }
 
-    /** A ping or its echo. Both carry this member's protocol version and the snapshot that it was restored from. */
-    static PeerMessage.RoundTrip roundTrip(MemberEnvironment env, PeerState peerState, long sentNanos, boolean echo) {
+    /** A ping or its echo. Both carry all that this member announces about itself. */
+    static PeerMessage.RoundTrip roundTrip(
+            MemberEnvironment env, RaftState raftState, PeerState peerState, long sentNanos, boolean echo) {
         return new PeerMessage.RoundTrip(
                 sentNanos,
                 echo,
                 Protocol.CURRENT.number(),
                 peerState.source,
-                env.clock().wallMillis());
+                env.clock().wallMillis(),
+                env.settings().limits().sizes().entryBytesMax(),
+                raftState.stall.isOwn(env.clock().monotonicMillis()));
     }
 
     private SortedMap<Long, String> peers() {
@@ -130,7 +138,10 @@ final class PeerProbe {
     private void ping(long peer, long sentNanos) {
         peerState
                 .transport()
-                .send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(roundTrip(env, peerState, sentNanos, false)));
+                .send(
+                        peer,
+                        PeerTransport.Lane.RAFT,
+                        PeerCodec.encode(roundTrip(env, raftState, peerState, sentNanos, false)));
     }
 
     private Behavior<Command> onEchoed(Echoed echo) {

@@ -6,11 +6,13 @@ import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
 import dev.akkad.store.Identity;
 import java.util.List;
@@ -43,11 +45,13 @@ final class PeerRouter implements PeerTransport.Receiver {
     private final ActorRef<RaftCommand> raft;
     private final ActorRef<GuardianCommand> guardian;
     private final MemberEnvironment env;
+    private final RaftState raftState;
     private final PeerState peerState;
     private final ActorRef<PeerProbe.Command> probe;
 
     PeerRouter(
             MemberEnvironment env,
+            RaftState raftState,
             PeerState peerState,
             ActorRef<RaftCommand> raft,
             ActorRef<GuardianCommand> guardian,
@@ -56,6 +60,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         this.raft = raft;
         this.guardian = guardian;
         this.env = env;
+        this.raftState = raftState;
         this.peerState = peerState;
         this.probe = probe;
     }
@@ -74,8 +79,13 @@ final class PeerRouter implements PeerTransport.Receiver {
             List<Message> genuine = batch.messages().stream()
                     .filter(m -> m.from() == from && m.to() == self)
                     .toList();
+            if (genuine.size() < batch.messages().size()) {
+                env.dropped(Reason.MISADDRESSED, from);
+            }
             if (peerState.source == 0 || sharesSource(from, genuine)) {
                 raft.tell(new RaftCommand.FromPeer(genuine));
+            } else {
+                env.dropped(Reason.OTHER_SNAPSHOT, from);
             }
         } else if (message instanceof PeerMessage.RoundTrip trip) {
             onRoundTrip(from, trip);
@@ -92,6 +102,7 @@ final class PeerRouter implements PeerTransport.Receiver {
             message = PeerCodec.decode(payload);
         } catch (CodecException e) {
             env.meters().peers().receiveFailures.of(Long.toHexString(from)).increment();
+            env.dropped(Reason.MALFORMED, from);
             LOG.warn(
                     "dropped {} undecodable bytes from {}: {}",
                     payload.length(),
@@ -112,6 +123,8 @@ final class PeerRouter implements PeerTransport.Receiver {
     /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
         peerState.protocols.told(from, trip.protocol());
+        peerState.sizes.told(from, trip.entryBytesMax());
+        raftState.stall.told(from, trip.stalled());
         Long before = sources.put(from, trip.source());
         if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
             LOG.error(
@@ -128,7 +141,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         if (trip.echo()) {
             probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), trip.wallMillis()));
         } else {
-            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(env, peerState, trip.sentNanos(), true));
+            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, trip.sentNanos(), true));
             peerState.transport().send(from, PeerTransport.Lane.RAFT, echo);
         }
     }
@@ -151,7 +164,10 @@ final class PeerRouter implements PeerTransport.Receiver {
         }
         peerState
                 .transport()
-                .send(from, PeerTransport.Lane.RAFT, PeerCodec.encode(PeerProbe.roundTrip(env, peerState, 0, false)));
+                .send(
+                        from,
+                        PeerTransport.Lane.RAFT,
+                        PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, 0, false)));
         return false;
     }
 }

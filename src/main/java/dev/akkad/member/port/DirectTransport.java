@@ -1,10 +1,12 @@
 package dev.akkad.member.port;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import dev.akkad.member.link.Connection;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.link.Wire;
+import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.PeerUrls;
@@ -33,11 +35,11 @@ final class DirectTransport implements PeerTransport {
     private volatile @Nullable Receiver receiver;
 
     /** @param whenReceiving called whenever a receiver is set */
-    DirectTransport(PortContext port, PeerLinks.Timing timing, PeerTraffic traffic, Runnable whenReceiving) {
+    DirectTransport(PortContext port, PeerLinks.Timing timing, Runnable whenReceiving) {
         this.port = port;
-        this.traffic = traffic;
+        this.traffic = port.traffic();
         this.whenReceiving = whenReceiving;
-        this.links = new PeerLinks(port.self(), timing, new NettyWire());
+        this.links = new PeerLinks(port.self(), timing, port.sizes(), new NettyWire());
         this.connectMillis = Math.toIntExact(CONNECT_MILLIS + timing.electionMillis());
         var unused = port.loop()
                 .scheduleWithFixedDelay(
@@ -55,9 +57,12 @@ final class DirectTransport implements PeerTransport {
 
     @Override
     public void send(long to, Lane lane, Bytes payload) {
-        if (payload.length() > PAYLOAD_BYTES_MAX) {
-            traffic.unsent(1);
-        } else if (port.loop().inEventLoop()) {
+        send(to, lane, CompositeBytes.of(payload));
+    }
+
+    @Override
+    public void send(long to, Lane lane, CompositeBytes payload) {
+        if (port.loop().inEventLoop()) {
             links.send(to, lane, payload, now());
         } else {
             onLoop(() -> links.send(to, lane, payload, now()));
@@ -103,7 +108,7 @@ final class DirectTransport implements PeerTransport {
     boolean admits(Introduction introduction, String origin) {
         PeerLinks.Admission admission = links.onIntroduction(introduction, now());
         if (admission != PeerLinks.Admission.ADMITTED) {
-            traffic.foreign();
+            traffic.dropped(Reason.MISADDRESSED, introduction.from().memberId(), 1);
         }
         if (admission == PeerLinks.Admission.OTHER_CLUSTER) {
             traffic.otherCluster();
@@ -125,15 +130,16 @@ final class DirectTransport implements PeerTransport {
         Receiver current = receiver;
         try {
             if (current == null) {
-                traffic.unreceived(1);
+                traffic.dropped(Reason.NOT_STARTED, from, 1);
             } else if (links.isRemoved(from)) {
-                traffic.foreign();
+                traffic.dropped(Reason.MISADDRESSED, from, 1);
                 current.turnedAway(from);
             } else {
                 traffic.received(from, payload.length());
                 current.receive(from, payload);
             }
         } catch (RuntimeException e) {
+            traffic.dropped(Reason.MALFORMED, from, 1);
             LOG.error("dropped a payload from member {}", Long.toHexString(from), e);
         }
     }
@@ -177,7 +183,7 @@ final class DirectTransport implements PeerTransport {
         }
 
         @Override
-        public void write(Connection connection, Bytes payload, boolean withPing) {
+        public void write(Connection connection, CompositeBytes payload, boolean withPing) {
             traffic.sent(connection.peer(), payload.length());
             of(connection).write(payload, withPing);
         }
@@ -201,15 +207,15 @@ final class DirectTransport implements PeerTransport {
         public void sendByArtery(long to, Lane lane, Bytes payload) {
             PeerTransport current = artery;
             if (current == null) {
-                traffic.unsent(1);
+                traffic.dropped(Reason.UNREACHABLE, to, 1);
             } else {
                 current.send(to, lane, payload);
             }
         }
 
         @Override
-        public void dropped(int payloads) {
-            traffic.unsent(payloads);
+        public void dropped(Reason reason, long peer, int payloads) {
+            traffic.dropped(reason, peer, payloads);
         }
     }
 }

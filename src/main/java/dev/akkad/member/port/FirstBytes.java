@@ -35,6 +35,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     private final DirectTransport transport;
     private final IncomingLimits limits;
     private final Supplier<@Nullable InetSocketAddress> artery;
+    private boolean isAwaitingEngine;
 
     FirstBytes(
             PortContext port,
@@ -49,7 +50,7 @@ final class FirstBytes extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (in.readableBytes() < HEAD_BYTES) {
+        if (in.readableBytes() < HEAD_BYTES || isAwaitingEngine) {
             return;
         }
         TlsContext tls = port.settings().tls();
@@ -76,9 +77,7 @@ final class FirstBytes extends ByteToMessageDecoder {
         } else if (!limits.mayShakeHands(origin(context.channel()))) {
             refuse(context, in, "too many handshakes at once");
         } else if (ByteBufUtil.indexOf(Unpooled.wrappedBuffer(OFFER), in.slice(start, length)) >= 0) {
-            context.pipeline()
-                    .addLast(port.secure(tls.serverEngine()), new Incoming(port, transport, limits))
-                    .remove(this);
+            secure(context, tls);
         } else {
             Bytes key = Bytes.wrap(ByteBufUtil.getBytes(in, start, RelayedOrigins.KEY_BYTES));
             if (port.origins().add(key, origin(context.channel()))) {
@@ -89,6 +88,25 @@ final class FirstBytes extends ByteToMessageDecoder {
             } else {
                 refuse(context, in, "tls: repeated ClientHello");
             }
+        }
+    }
+
+    private void secure(ChannelHandlerContext context, TlsContext tls) {
+        isAwaitingEngine = true;
+        context.channel().config().setAutoRead(false);
+        port.withEngine(context.channel(), port.handshakes(), tls::serverEngine, engine -> {
+            context.channel().config().setAutoRead(true);
+            context.pipeline()
+                    .addLast(port.secure(engine), new Incoming(port, transport, limits))
+                    .remove(this);
+        });
+    }
+
+    /** Without this, the decoder would ask for more bytes although reading is off. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) throws Exception {
+        if (!isAwaitingEngine) {
+            super.channelReadComplete(context);
         }
     }
 

@@ -2,8 +2,8 @@ package dev.akkad.member.port;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.member.link.Introduction;
+import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.AddressCheck;
-import dev.akkad.member.remote.PeerTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -86,8 +86,11 @@ final class Incoming extends ChannelInboundHandlerAdapter {
             sinceReceipt = BYTES_PER_RECEIPT;
             return;
         }
-        int lengthMax = stage == Stage.PAYLOADS ? PeerTransport.PAYLOAD_BYTES_MAX : Format.INTRODUCTION_BYTES_MAX;
+        int lengthMax = stage == Stage.PAYLOADS ? port.sizes().payloadBytesMax() : Format.INTRODUCTION_BYTES_MAX;
         if (length < 0 || length > lengthMax || stage == Stage.CHECK) {
+            if (stage == Stage.PAYLOADS) {
+                port.traffic().dropped(length < 0 ? Reason.MALFORMED : Reason.TOO_LARGE, from, 1);
+            }
             throw new ProtocolException("a frame of " + length + " bytes (expected: 0.." + lengthMax + ")");
         }
         isReserved = stage == Stage.PAYLOADS && length > in.readableBytes();
@@ -167,6 +170,13 @@ final class Incoming extends ChannelInboundHandlerAdapter {
         limits.active(channel);
         if (channel.isWritable()) { // a dialler that reads nothing gets nothing
             var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]), channel.voidPromise());
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (stage == Stage.PAYLOADS && body != null) {
+            port.traffic().dropped(Reason.INCOMPLETE, from, 1);
         }
     }
 

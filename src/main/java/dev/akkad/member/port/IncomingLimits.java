@@ -1,6 +1,7 @@
 package dev.akkad.member.port;
 
 import dev.akkad.base.PendingConnections;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
@@ -21,14 +22,12 @@ final class IncomingLimits {
 
     static final int ADMITTED_MAX = 256;
 
-    /** For payloads that have arrived in part: far above what healthy peers have in flight. */
-    static final long PARTIAL_BYTES_MAX = 96 * 1024 * 1024;
-
     /** Each TLS connection holds 90 KiB of buffers. */
     private static final PendingConnections.Limits UNIDENTIFIED =
             new PendingConnections.Limits(256, 1024, TimeUnit.SECONDS.toNanos(1));
 
     private final Clock clock;
+    private final SizeLimits sizes;
     private final PendingConnections<Channel> unidentified = new PendingConnections<>(UNIDENTIFIED);
     private final Map<Channel, Future<?>> deadlines = new HashMap<>();
     /** The one that has been quiet for longest comes first. */
@@ -39,8 +38,9 @@ final class IncomingLimits {
     private long partialBytes;
     private long second;
 
-    IncomingLimits(Clock clock) {
+    IncomingLimits(Clock clock, SizeLimits sizes) {
         this.clock = clock;
+        this.sizes = sizes;
     }
 
     void accepted(Channel channel) {
@@ -82,7 +82,7 @@ final class IncomingLimits {
 
     /** Makes room for a payload that arrives in several reads. */
     void reserve(Channel channel, int bytes) {
-        while (!partial.isEmpty() && partialBytes + bytes > PARTIAL_BYTES_MAX) {
+        while (!partial.isEmpty() && partialBytes + bytes > sizes.partialBytesMax()) {
             close(partial.keySet().iterator().next());
         }
         partial.put(channel, bytes);

@@ -2,8 +2,10 @@ package dev.akkad.member.port;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterInfoQuery;
 import dev.akkad.member.remote.PeerAddress;
@@ -28,7 +30,8 @@ public final class Inquiry {
     /** Blocks until one of {@code members} has answered, and the addresses are free again; empty if none did. */
     public static Optional<ClusterInfo.Answer> ask(
             RemoteSettings settings, List<PeerAddress> members, Duration patience) throws IOException {
-        try (PeerPort port = PeerPort.open(Greeting.NO_MEMBER, settings, TIMING, failure -> {})) {
+        try (PeerPort port =
+                PeerPort.open(Greeting.NO_MEMBER, settings, TIMING, SizeLimits.FORMER, new Drops(), failure -> {})) {
             ActorSystem<Void> system =
                     ActorSystem.create(Behaviors.<Void>empty(), RemoteConfig.SYSTEM, port.setup(settings));
             try {

@@ -1,9 +1,10 @@
 package dev.akkad.member.port;
 
-import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import dev.akkad.member.link.Connection;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.tls.TlsContext;
@@ -36,11 +37,11 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
 
     /** A payload, or a ping alone, of which {@code sent} bytes are with Netty. */
     private static final class Frame {
-        private final @Nullable Bytes payload;
+        private final @Nullable CompositeBytes payload;
         private final boolean withPing;
         private int sent;
 
-        Frame(@Nullable Bytes payload, boolean withPing) {
+        Frame(@Nullable CompositeBytes payload, boolean withPing) {
             this.payload = payload;
             this.withPing = withPing;
         }
@@ -115,7 +116,11 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
             ending = Connection.Ending.NO_GREETING;
             sendMark(opened);
         } else {
-            opened.pipeline().addFirst(port.secure(engine(tls)));
+            port.withEngine(
+                    opened,
+                    port.lookups(),
+                    () -> engine(tls),
+                    engine -> opened.pipeline().addFirst(port.secure(engine)));
         }
     }
 
@@ -181,6 +186,8 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
 
     private void end() {
         isClosed = true;
+        long unsent = queue.stream().filter(frame -> frame.payload != null).count();
+        port.traffic().dropped(Reason.CONNECTION_LOST, connection.peer(), unsent);
         queue.clear();
         whenEnded.run();
         links.onEnded(connection, ending, now());
@@ -193,7 +200,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     }
 
     /** @param payload null for a ping alone */
-    void write(@Nullable Bytes payload, boolean withPing) {
+    void write(@Nullable CompositeBytes payload, boolean withPing) {
         Frame frame = new Frame(payload, withPing);
         queue.add(frame);
         queuedBytes += frame.length() + HEAD_BYTES_MAX;
@@ -233,7 +240,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
             if (frame.sent == 0) {
                 piece.writeInt(frame.length());
             }
-            piece.writeBytes(frame.payload.unsafeArray(), frame.sent, length);
+            frame.payload.writeTo(piece::writeBytes, frame.sent, length);
         }
         frame.sent += length;
         queuedBytes -= length;

@@ -2,9 +2,11 @@ package dev.akkad.member.port;
 
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.PeerTransport;
@@ -46,14 +48,19 @@ public final class PeerPort implements AutoCloseable {
     private final ExecutorService lookups = SpareThreads.of("akkad-lookup", LOOKUP_THREADS, WAITING_MAX);
     private final ExecutorService handshakes = SpareThreads.of("akkad-handshake", 1, WAITING_MAX);
 
-    private final PeerTraffic traffic = new PeerTraffic();
     private final List<Channel> listeners = new CopyOnWriteArrayList<>();
     private final PortContext context;
     private final DirectTransport transport;
     private final IncomingLimits limits;
     private volatile @Nullable InetSocketAddress artery;
 
-    private PeerPort(Greeting self, RemoteSettings settings, PeerLinks.Timing timing, Consumer<Throwable> broken) {
+    private PeerPort(
+            Greeting self,
+            RemoteSettings settings,
+            PeerLinks.Timing timing,
+            SizeLimits sizes,
+            Drops drops,
+            Consumer<Throwable> broken) {
         Clock clock = new SystemClock();
         EventLoop loop = new SingleThreadIoEventLoop(
                 null,
@@ -66,6 +73,8 @@ public final class PeerPort implements AutoCloseable {
         context = new PortContext(
                 self,
                 settings,
+                sizes,
+                new PeerTraffic(drops, clock),
                 loop,
                 new DefaultChannelGroup(loop, true),
                 lookups,
@@ -74,8 +83,8 @@ public final class PeerPort implements AutoCloseable {
                 rejections,
                 new RelayedOrigins(settings.addressCheck(), lookups, rejections),
                 broken);
-        transport = new DirectTransport(context, timing, traffic, this::accept);
-        limits = new IncomingLimits(clock);
+        transport = new DirectTransport(context, timing, this::accept);
+        limits = new IncomingLimits(clock, sizes);
     }
 
     /**
@@ -84,9 +93,14 @@ public final class PeerPort implements AutoCloseable {
      * @param broken called with a failure on the port's thread, after which the member must not go on
      */
     public static PeerPort open(
-            Greeting self, RemoteSettings settings, PeerLinks.Timing timing, Consumer<Throwable> broken)
+            Greeting self,
+            RemoteSettings settings,
+            PeerLinks.Timing timing,
+            SizeLimits sizes,
+            Drops drops,
+            Consumer<Throwable> broken)
             throws IOException {
-        PeerPort port = new PeerPort(self, settings, timing, broken);
+        PeerPort port = new PeerPort(self, settings, timing, sizes, drops, broken);
         try {
             for (String url : settings.listenUrls()) {
                 port.listen(url);
@@ -151,7 +165,7 @@ public final class PeerPort implements AutoCloseable {
 
     /** The counters of both ways. */
     public PeerTraffic traffic() {
-        return traffic;
+        return context.traffic();
     }
 
     /** Runs a task on the loop; after {@link #close} there is nothing left for it to do. */

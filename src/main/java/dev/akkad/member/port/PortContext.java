@@ -1,8 +1,10 @@
 package dev.akkad.member.port;
 
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.PeerRejections;
+import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.RelayedOrigins;
 import dev.akkad.member.remote.RemoteSettings;
 import io.netty.channel.Channel;
@@ -10,8 +12,12 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.handler.ssl.SslHandler;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -28,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 record PortContext(
         Greeting self,
         RemoteSettings settings,
+        SizeLimits sizes,
+        PeerTraffic traffic,
         EventLoop loop,
         ChannelGroup channels,
         Executor lookups,
@@ -45,6 +53,25 @@ record PortContext(
         SslHandler handler = new SslHandler(engine, engine.getUseClientMode() ? lookups : handshakes);
         handler.setHandshakeTimeoutMillis(0);
         return handler;
+    }
+
+    /**
+     * Makes an engine on {@code executor}, because that reads the certificate files, and passes it to {@code then} on
+     * the loop. Closes the channel if there is none.
+     */
+    void withEngine(Channel channel, Executor executor, Supplier<SSLEngine> maker, Consumer<SSLEngine> then) {
+        try {
+            var unused = CompletableFuture.supplyAsync(maker, executor)
+                    .whenComplete((engine, failure) -> PeerPort.unlessClosed(loop, () -> {
+                        if (failure != null) {
+                            fail(channel, Objects.requireNonNullElse(failure.getCause(), failure));
+                        } else if (channel.isActive()) {
+                            then.accept(engine);
+                        }
+                    }));
+        } catch (RejectedExecutionException e) {
+            fail(channel, e);
+        }
     }
 
     /** Registers a connection attempt, and calls {@code then} on the loop once it has succeeded or failed. */

@@ -8,6 +8,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Adapter;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
+import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor.Children;
 import java.util.List;
@@ -84,9 +86,11 @@ public final class ArteryPeerTransport implements PeerTransport {
         ArteryPeerTransport transport = new ArteryPeerTransport(system, traffic, clusterId, selfId, firstStreamId);
         DispatcherSelector dispatcher = DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER);
         system.systemActorOf(
-                supervision.permanent("peers", PeerInbox.create(transport), Children.STOP), RAFT_INBOX, dispatcher);
+                supervision.permanent("peers", PeerInbox.create(transport, true), Children.STOP),
+                RAFT_INBOX,
+                dispatcher);
         system.systemActorOf(
-                supervision.permanent("peers-bulk", PeerInbox.create(transport), Children.STOP),
+                supervision.permanent("peers-bulk", PeerInbox.create(transport, false), Children.STOP),
                 BULK_INBOX,
                 dispatcher);
         return transport;
@@ -95,9 +99,8 @@ public final class ArteryPeerTransport implements PeerTransport {
     @Override
     public void send(long to, Lane lane, Bytes payload) {
         PeerRoute route = routes.get(to);
-        if (route == null || payload.length() > PAYLOAD_BYTES_MAX) {
-            traffic.unsent(1);
-            LOG.debug("payload of {} bytes for member {} not sent", payload.length(), Long.toHexString(to));
+        if (route == null || payload.length() > SizeLimits.FORMER.payloadBytesMax()) {
+            traffic.dropped(route == null ? Reason.UNREACHABLE : Reason.TOO_LARGE, to, 1);
             return;
         }
         long streamId = nextStreamId.getAndIncrement();
@@ -148,7 +151,7 @@ public final class ArteryPeerTransport implements PeerTransport {
     boolean admits(PeerFrame.Header header) {
         long from = header.from();
         if (header.clusterId() != clusterId || header.to() != selfId) {
-            traffic.foreign();
+            traffic.dropped(Reason.MISADDRESSED, from, 1);
             if (header.clusterId() != clusterId) {
                 traffic.otherCluster();
                 rejections.onOtherCluster(header.fromAddress().utf8(), from, header.clusterId(), selfId, clusterId);
@@ -160,7 +163,7 @@ public final class ArteryPeerTransport implements PeerTransport {
             recordAddress(from, header.fromAddress());
         }
         if (removed.contains(from)) {
-            traffic.foreign();
+            traffic.dropped(Reason.MISADDRESSED, from, 1);
             turnAway(from);
             return false;
         }
@@ -177,18 +180,11 @@ public final class ArteryPeerTransport implements PeerTransport {
     void deliver(long from, Bytes payload) {
         Receiver current = receiver;
         if (current == null) {
-            traffic.unreceived(1);
+            traffic.dropped(Reason.NOT_STARTED, from, 1);
             return;
         }
         traffic.received(from, payload.length());
         current.receive(from, payload);
-    }
-
-    void givenUp(long from, long payloads) {
-        if (payloads > 0) {
-            traffic.unreceived(payloads);
-            LOG.warn("{} incomplete payloads dropped, the last from member {}", payloads, Long.toHexString(from));
-        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.akkad.member.remote;
 
+import dev.akkad.member.Clock;
+import dev.akkad.member.meter.Drops;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,10 +12,14 @@ import java.util.concurrent.atomic.LongAdder;
 public final class PeerTraffic {
     private final Map<Long, LongAdder> sentBytes = new ConcurrentHashMap<>();
     private final Map<Long, LongAdder> receivedBytes = new ConcurrentHashMap<>();
-    private final LongAdder foreignFrames = new LongAdder();
     private final LongAdder otherClusters = new LongAdder();
-    private final LongAdder unsentPayloads = new LongAdder();
-    private final LongAdder unreceivedPayloads = new LongAdder();
+    private final Drops drops;
+    private final Clock clock;
+
+    public PeerTraffic(Drops drops, Clock clock) {
+        this.drops = drops;
+        this.clock = clock;
+    }
 
     /** Payload bytes sent by member id; some may have been lost later. */
     public SortedMap<Long, Long> sentBytes() {
@@ -25,24 +31,13 @@ public final class PeerTraffic {
         return sums(receivedBytes);
     }
 
-    /** Frames dropped because they were for another cluster or member, or came from a removed member. */
-    public long foreignFrames() {
-        return foreignFrames.sum();
-    }
-
-    /** Those of the {@link #foreignFrames} that came from another cluster. */
+    /** Frames and connections that came from another cluster. */
     public long otherClusters() {
         return otherClusters.sum();
     }
 
-    /** Payloads dropped before sending: no known address, too large, or too much waiting. */
-    public long unsentPayloads() {
-        return unsentPayloads.sum();
-    }
-
-    /** Payloads dropped on arrival: pieces missing, no memory to reassemble them, or no receiver yet. */
-    public long unreceivedPayloads() {
-        return unreceivedPayloads.sum();
+    public Drops drops() {
+        return drops;
     }
 
     public void sent(long to, int bytes) {
@@ -53,20 +48,12 @@ public final class PeerTraffic {
         receivedBytes.computeIfAbsent(from, id -> new LongAdder()).add(bytes);
     }
 
-    public void foreign() {
-        foreignFrames.increment();
-    }
-
     public void otherCluster() {
         otherClusters.increment();
     }
 
-    public void unsent(long payloads) {
-        unsentPayloads.add(payloads);
-    }
-
-    public void unreceived(long payloads) {
-        unreceivedPayloads.add(payloads);
+    public void dropped(Drops.Reason reason, long peer, long payloads) {
+        drops.add(reason, peer, payloads, clock.monotonicMillis());
     }
 
     private static SortedMap<Long, Long> sums(Map<Long, LongAdder> adders) {

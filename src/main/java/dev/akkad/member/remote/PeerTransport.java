@@ -1,6 +1,7 @@
 package dev.akkad.member.remote;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import java.util.List;
 
 /**
@@ -8,22 +9,24 @@ import java.util.List;
  *
  * <p>Sending never blocks. It may lose a payload but never duplicates one, because a request forwarded to the leader
  * must not take effect twice. Order is kept per receiver and lane while nothing is lost, and no lane waits behind
- * another.
+ * another. A payload above the receiver's {@link dev.akkad.base.SizeLimits#payloadBytesMax} is dropped.
  */
 public interface PeerTransport {
-    /** Larger payloads are dropped. Raft batches and snapshot chunks stay far below this. */
-    int PAYLOAD_BYTES_MAX = 32 * 1024 * 1024;
-
     enum Lane {
         /** Heartbeats, votes, and everything else that is small. */
         RAFT,
-        /** Messages that carry entries. */
+        /** Messages that carry entries or keys. */
         ENTRIES,
         /** Snapshots. */
         BULK
     }
 
     void send(long to, Lane lane, Bytes payload);
+
+    /** The receiver gets the parts as one payload. A transport that can send them as they are does not copy them. */
+    default void send(long to, Lane lane, CompositeBytes payload) {
+        send(to, lane, payload.joined());
+    }
 
     /** Sets the receiver, replacing any earlier one. It is called on the transport's thread and must not block. */
     void receiver(Receiver receiver);

@@ -2,6 +2,7 @@ package dev.akkad.member.state;
 
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.meter.MemberMeters;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -15,5 +16,10 @@ public record MemberEnvironment(
         MemberSettings settings, Clock clock, RandomGenerator random, LongSupplier ids, MemberMeters meters) {
     public long nextId() {
         return ids.getAsLong();
+    }
+
+    /** Counts and logs a message from or to {@code peer} that is dropped. */
+    public void dropped(Drops.Reason reason, long peer) {
+        meters.peers().drops.add(reason, peer, 1, clock.monotonicMillis());
     }
 }

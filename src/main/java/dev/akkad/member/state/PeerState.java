@@ -9,6 +9,8 @@ public final class PeerState {
 
     public final PeerProtocols protocols = new PeerProtocols();
 
+    public final PeerSizes sizes = new PeerSizes();
+
     /** Hash of the snapshot that the data directory was restored from, 0 = none. */
     public volatile long source;
 

@@ -6,6 +6,8 @@ import dev.akkad.member.MemberSettings;
 public final class RaftState {
     private final long memberId;
 
+    public final CommitStall stall;
+
     public volatile RaftView view = new RaftView(0, 0, 0, 0, 0, false);
 
     public volatile LogTail tail = LogTail.NONE;
@@ -23,6 +25,7 @@ public final class RaftState {
 
     public RaftState(MemberSettings settings) {
         this.memberId = settings.memberId();
+        this.stall = new CommitStall(settings.timing().requestTimeout().toMillis());
         this.isForcedAlone = settings.reconfiguration().alone();
     }
 

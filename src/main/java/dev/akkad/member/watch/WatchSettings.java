@@ -1,6 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
+import dev.akkad.base.SizeLimits;
 import java.time.Duration;
 
 /**
@@ -10,9 +11,6 @@ import java.time.Duration;
  *     max-request-bytes + 512 KiB
  */
 public record WatchSettings(Duration progressInterval, int fragmentBytesMax) {
-    /** What etcd adds to max-request-bytes for gRPC's overhead. */
-    public static final int OVERHEAD_BYTES = 512 * 1024;
-
     public WatchSettings {
         Checks.require(
                 progressInterval.toMillis() >= 100,
@@ -22,6 +20,6 @@ public record WatchSettings(Duration progressInterval, int fragmentBytesMax) {
     }
 
     public static WatchSettings of(Duration progressInterval, int maxRequestBytes) {
-        return new WatchSettings(progressInterval, maxRequestBytes + OVERHEAD_BYTES);
+        return new WatchSettings(progressInterval, maxRequestBytes + SizeLimits.MESSAGE_OVERHEAD_BYTES);
     }
 }

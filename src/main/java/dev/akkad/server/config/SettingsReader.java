@@ -1,10 +1,12 @@
 package dev.akkad.server.config;
 
+import dev.akkad.base.SizeLimits;
 import dev.akkad.input.GoText;
 import dev.akkad.input.Secrets;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.QueueLimits;
 import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.store.DataDir;
@@ -31,7 +33,6 @@ public final class SettingsReader {
     private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
     private static final long QUOTA_BYTES_RECOMMENDED = 8L << 30;
     private static final long QUOTA_BYTES_DEFAULT = 2L << 30;
-    private static final long REQUEST_BYTES_MAX = 1L << 30;
     private static final long LOG_BYTES_MIN = 16L << 20;
 
     /** The in-memory log gets a sixteenth of the heap; the key index and clients need the rest. */
@@ -362,13 +363,29 @@ public final class SettingsReader {
             warnings.add("quota exceeds the recommended maximum of " + QUOTA_BYTES_RECOMMENDED
                     + " bytes: --quota-backend-bytes=" + quota);
         }
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        long logBytesMax = Math.max(LOG_BYTES_MIN, heapBytes / LOG_HEAP_SHARE);
+        SizeLimits sizes = SizeLimits.ofHeap(heapBytes);
         return new MemberSettings.Limits(
                 quota == 0 ? QUOTA_BYTES_DEFAULT : Math.max(0, quota),
-                (int) inRange("max-request-bytes", 1, REQUEST_BYTES_MAX),
+                requestBytesMax(sizes),
                 (int) inRange("max-txn-ops", 1, Integer.MAX_VALUE),
                 inRange("snapshot-count", 1, Long.MAX_VALUE),
                 inRange("snapshot-catchup-entries", 0, Long.MAX_VALUE),
-                Math.max(LOG_BYTES_MIN, Runtime.getRuntime().maxMemory() / LOG_HEAP_SHARE));
+                logBytesMax,
+                QueueLimits.forLog(logBytesMax),
+                sizes);
+    }
+
+    /** A generous flag is common and seldom used up, so it is lowered to what the heap allows, not refused. */
+    private int requestBytesMax(SizeLimits sizes) {
+        long asked = inRange("max-request-bytes", 1, SizeLimits.REQUEST_BYTES_MAX);
+        if (asked > sizes.entryBytesMax()) {
+            warnings.add("--max-request-bytes=" + asked + " needs a heap of more than "
+                    + (asked * SizeLimits.HEAP_SHARE >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS); requests above "
+                    + sizes.entryBytesMax() + " bytes are refused");
+        }
+        return (int) Math.min(asked, sizes.entryBytesMax());
     }
 
     private MemberSettings.Maintenance upkeep(Map<FeatureGate, Boolean> gates) {

@@ -10,6 +10,7 @@ import dev.akkad.api.call.ListenAddress;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.PeerMeters;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -73,6 +74,19 @@ final class HttpPagesTest {
         assertThat(fixture.get("/health").text()).isEqualTo("{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}");
         assertThat(fixture.get("/health").status()).isEqualTo(503);
         assertThat(fixture.get("/health?exclude=NOSPACE").text()).contains("RAFT NO LEADER");
+    }
+
+    @Test
+    void aLeaderThatCommitsNothingIsNeitherHealthyNorReady() {
+        MemberStatus well = FakeMember.LEADING;
+        MemberStatus.Raft stalled = new MemberStatus.Raft(1, 11, 11, 1, 2, 0, true);
+        fixture.member.status = new MemberStatus(1, 2, 2, false, stalled, well.store(), well.version(), List.of());
+
+        assertThat(fixture.get("/health").text()).isEqualTo("{\"health\":\"false\",\"reason\":\"RAFT NO COMMIT\"}");
+        assertThat(fixture.get("/readyz").text())
+                .contains("[-]linearizable_read failed: the leader commits no entries");
+        assertThat(fixture.get("/health?serializable=true").status()).isEqualTo(200);
+        assertThat(fixture.get("/livez").status()).isEqualTo(200);
     }
 
     @Test

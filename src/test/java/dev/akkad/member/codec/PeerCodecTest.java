@@ -8,18 +8,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Members of neighbouring versions talk to each other during an upgrade: these bytes may grow, never change. */
@@ -80,7 +84,7 @@ class PeerCodecTest {
                         "leader", 2, 1, 3, 4, 5, 6, List.of(1L, 2L), 7, 8, 9, false, 10, 11, 12, List.of(3L), "", "u")),
                 "9f6870696374757265649f9f666c6561646572020103040506820102070809f40a0b0c8103606175ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
-        GOLDEN.put(new PeerMessage.RoundTrip(7, false, 2, 5, 6), "9f69726f756e64547269709f07f4020506ffff");
+        GOLDEN.put(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true), "9f69726f756e64547269709f07f402050608f5ffff");
         GOLDEN.put(new PeerMessage.YouAreKnown(true), "9f6b796f754172654b6e6f776e9ff5ffff");
     }
 
@@ -129,6 +133,27 @@ class PeerCodecTest {
     }
 
     @Test
+    void aBatchRefersToItsLargeEntriesAndHasTheSameBytes() {
+        byte[] large = new byte[100_000];
+        new Random(1).nextBytes(large);
+        List<Bytes> payloads = List.of(Bytes.wrap(large), Bytes.utf8("small"), Bytes.wrap(large));
+        PeerMessage.RaftBatch batch = new PeerMessage.RaftBatch(
+                List.of(new Message.ForwardedProposal(1, 2, 3, Collections.nCopies(3, Entry.Kind.COMMAND), payloads)));
+
+        CompositeBytes encoded = PeerCodec.encodeBatch(batch);
+
+        assertThat(encoded.joined()).isEqualTo(PeerCodec.encode(batch));
+        ByteArrayOutputStream pieces = new ByteArrayOutputStream();
+        for (int at = 0; at < encoded.length(); at += 7) {
+            encoded.writeTo(pieces::write, at, Math.min(7, encoded.length() - at));
+        }
+        assertThat(Bytes.wrap(pieces.toByteArray())).isEqualTo(PeerCodec.encode(batch));
+        List<byte[]> arrays = new ArrayList<>();
+        encoded.writeTo((array, offset, length) -> arrays.add(array), 0, encoded.length());
+        assertThat(arrays).filteredOn(array -> array == large).hasSize(2);
+    }
+
+    @Test
     void everyTruncationIsRefused() {
         for (PeerMessage message : GOLDEN.keySet()) {
             byte[] whole = PeerCodec.encode(message).toByteArray();
@@ -155,7 +180,9 @@ class PeerCodecTest {
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f6662656174656e9f02030105ffffffff")))
                 .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5, false))));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false));
+        assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4020506ffff")))
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
                 .isEqualTo(new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0));
     }

@@ -3,9 +3,14 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
+import dev.akkad.member.codec.CodecException;
+import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.PeerSizes;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Message;
 import java.util.ArrayList;
@@ -20,7 +25,9 @@ final class OutboxTest {
 
     private final List<List<Message>> sent = new ArrayList<>();
     private final ManualClock clock = new ManualClock();
-    private final Outbox outbox = new Outbox(new Wire(), this::capture, clock);
+    private final PeerSizes sizes = new PeerSizes();
+    private final Drops drops = new Drops();
+    private final Outbox outbox = new Outbox(new Wire(), sizes, drops, clock);
 
     @Test
     void messagesOfOneTurnLeaveAsOnePayloadForEachLane() {
@@ -118,6 +125,45 @@ final class OutboxTest {
         assertThat(sent).isEmpty();
     }
 
+    @Test
+    void theLargestEntryReachesAFormerReleaseWhateverElseTheTurnSends() {
+        sizes.told(PEER, 0);
+
+        outbox.addAll(List.of(sized(1, 3 << 20), sized(2, SizeLimits.FORMER.entryBytesMax()), entries(3, 0)));
+        outbox.flush();
+
+        assertThat(sentIndexes()).containsExactly(List.of(1L), List.of(2L), List.of(3L));
+        assertThat(drops.count(Drops.Reason.TOO_LARGE)).isZero();
+    }
+
+    @Test
+    void anEntryThatThePeerCannotTakeIsCountedAndNotSent() {
+        sizes.told(PEER, 0);
+        Message large = sized(2, SizeLimits.FORMER.payloadBytesMax());
+
+        outbox.addAll(List.of(entries(1, 0), large));
+        outbox.flush();
+        assertThat(sentIndexes()).containsExactly(List.of(1L));
+        assertThat(drops.count(Drops.Reason.TOO_LARGE)).isOne();
+
+        sizes.told(PEER, SizeLimits.FORMER.payloadBytesMax());
+        send(large);
+        assertThat(sentIndexes()).containsExactly(List.of(1L), List.of(2L));
+    }
+
+    private List<List<Long>> sentIndexes() {
+        return sent.stream()
+                .map(payload -> payload.stream()
+                        .map(append -> ((Message.AppendRequest) append).prevIndex() + 1)
+                        .toList())
+                .toList();
+    }
+
+    private static Message sized(long index, int bytes) {
+        Entry entry = new Entry(index, TERM, Entry.Kind.COMMAND, Bytes.wrap(new byte[bytes]));
+        return new Message.AppendRequest(TERM, LEADER, PEER, index - 1, TERM, 0, List.of(entry));
+    }
+
     private void sendCloseEntries() {
         send(entries(1, 0));
         clock.advance(MILLI);
@@ -143,11 +189,6 @@ final class OutboxTest {
         return new Message.Heartbeat(TERM, LEADER, PEER, 0, 1);
     }
 
-    private Bytes capture(PeerMessage message) {
-        sent.add(List.copyOf(((PeerMessage.RaftBatch) message).messages()));
-        return Bytes.EMPTY;
-    }
-
     private static final class ManualClock implements Clock {
         private long nanos = 1_000_000 * MILLI;
 
@@ -171,11 +212,15 @@ final class OutboxTest {
         }
     }
 
-    /** What is sent has been captured before. */
     private final class Wire implements PeerTransport {
         @Override
         public void send(long to, Lane lane, Bytes payload) {
             assertThat(to).isEqualTo(PEER);
+            try {
+                sent.add(((PeerMessage.RaftBatch) PeerCodec.decode(payload)).messages());
+            } catch (CodecException e) {
+                throw new AssertionError(e);
+            }
             boolean isAppend = sent.get(sent.size() - 1).get(0) instanceof Message.AppendRequest;
             assertThat(lane).isEqualTo(isAppend ? Lane.ENTRIES : Lane.RAFT);
         }

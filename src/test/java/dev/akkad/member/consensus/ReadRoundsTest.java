@@ -96,6 +96,16 @@ final class ReadRoundsTest {
     }
 
     @Test
+    void manyLateRoundsAreLoggedOnceInAPeriod() {
+        for (long now = 0; now < 2 * ReadRounds.LOG_PERIOD_MILLIS; now += 50) {
+            rounds.begin(List.of(FIRST), now);
+            rounds.tick(now, id -> true);
+        }
+
+        assertThat(lines.all()).hasSize(2);
+    }
+
+    @Test
     void aLateRoundIsLoggedOnce() {
         rounds.begin(List.of(FIRST), 0);
         rounds.tick(ReadRounds.RETRY_MILLIS - 1, id -> true);

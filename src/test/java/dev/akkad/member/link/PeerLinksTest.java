@@ -7,12 +7,17 @@ import static dev.akkad.member.remote.PeerTransport.Lane.RAFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.link.PeerLinks.Admission;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PeerLinksTest {
     private static final long CLUSTER = 7;
@@ -22,7 +27,8 @@ final class PeerLinksTest {
 
     private final List<String> done = new ArrayList<>();
     private final List<Connection> dialled = new ArrayList<>();
-    private final PeerLinks links = new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, new Recorder());
+    private final PeerLinks links =
+            new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, SizeLimits.FORMER, new Recorder());
     private long now;
     private long queued;
     private int dropped;
@@ -33,7 +39,7 @@ final class PeerLinksTest {
     }
 
     private void send(Lane lane, String text) {
-        links.send(PEER, lane, Bytes.utf8(text), now);
+        links.send(PEER, lane, CompositeBytes.of(Bytes.utf8(text)), now);
     }
 
     private Connection last() {
@@ -186,10 +192,48 @@ final class PeerLinksTest {
     void aDialWithoutAnAnswerIsGivenUp() {
         send(RAFT, "a");
 
-        pass(TIMING.dialMillis() + TIMING.tickMillis());
+        pass(2 * TIMING.dialMillis());
 
-        assertThat(done).containsExactly("dial 1 http://a:1", "close 1");
+        assertThat(done)
+                .containsExactly(
+                        "dial 1 http://a:1", "dial 2 http://a:1", "close 2", "dial 3 http://a:1", "close 1", "close 3");
         assertThat(dropped).as("nothing waits for longer than a dial").isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1900, 2100, 4100, 5100, 9000, 20_000})
+    void aLaneIsBackWithinTwoElectionTimeOutsAfterHandshakesWereSwallowed(int faultMillis) {
+        while (now < faultMillis) {
+            send(RAFT, "beat");
+            pass(100);
+        }
+        int swallowed = dialled.size();
+        while (dialled.size() == swallowed) {
+            assertThat(now - faultMillis).isLessThanOrEqualTo(2 * TIMING.electionMillis());
+            send(RAFT, "beat");
+            pass(100);
+        }
+
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+        send(RAFT, "through");
+
+        assertThat(done).endsWith("write " + last().number() + " through");
+        assertThat(done).filteredOn(line -> line.startsWith("close")).hasSize(swallowed);
+    }
+
+    @Test
+    void aSlowHandshakeOutlivesTheDialsBesideIt() {
+        send(RAFT, "a");
+        Connection slow = last();
+        pass(2000);
+        links.onEnded(last(), LOST, now);
+        pass(2500);
+        done.clear();
+
+        links.onGreeting(slow, new Greeting(CLUSTER, PEER), now);
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+
+        assertThat(done).containsExactly("introduce 1", "close 3", "write 1 a");
     }
 
     @Test
@@ -212,7 +256,7 @@ final class PeerLinksTest {
     @Test
     void whatWaitsForASlowPeerIsBounded() {
         connect(ENTRIES);
-        queued = PeerLinks.QUEUED_BYTES_MAX;
+        queued = SizeLimits.FORMER.queuedBytesMax();
 
         send(ENTRIES, "a");
 
@@ -247,8 +291,8 @@ final class PeerLinksTest {
             introduce(100 + i, "http://s:" + (100 + i));
         }
 
-        links.send(100, RAFT, Bytes.utf8("forgotten"), now);
-        links.send(101, RAFT, Bytes.utf8("known"), now);
+        links.send(100, RAFT, CompositeBytes.of(Bytes.utf8("forgotten")), now);
+        links.send(101, RAFT, CompositeBytes.of(Bytes.utf8("known")), now);
         send(RAFT, "a member");
 
         assertThat(done).containsExactly("artery forgotten", "dial 1 http://s:101", "dial 2 http://a:1");
@@ -267,11 +311,11 @@ final class PeerLinksTest {
         }
 
         @Override
-        public void write(Connection connection, Bytes payload, boolean withPing) {
+        public void write(Connection connection, CompositeBytes payload, boolean withPing) {
             if (withPing) {
                 ping(connection);
             }
-            done.add("write " + connection.number() + " " + payload.utf8());
+            done.add("write " + connection.number() + " " + payload.joined().utf8());
         }
 
         @Override
@@ -295,7 +339,7 @@ final class PeerLinksTest {
         }
 
         @Override
-        public void dropped(int payloads) {
+        public void dropped(Drops.Reason reason, long peer, int payloads) {
             dropped += payloads;
         }
     }

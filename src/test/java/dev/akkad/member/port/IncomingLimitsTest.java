@@ -13,22 +13,24 @@ import org.junit.jupiter.api.Test;
 
 final class IncomingLimitsTest {
     private long nanos;
-    private final IncomingLimits limits = new IncomingLimits(new Clock() {
-        @Override
-        public long monotonicNanos() {
-            return nanos;
-        }
+    private final IncomingLimits limits = new IncomingLimits(
+            new Clock() {
+                @Override
+                public long monotonicNanos() {
+                    return nanos;
+                }
 
-        @Override
-        public long monotonicMillis() {
-            return TimeUnit.NANOSECONDS.toMillis(nanos);
-        }
+                @Override
+                public long monotonicMillis() {
+                    return TimeUnit.NANOSECONDS.toMillis(nanos);
+                }
 
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-    });
+                @Override
+                public long wallMillis() {
+                    return 0;
+                }
+            },
+            Peer.SIZES);
 
     private EmbeddedChannel accepted() {
         EmbeddedChannel channel = new EmbeddedChannel();

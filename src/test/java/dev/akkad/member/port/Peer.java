@@ -3,8 +3,10 @@ package dev.akkad.member.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.RemoteSettings;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 /** A peer port without an actor system behind it, with everything that it received or left to Artery. */
 final class Peer implements AutoCloseable {
     static final long CLUSTER = 0x7ea1;
+    static final SizeLimits SIZES = new SizeLimits(33 << 20);
 
     final BlockingQueue<Bytes> received = new LinkedBlockingQueue<>();
     final BlockingQueue<Bytes> leftToArtery = new LinkedBlockingQueue<>();
@@ -26,7 +29,12 @@ final class Peer implements AutoCloseable {
 
     Peer(long clusterId, long id, RemoteSettings settings) throws IOException {
         port = PeerPort.open(
-                new Greeting(clusterId, id), settings, new PeerLinks.Timing(200, 60_000, 500), failures::add);
+                new Greeting(clusterId, id),
+                settings,
+                new PeerLinks.Timing(200, 60_000, 500),
+                SIZES,
+                new Drops(),
+                failures::add);
         transport = port.transport(new Artery(), settings);
         transport.receiver(new PeerTransport.Receiver() {
             @Override

@@ -10,6 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.akkad.Eventually;
 import dev.akkad.LoggedLines;
 import dev.akkad.Pki;
@@ -18,6 +22,7 @@ import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.Introduction;
+import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.ArteryPeerTransport;
 import dev.akkad.member.remote.PeerRejections;
@@ -37,11 +42,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +58,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 @Slow
 @Timeout(120)
@@ -123,7 +132,8 @@ final class PeerPortTest {
         Peer one = dialler();
         Peer two = peer(2);
         Random random = new Random(1);
-        List<Bytes> payloads = Stream.of(0, 1, 3, 65_535, 65_536, 65_537, 0, 5_000_000, 2)
+        List<Bytes> payloads = Stream.of(
+                        0, 1, 3, 65_535, 65_536, 65_537, 0, 5_000_000, 2, tls ? 4 : Peer.SIZES.payloadBytesMax())
                 .map(length -> {
                     byte[] bytes = new byte[length];
                     random.nextBytes(bytes);
@@ -147,7 +157,7 @@ final class PeerPortTest {
     void aLaneThatIsNotReadDelaysNoOther() throws Exception {
         ServerSocket listener = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));
         Peer one = dialler();
-        one.transport.send(2, BULK, Bytes.wrap(new byte[PeerTransport.PAYLOAD_BYTES_MAX]));
+        one.transport.send(2, BULK, Bytes.wrap(new byte[Peer.SIZES.payloadBytesMax()]));
         greet(keep(listener.accept()));
         listener.close();
 
@@ -214,7 +224,7 @@ final class PeerPortTest {
             socket.getOutputStream().write(start.getBytes(US_ASCII));
             awaitClose(socket);
         }
-        for (int length : List.of(-2, PeerTransport.PAYLOAD_BYTES_MAX + 1)) {
+        for (int length : List.of(-2, Peer.SIZES.payloadBytesMax() + 1)) {
             Socket socket = introduced();
             new DataOutputStream(socket.getOutputStream()).writeInt(length);
             awaitClose(socket);
@@ -222,21 +232,68 @@ final class PeerPortTest {
 
         dialler().transport.send(2, RAFT, HELLO);
         assertThat(next(two.received)).isEqualTo(HELLO);
+        assertThat(two.port.traffic().drops().all())
+                .containsEntry("too_large", 1L)
+                .containsEntry("malformed", 1L);
+    }
+
+    @Test
+    void whatALostConnectionHadQueuedIsCounted() throws Exception {
+        ServerSocket listener = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));
+        Peer one = dialler();
+        one.transport.send(2, BULK, Bytes.wrap(new byte[Peer.SIZES.payloadBytesMax()]));
+
+        try (Socket accepted = listener.accept()) {
+            greet(accepted);
+            assertThat(accepted.getInputStream().readNBytes(1000)).hasSize(1000);
+        }
+
+        Eventually.holds("it is counted", () -> one.port.traffic().drops().count(Reason.CONNECTION_LOST) == 1);
+    }
+
+    /** The files may be on a mount that hangs. */
+    @Test
+    void certificatesAreNotReadOnRaftsThread() throws Exception {
+        useTls(true);
+        Peer one = dialler();
+        Peer two = peer(2);
+        List<String> readers = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> reloads = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                readers.add(line.getThreadName());
+            }
+        };
+        Logger logger = (Logger) LoggerFactory.getLogger(TlsContext.class);
+        reloads.start();
+        logger.addAppender(reloads);
+        logger.setLevel(Level.INFO);
+        opened.push(() -> {
+            logger.detachAppender(reloads);
+            logger.setLevel(null);
+        });
+        Files.setLastModifiedTime(authority.certificate(), FileTime.fromMillis(0));
+
+        one.transport.send(2, RAFT, HELLO);
+
+        assertThat(next(two.received)).isEqualTo(HELLO);
+        assertThat(readers).hasSize(2).noneMatch(thread -> thread.startsWith("akkad-raft"));
     }
 
     @Test
     void payloadsThatNeverEndCannotFillTheHeap() throws Exception {
-        peer(2);
+        Peer two = peer(2);
         Socket first = introduced();
-        new DataOutputStream(first.getOutputStream()).writeInt(PeerTransport.PAYLOAD_BYTES_MAX);
+        new DataOutputStream(first.getOutputStream()).writeInt(Peer.SIZES.payloadBytesMax());
         first.getOutputStream().write(new byte[64 * 1024]);
         assertThat(first.getInputStream().read()).as("a receipt").isZero();
 
-        for (long sum = 0; sum < IncomingLimits.PARTIAL_BYTES_MAX; sum += PeerTransport.PAYLOAD_BYTES_MAX) {
-            new DataOutputStream(introduced().getOutputStream()).writeInt(PeerTransport.PAYLOAD_BYTES_MAX);
+        for (long sum = 0; sum < Peer.SIZES.partialBytesMax(); sum += Peer.SIZES.payloadBytesMax()) {
+            new DataOutputStream(introduced().getOutputStream()).writeInt(Peer.SIZES.payloadBytesMax());
         }
 
         awaitClose(first);
+        Eventually.holds("it is counted", () -> two.port.traffic().drops().count(Reason.INCOMPLETE) > 0);
     }
 
     private Socket introduced() throws IOException {

@@ -13,9 +13,12 @@ import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.system.SystemClock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,7 +106,8 @@ class ArteryPeerTransportTest {
             }
         }
         assertThat(bulk).isEqualTo(1);
-        assertThat(two.transport.traffic().unreceivedPayloads()).isZero();
+        assertThat(two.transport.traffic().drops().count(Drops.Reason.INCOMPLETE))
+                .isZero();
     }
 
     @Test
@@ -124,7 +129,7 @@ class ArteryPeerTransportTest {
 
             Eventually.holds("a foreign frame is counted", () -> {
                 stranger.transport.send(2, Lane.RAFT, Bytes.utf8("foreign"));
-                return two.transport.traffic().foreignFrames() > 0;
+                return two.transport.traffic().drops().count(Drops.Reason.MISADDRESSED) > 0;
             });
 
             assertThat(connect()).isEqualTo(new Node.Received(1, Bytes.utf8("hello")));
@@ -139,12 +144,14 @@ class ArteryPeerTransportTest {
         one.transport.send(5, Lane.RAFT, Bytes.utf8("for five"));
         one.transport.send(2, Lane.RAFT, Bytes.utf8("for two"));
         assertThat(next(two).payload()).isEqualTo(Bytes.utf8("for two"));
-        assertThat(two.transport.traffic().foreignFrames()).isEqualTo(1);
+        assertThat(two.transport.traffic().drops().count(Drops.Reason.MISADDRESSED))
+                .isEqualTo(1);
 
         two.transport.resolve(1, List.of());
         one.transport.send(2, Lane.RAFT, Bytes.utf8("gone"));
         Eventually.holds(
-                "both foreign frames are counted", () -> two.transport.traffic().foreignFrames() == 2);
+                "both foreign frames are counted",
+                () -> two.transport.traffic().drops().count(Drops.Reason.MISADDRESSED) == 2);
         two.transport.send(1, Lane.RAFT, Bytes.utf8("you are gone"));
         assertThat(next(one).payload()).as("it can still be told so").isEqualTo(Bytes.utf8("you are gone"));
     }
@@ -254,7 +261,7 @@ class ArteryPeerTransportTest {
             ArteryPeerTransport transport = ArteryPeerTransport.start(
                     early,
                     new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {}),
-                    new PeerTraffic(),
+                    new PeerTraffic(new Drops(), new SystemClock()),
                     Node.CLUSTER,
                     3,
                     1L << 50);
@@ -292,11 +299,23 @@ class ArteryPeerTransportTest {
     }
 
     @Test
+    void whatArterysFullQueueDropsIsCounted() {
+        one.transport.resolve(9, List.of("http://127.0.0.1:" + Ports.free(1).get(0)));
+
+        Eventually.holds("a drop is counted", () -> {
+            IntStream.range(0, 500).forEach(i -> one.transport.send(9, Lane.BULK, Bytes.utf8("into the void")));
+            return one.transport.traffic().drops().count(Drops.Reason.QUEUE_FULL) > 0;
+        });
+    }
+
+    @Test
     void tooLongAndUnknownReceiversAreCountedAsUnsent() {
         one.transport.send(77, Lane.RAFT, Bytes.utf8("nobody"));
-        one.transport.send(2, Lane.BULK, Bytes.wrap(new byte[ArteryPeerTransport.PAYLOAD_BYTES_MAX + 1]));
+        one.transport.send(2, Lane.BULK, Bytes.wrap(new byte[SizeLimits.FORMER.payloadBytesMax() + 1]));
 
-        assertThat(one.transport.traffic().unsentPayloads()).isEqualTo(2);
+        assertThat(one.transport.traffic().drops().all())
+                .containsEntry("unreachable", 1L)
+                .containsEntry("too_large", 1L);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.List;
@@ -285,7 +286,7 @@ class ClusterJoinerTest {
 
             Eventually.holds("a foreign frame is counted", () -> {
                 stranger.transport.send(1, Lane.RAFT, Bytes.utf8("hello"));
-                return nodes.get(0).transport.traffic().foreignFrames() > 0;
+                return nodes.get(0).transport.traffic().drops().count(Drops.Reason.MISADDRESSED) > 0;
             });
 
             assertThat(ClusterNode.all(stranger.system)).isEmpty();

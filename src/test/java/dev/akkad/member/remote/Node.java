@@ -7,8 +7,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.Deaths;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.system.SystemClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,12 @@ final class Node implements AutoCloseable {
         this.peerUrl = peerUrl(port);
         system = ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, config(port));
         transport = ArteryPeerTransport.start(
-                system, supervision, new PeerTraffic(), clusterId, id, NEXT_STREAM.getAndAdd(1L << 20));
+                system,
+                supervision,
+                new PeerTraffic(new Drops(), new SystemClock()),
+                clusterId,
+                id,
+                NEXT_STREAM.getAndAdd(1L << 20));
         transport.receiver((from, payload) -> received.add(new Received(from, payload)));
         RemoteListener listener = new RemoteListener() {
             @Override

@@ -3,8 +3,10 @@ package dev.akkad.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.base.SizeLimits;
 import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.MemberSettings.Limits;
+import dev.akkad.member.QueueLimits;
 import dev.akkad.member.remote.AddressCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +71,14 @@ class FlagsTest {
         assertThat(settings.timing().watchProgressNotify()).isEqualTo(Duration.ofMinutes(10));
         assertThat(settings.limits())
                 .isEqualTo(new Limits(
-                        2L << 30, 1572864, 128, 10000, 5000, settings.limits().logBytesMax()));
+                        2L << 30,
+                        1572864,
+                        128,
+                        10000,
+                        5000,
+                        settings.limits().logBytesMax(),
+                        QueueLimits.forLog(settings.limits().logBytesMax()),
+                        SizeLimits.ofHeap(Runtime.getRuntime().maxMemory())));
         assertThat(settings.reconfiguration().learnersMax()).isEqualTo(1);
         assertThat(settings.autoCompaction()).isEqualTo(AutoCompaction.OFF);
         assertThat(settings.log()).isEqualTo(LogSettings.DEFAULT);

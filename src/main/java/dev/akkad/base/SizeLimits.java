@@ -1,0 +1,73 @@
+package dev.akkad.base;
+
+import static dev.akkad.base.Checks.require;
+
+/**
+ * Every limit that the size of one request meets between the client port and a peer's store. Each follows from the one
+ * before it, so that what is accepted can be replicated, stored and sent in a snapshot.
+ *
+ * <p>As in etcd, {@code --max-request-bytes} applies only where a request enters the cluster. What a member takes from
+ * its peers depends on its heap alone.
+ *
+ * @param entryBytesMax the largest log entry that a member has memory for; it announces this to its peers
+ */
+public record SizeLimits(int entryBytesMax) {
+    /** The largest value of {@code --max-request-bytes}. */
+    public static final int REQUEST_BYTES_MAX = 1 << 30;
+
+    /** What etcd adds to {@code --max-request-bytes} for a gRPC message, and for a fragment of a watch response. */
+    public static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
+
+    /** Entries are proposed and sent together up to this size, and one entry beyond it. */
+    public static final int BATCH_BYTES = 1 << 20;
+
+    /** A key or value in the store: what one request held, and its revisions. */
+    public static final int RECORD_BYTES_MAX = REQUEST_BYTES_MAX + MESSAGE_OVERHEAD_BYTES;
+
+    /** The heap is this many times the largest entry, which is copied on its way to the journal and the store. */
+    public static final int HEAP_SHARE = 16;
+
+    /** Every member takes entries of this size, however small its heap; above the default request limit. */
+    public static final int ENTRY_BYTES_MIN = 2 << 20;
+
+    /** Beside its largest entry, a payload may hold a batch and the encoding of both. */
+    private static final int PAYLOAD_OVERHEAD_BYTES = 2 * BATCH_BYTES;
+
+    /** Of the releases that announce no limit, and of Artery: payloads of 32 MiB. */
+    public static final SizeLimits FORMER = new SizeLimits((32 << 20) - PAYLOAD_OVERHEAD_BYTES);
+
+    public SizeLimits {
+        require(
+                entryBytesMax >= ENTRY_BYTES_MIN && entryBytesMax <= REQUEST_BYTES_MAX,
+                "entryBytesMax: %d (expected: 2 MiB to 1 GiB)",
+                entryBytesMax);
+    }
+
+    public static SizeLimits ofHeap(long heapBytes) {
+        return nearest(heapBytes / HEAP_SHARE);
+    }
+
+    /** @param entryBytesMax as a peer announced it; 0 = a release that does not */
+    public static SizeLimits announced(int entryBytesMax) {
+        return entryBytesMax == 0 ? FORMER : nearest(entryBytesMax);
+    }
+
+    private static SizeLimits nearest(long entryBytesMax) {
+        return new SizeLimits((int) Math.max(ENTRY_BYTES_MIN, Math.min(REQUEST_BYTES_MAX, entryBytesMax)));
+    }
+
+    /** The largest payload that the member receives. Never below that of former releases, which send without asking. */
+    public int payloadBytesMax() {
+        return Math.max(entryBytesMax, FORMER.entryBytesMax) + PAYLOAD_OVERHEAD_BYTES;
+    }
+
+    /** What may wait in one lane to a peer that answers. */
+    public long queuedBytesMax() {
+        return 2L * payloadBytesMax();
+    }
+
+    /** For payloads that have arrived in part, from all peers together. */
+    public long partialBytesMax() {
+        return 3L * payloadBytesMax();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.akkad.member.node;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.PerSecond;
+import dev.akkad.base.SizeLimits;
+import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.Protocol;
+import dev.akkad.machine.Request;
+import dev.akkad.member.Clock;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.wire.EntryCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Refuses an entry that a member could not receive or read, before it is proposed: in the log it would stop all
+ * later writes.
+ *
+ * <p>Every member that has announced its limit must take the entry. One that has not been heard may be of a former
+ * release, so a majority must remain without it; if need be it gets a snapshot in place of the entry. Thread-safe.
+ */
+final class EntryCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(EntryCheck.class);
+
+    private final long self;
+    private final int requestBytesMax;
+    private final PeerState peers;
+    private final PerSecond lines;
+
+    EntryCheck(long self, int requestBytesMax, PeerState peers, Clock clock) {
+        this.self = self;
+        this.requestBytesMax = requestBytesMax;
+        this.peers = peers;
+        this.lines = new PerSecond(1, () -> TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos()));
+    }
+
+    /** @param agreed the protocol that the log records */
+    Optional<EtcdError> refusal(Request request, Bytes entry, Supplier<List<MemberRecord>> members, Protocol agreed) {
+        Optional<EtcdError> tooLarge = refusalOfSize(entry.length(), members);
+        if (tooLarge.isPresent() || request instanceof Request.Put) {
+            return tooLarge;
+        }
+        if (!EntryCodec.isReadable(entry, !peers.protocols.allSpeak(Protocol.SECOND, agreed))) {
+            return Optional.of(EtcdError.TOO_MANY_OPS); // only excessive nesting makes an entry unreadable
+        }
+        if (request instanceof AuthRequest.RoleGrantPermission grant
+                && !grant.permission().type().isKnown()
+                && !allHaveReported(members.get(), Protocol.THIRD)) {
+            return Optional.of(EtcdError.INVALID_AUTH_MANAGEMENT);
+        }
+        return Optional.empty();
+    }
+
+    private boolean allHaveReported(List<MemberRecord> members, Protocol protocol) {
+        return members.stream().allMatch(other -> other.id() == self || peers.protocols.speaks(other.id(), protocol));
+    }
+
+    Optional<EtcdError> refusalOfSize(int entryBytes, Supplier<List<MemberRecord>> members) {
+        if (entryBytes > requestBytesMax) {
+            return Optional.of(EtcdError.REQUEST_TOO_LARGE);
+        }
+        return entryBytes <= SizeLimits.ENTRY_BYTES_MIN ? Optional.empty() : refusalByPeers(entryBytes, members.get());
+    }
+
+    private Optional<EtcdError> refusalByPeers(int entryBytes, List<MemberRecord> members) {
+        int voters = 0;
+        int takers = 0;
+        for (MemberRecord member : members) {
+            Optional<SizeLimits> told = peers.sizes.of(member.id());
+            int bytesMax = member.id() == self
+                    ? requestBytesMax
+                    : told.orElse(SizeLimits.FORMER).entryBytesMax();
+            if (entryBytes > bytesMax && told.isPresent()) {
+                log(
+                        entryBytes,
+                        "member %x takes at most %d bytes; give it a larger heap, or upgrade it"
+                                .formatted(member.id(), bytesMax));
+                return Optional.of(EtcdError.REQUEST_TOO_LARGE);
+            }
+            voters += member.learner() ? 0 : 1;
+            takers += member.learner() || entryBytes > bytesMax ? 0 : 1;
+        }
+        if (2 * takers > voters) {
+            return Optional.empty();
+        }
+        log(entryBytes, "no majority of the members has announced that it takes this size");
+        return Optional.of(EtcdError.UNHEALTHY);
+    }
+
+    private void log(int entryBytes, String reason) {
+        if (lines.take()) {
+            LOG.warn("refused a request of {} bytes: {}", entryBytes, reason);
+        }
+    }
+}
