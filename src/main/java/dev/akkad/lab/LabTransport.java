@@ -56,6 +56,11 @@ final class LabTransport implements PeerTransport {
     }
 
     @Override
+    public void reply(long to, Bytes payload) {
+        line(raft, to).pass(links.of(Links.Direction.OUT, to), () -> real.reply(to, payload));
+    }
+
+    @Override
     public void receiver(Receiver receiver) {
         real.receiver(new Receiver() {
             @Override
@@ -66,6 +71,11 @@ final class LabTransport implements PeerTransport {
             @Override
             public void turnedAway(long from) {
                 line(incoming, from).pass(links.of(Links.Direction.IN, from), () -> receiver.turnedAway(from));
+            }
+
+            @Override
+            public void disconnected(long peer) {
+                receiver.disconnected(peer);
             }
         });
     }

@@ -249,6 +249,11 @@ public final class Machine {
         return settings.quotaBytes() > 0 && cost > 0 && store.sizeBytes() + cost >= settings.quotaBytes();
     }
 
+    /** Whether the store has reached this member's own quota. It differs between members, so it decides no outcome. */
+    public boolean isAtQuota() {
+        return settings.quotaBytes() > 0 && store.sizeBytes() >= settings.quotaBytes();
+    }
+
     // Any thread: reads.
 
     /** Answers a Range or a read-only Txn at one fixed revision. */

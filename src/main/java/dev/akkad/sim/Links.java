@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -37,15 +38,24 @@ final class Links implements Wire {
     private final Host host;
     private final PeerLinks.Timing timing;
     private final PeerLinks rules;
+    private final LongConsumer disconnected;
     private final Map<Connection, Open> open = new LinkedHashMap<>();
 
-    Links(Network network, Loop loop, Tally tally, long self, Host host, PeerLinks.Timing timing) {
+    Links(
+            Network network,
+            Loop loop,
+            Tally tally,
+            long self,
+            Host host,
+            PeerLinks.Timing timing,
+            LongConsumer disconnected) {
         this.network = network;
         this.loop = loop;
         this.tally = tally;
         this.self = self;
         this.host = host;
         this.timing = timing;
+        this.disconnected = disconnected;
         this.rules = new PeerLinks(new Greeting(CLUSTER, self), timing, SizeLimits.FORMER, this);
         rules.advertise(List.of("http://" + host.name() + ":2380"));
         tickLater();
@@ -182,6 +192,11 @@ final class Links implements Wire {
         if (open.remove(connection) != null) {
             tally.count("connections given up");
         }
+    }
+
+    @Override
+    public void disconnected(long peer) {
+        disconnected.accept(peer);
     }
 
     @Override

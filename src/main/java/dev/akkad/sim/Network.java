@@ -55,7 +55,13 @@ final class Network {
         private Endpoint(long self, Host host, boolean isFormer) {
             this.self = self;
             this.host = host;
-            this.links = isFormer ? null : new Links(Network.this, loop, tally, self, host, timing);
+            this.links = isFormer ? null : new Links(Network.this, loop, tally, self, host, timing, this::disconnected);
+        }
+
+        private void disconnected(long peer) {
+            if (receiver != null) {
+                receiver.disconnected(peer);
+            }
         }
 
         Host host() {

@@ -9,6 +9,7 @@ import dev.akkad.check.Op;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Members join and leave while clients write and read, and nothing that was acknowledged is lost. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
@@ -123,6 +125,27 @@ final class MembershipIT {
             }
             cluster.start(2);
             cluster.client(2).execute(Action.Write.put("k", "v"), LIMIT);
+            cluster.passed();
+        }
+    }
+
+    /** The others' connections lead to the original, so it must be answered on its own. */
+    @Test
+    void aSecondEmptyProcessOfARunningMemberIsRefused(@TempDir Path directory) {
+        try (ProcessCluster cluster = ProcessCluster.of(2)) {
+            MemberProcess original = cluster.member(1);
+            List<Integer> ports = Ports.free(2);
+            MemberProcess second =
+                    new MemberProcess(Program.underTest(), original.name(), directory, ports.get(0), ports.get(1));
+            second.advertise(original.peerPort());
+
+            Shell.Result result =
+                    Shell.run(LIMIT, Program.underTest().environment(), second.command(cluster.initialCluster()));
+
+            assertThat(result.exit()).as("%s", result).isOne();
+            assertThat(result.stderr()).contains("has already been bootstrapped");
+            cluster.client(1).execute(Action.Write.put("k", "v"), LIMIT);
+            assertThat(original.log()).doesNotContain("rebuilding the actor system");
             cluster.passed();
         }
     }
@@ -361,6 +384,7 @@ final class MembershipIT {
                     LIMIT,
                     () -> cluster.etcdctl(2).run("put", "k", "v").exit() == 0);
             assertThat(changes.list(2)).anyMatch(line -> line.contains(moving.peerUrl()));
+            assertThat(moving.log()).containsOnlyOnce("keyspace open");
             cluster.passed();
         }
     }

@@ -19,6 +19,7 @@ import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.state.MemberPorts;
+import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
 import dev.akkad.store.journal.JournalLog;
@@ -154,6 +155,14 @@ final class MortalCluster implements Members, AutoCloseable {
         await("a restart", members.get(index).system.whenReady());
     }
 
+    /** Restarts a member with flags that name another port, and does not wait. {@code opening} runs in each opening. */
+    void restartElsewhere(int index, Runnable opening) {
+        members.get(index).stop();
+        members.put(
+                index,
+                new Incarnation(index, "http://127.0.0.1:" + Ports.free(1).get(0), opening));
+    }
+
     /** @param kind the name under which the response is counted */
     CompletableFuture<Outcome> ask(int index, String kind, BiConsumer<Member, Reply<Outcome>> request) {
         return members.get(index).ask(kind, request);
@@ -209,14 +218,19 @@ final class MortalCluster implements Members, AutoCloseable {
 
         private final Set<Call> open = ConcurrentHashMap.newKeySet();
         private final AtomicInteger actorSystems = new AtomicInteger();
+        private final Runnable opening;
         private final MemberSystem system;
         private final Endpoint endpoint;
 
         private Incarnation(int index) {
+            this(index, peerUrl(index, "127.0.0.1"), () -> {});
+        }
+
+        private Incarnation(int index, String url, Runnable opening) {
             this.index = index;
+            this.opening = opening;
             this.name = name(index) + "/" + starts.incrementAndGet();
             MemberSettings settings = settings(index);
-            String url = peerUrl(index, "127.0.0.1");
             try {
                 DataDir data = DataDir.open(settings.dataDir());
                 if (data.identity().isEmpty()) {
@@ -304,8 +318,20 @@ final class MortalCluster implements Members, AutoCloseable {
         @Override
         public MemberPorts ports(MemberPorts real) {
             actorSystems.incrementAndGet();
+            MemberPorts.StoreSource stores = new MemberPorts.StoreSource() {
+                @Override
+                public CheckpointStore open() throws IOException {
+                    opening.run();
+                    return real.stores().open();
+                }
+
+                @Override
+                public void adopt(long snapshot) throws IOException {
+                    real.stores().adopt(snapshot);
+                }
+            };
             return new MemberPorts(
-                    real.incoming(), real.stores(), real.reclaim(), real.cluster(), real.fatal(), deaths.of(index));
+                    real.incoming(), stores, real.reclaim(), real.cluster(), real.fatal(), deaths.of(index));
         }
 
         @Override

@@ -3,10 +3,12 @@ package dev.akkad.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.LoggedLines;
 import dev.akkad.check.Action;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
+import dev.akkad.member.node.MemberSystem;
 import dev.akkad.sim.Requests;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower whose peer URL changes replaces its actor system, and with it the connection that forwards writes. */
@@ -22,6 +25,12 @@ final class PeerUrlChangeIT {
     private static final int CHANGES = 2;
     /** So that a write times out because it is lost, not because the machine is busy. */
     private static final int CLOCK_SLOWDOWN = 5;
+
+    /** Longer than a member waits for peers at an address where it does not listen. */
+    private static final Duration SLOW_OPENING = Duration.ofSeconds(4);
+
+    @RegisterExtension
+    final LoggedLines lines = new LoggedLines(MemberSystem.class);
 
     @TempDir
     private Path directory;
@@ -48,6 +57,25 @@ final class PeerUrlChangeIT {
 
             assertThat(cluster.awaitAnswers()).containsOnlyKeys("put done", "update done");
             assertThat(cluster.member(follower).status().store().revision()).isEqualTo(1L + puts.size());
+        }
+    }
+
+    /** No peer confirms the address in its flags, so it tries the stored one first, where it does not listen. */
+    @Test
+    void aMemberTriesItsOtherAddressOnlyAfterItsStoreIsOpen() {
+        try (MortalCluster cluster = new MortalCluster(directory, 16 << 20, 1)) {
+            CompletableFuture<List<String>> loggedUntilOpen = new CompletableFuture<>();
+
+            cluster.restartElsewhere(2, () -> {
+                if (!loggedUntilOpen.isDone()) {
+                    Eventually.pass(SLOW_OPENING);
+                    loggedUntilOpen.complete(lines.all());
+                }
+            });
+
+            assertThat(MortalCluster.await("the store is open", loggedUntilOpen))
+                    .noneMatch(line -> line.contains("no peer has connected"));
+            Eventually.holds("it tries the other address", MortalCluster.LIMIT, () -> cluster.actorSystems(2) > 1);
         }
     }
 

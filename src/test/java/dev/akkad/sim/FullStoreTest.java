@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.loop.Chance;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +23,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Slow
 final class FullStoreTest {
     private static void play(Consumer<Stage> script) {
-        Options options = Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1).with(Setting.COMPACTION_BATCH, 1000);
+        play(Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1).with(Setting.COMPACTION_BATCH, 1000), script);
+    }
+
+    private static void play(Options options, Consumer<Stage> script) {
         Chance.seedThisThread(options.seed());
         try (World world = new World(options, Trace.NONE)) {
             Stage.play(world, script);
@@ -67,6 +73,32 @@ final class FullStoreTest {
             stage.await(
                     "the alarm is raised",
                     () -> !member.node().status().alarms().isEmpty());
+        });
+    }
+
+    /** The member that takes the puts finds room for each, as it would under a larger quota of its own. */
+    @Test
+    void everyMemberThatIsFilledToItsQuotaRaisesTheAlarm() {
+        play(Scenario.GUARDS.options(1).with(Setting.QUOTA_BYTES, 20_000), stage -> {
+            SimMember leader = stage.leader();
+            for (int i = 0; i < 15; i++) {
+                stage.send(leader, new Question.Submit(Stage.put("k" + i, 1000, 0)));
+            }
+            stage.pass(Duration.ofSeconds(5));
+            assertThat(leader.node().status().alarms()).isEmpty();
+
+            for (int i = 0; i < 15; i++) {
+                stage.send(leader, new Question.Submit(Stage.put("k" + i, 1000, 0)));
+            }
+            stage.pass(Duration.ofSeconds(5));
+            assertThat(leader.node().status().alarms()).hasSize(3);
+
+            for (Response.AlarmMember alarm : leader.node().status().alarms()) {
+                stage.ask(leader, new Request.Alarm(Request.Alarm.Action.DEACTIVATE, alarm.memberId(), alarm.type()));
+            }
+            stage.ask(leader, new Request.DeleteRange(KeyRange.single(Bytes.utf8("k0")), false));
+            stage.pass(Duration.ofSeconds(5));
+            assertThat(leader.node().status().alarms()).as("after a delete").isEmpty();
         });
     }
 

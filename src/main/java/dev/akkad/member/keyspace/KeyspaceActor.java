@@ -95,6 +95,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
      * @param leases notified of each lease change before the client gets its response, because the client may use a
      *     granted lease immediately
      * @param reclaimer frees disk space
+     * @param noSpace raises the NOSPACE alarm
      * @param checks runs the initial corruption check
      * @param supervision supervises the store writer
      */
@@ -105,6 +106,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             WatchCommandQueue watches,
             ActorRef<LeaseCommand> leases,
             ActorRef<ReclaimCommand> reclaimer,
+            Runnable noSpace,
             ActorRef<CheckCommand> checks,
             Supervision supervision) {}
 
@@ -376,6 +378,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 command.request(),
                 answers.budget(command.requestId(), command.request()));
         meter.after(command.requestId(), command.request(), applied);
+        upkeep.applied(command.request(), applied.outcome());
         if (hub != null && !applied.events().isEmpty()) {
             hub.publish(applied.revision(), applied.events());
         }

@@ -2,6 +2,8 @@ package dev.akkad.member.keyspace;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReadWork;
 import dev.akkad.member.protocol.ReclaimCommand;
@@ -26,6 +28,7 @@ final class StoreMaintenance {
     private final Readers readers;
     private final ActorRef<ReclaimCommand> reclaimer;
     private final Queue<ReclaimCommand.Defragment> rewritings;
+    private final Runnable noSpace;
 
     private int hashing;
     private long removedAtWrite;
@@ -46,6 +49,17 @@ final class StoreMaintenance {
         this.readers = parts.readers();
         this.reclaimer = parts.reclaimer();
         this.rewritings = maintenance.rewritings;
+        this.noSpace = parts.noSpace();
+    }
+
+    /**
+     * Call after a request was applied. Its proposer checked only its own store, which may be smaller or have a larger
+     * quota. Deletes raise no alarm: they are the way out.
+     */
+    void applied(Request request, Outcome outcome) {
+        if (outcome instanceof Outcome.Done && Machine.cost(request) > 0 && machine.isAtQuota()) {
+            noSpace.run();
+        }
     }
 
     /** Call after a compaction was applied. @param previous the compact revision before it */

@@ -348,6 +348,9 @@ public final class PeerLinks {
         if (connection.equals(link.open)) {
             link.open = null;
             link.pingMillis = NO_PING;
+            if (link.lane == Lane.RAFT) {
+                wire.disconnected(peer.id);
+            }
         } else if (link.isDialling(connection)) {
             dialFailed(peer, link, connection, ending, nowMillis);
         }

@@ -23,6 +23,9 @@ public interface Wire {
 
     void close(Connection connection);
 
+    /** The open connection of a peer's RAFT lane was ended by the peer or the network. */
+    void disconnected(long peer);
+
     void sendByArtery(long to, Lane lane, Bytes payload);
 
     /** Payloads were dropped because too much was waiting, or for too long. */

@@ -8,7 +8,7 @@
  *      ◄──────────────── Greeting      nothing else is sent before it
  *      ── Introduction ─────────►
  *      ── payloads and pings ───►
- *      ◄──────────────── receipts
+ *      ◄──────────────── receipts, and rarely a reply
  * </pre>
  *
  * <p>A connection carries payloads in one direction and for one lane, so that no lane waits behind another.

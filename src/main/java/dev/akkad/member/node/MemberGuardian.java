@@ -117,6 +117,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<ForwarderCommand> forwarder;
     private final PeerRouter router;
     private final Pictures pictures;
+    private final Runnable noSpace;
     private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
     private Optional<Long> adopting = Optional.empty();
@@ -145,6 +146,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.peerState = member.peerState();
         this.ports = ports;
         this.pictures = node.pictures;
+        this.noSpace = node::raiseNoSpace;
         this.supervision = supervision;
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         WatchSettings watchSettings = WatchSettings.of(
@@ -166,8 +168,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.reclaimer = supervision.spawn(
                 context,
                 "reclaimer",
-                SpaceReclaimer.create(
-                        env, machineState, inFlight, member.maintenance(), ports.reclaim(), node::raiseNoSpace),
+                SpaceReclaimer.create(env, machineState, inFlight, member.maintenance(), ports.reclaim(), noSpace),
                 BLOCKING);
         this.checks = supervision.spawn(
                 context,
@@ -234,6 +235,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                                 member.watches(),
                                 leases,
                                 reclaimer,
+                                noSpace,
                                 checks,
                                 supervision)),
                 STATE);
@@ -468,6 +470,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                         .anyMatch(record ->
                                 record.id() == asker && !record.clientUrls().isEmpty()));
         peerState.transport().send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(answer));
+        if (answer instanceof PeerMessage.YouAreKnown known && known.started()) {
+            // The asker may be a second process, while its peer URL leads to the first.
+            peerState.transport().reply(asker, PeerCodec.encode(answer));
+        }
     }
 
     private Behavior<GuardianCommand> onKill(Kill kill) {

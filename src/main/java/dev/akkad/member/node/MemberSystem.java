@@ -11,6 +11,7 @@ import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.port.Inquiry;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.remote.ArteryPeerTransport;
@@ -166,8 +167,23 @@ public final class MemberSystem {
         try (LevelStore store = directory.openStore()) {
             ownAddress = OwnAddress.of(settings.memberId(), store);
         }
-        RemoteSettings first = ownAddress.atStart(remote, isAddressNamed);
+        RemoteSettings first = firstAddress(settings.clusterId(), ownAddress, remote, isAddressNamed);
         return new MemberSystem(hosted, ownAddress, first, directory, journal, portDecorator, random, fatal);
+    }
+
+    private static RemoteSettings firstAddress(long clusterId, OwnAddress own, RemoteSettings flags, boolean isNamed)
+            throws IOException {
+        List<PeerAddress> peers = own.peersToAsk(flags, isNamed);
+        if (peers.isEmpty()) {
+            return own.atStart(flags, isNamed);
+        }
+        LOG.info("asking the other members whether this member has moved to {}", flags.advertise());
+        boolean hasMoved = Inquiry.ask(flags, peers, OwnAddress.CONFIRMATION)
+                .filter(roster -> roster.clusterId() == clusterId)
+                .filter(roster -> own.isListedAt(flags.advertise(), roster.members()))
+                .isPresent();
+        RemoteSettings greeting = flags.withGreeted(peers); // they have quarantined the system that asked
+        return hasMoved ? greeting : own.atStart(greeting, isNamed);
     }
 
     private ActorSystem<GuardianCommand> boot() {
@@ -179,7 +195,9 @@ public final class MemberSystem {
         RemoteListener listener = rebuildOnce(isHeard);
         // Set before the guardian, its only user, starts.
         AtomicReference<ActorRef<JoinerCommand>> joiner = new AtomicReference<>(booted.deadLetters());
-        MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, view(joiner::get, listener), fatal));
+        CompletableFuture<Void> knowsPeers = new CompletableFuture<>();
+        MemberPorts.ClusterView view = view(joiner::get, listener, knowsPeers);
+        MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, view, fatal));
         Supervision supervision = hosted.supervision(ports);
         ArteryPeerTransport artery = ArteryPeerTransport.start(
                 booted, supervision, peerPort.traffic(), settings.clusterId(), settings.memberId(), random.nextLong());
@@ -208,12 +226,13 @@ public final class MemberSystem {
         PeerAddress other = remote.otherwise();
         if (other != null) {
             Duration silenceMax = OwnAddress.patience(remote);
-            var unusedTimer = booted.scheduler()
+            // Not from the boot: the peers are in the store, which may take longer than that to open.
+            var unusedTimer = knowsPeers.thenApply(known -> booted.scheduler()
                     .scheduleWithFixedDelay(
                             silenceMax,
                             silenceMax,
                             () -> moveUnlessHeard(isHeard.get(), other, listener),
-                            booted.executionContext());
+                            booted.executionContext()));
         }
         return booted;
     }
@@ -333,8 +352,8 @@ public final class MemberSystem {
 
     private void followOwnAddress(List<MemberInfo> members, RemoteListener listener) {
         Machine machine = member.machineState().machine;
-        if (machine == null || members == member.env().settings().founding()) {
-            return; // the initial cluster from the flags, reported at every start before the log is read
+        if (machine == null) {
+            return;
         }
         ownAddress
                 .changedAddress(members, machine.appliedIndex())
@@ -347,7 +366,8 @@ public final class MemberSystem {
                 });
     }
 
-    private MemberPorts.ClusterView view(Supplier<ActorRef<JoinerCommand>> joiner, RemoteListener listener) {
+    private MemberPorts.ClusterView view(
+            Supplier<ActorRef<JoinerCommand>> joiner, RemoteListener listener, CompletableFuture<Void> knowsPeers) {
         return new MemberPorts.ClusterView() {
             @Override
             public void leaderChanged(long leader, boolean selfLeads) {
@@ -356,7 +376,11 @@ public final class MemberSystem {
 
             @Override
             public void membersChanged(List<MemberInfo> members) {
-                followOwnAddress(members, listener);
+                // The initial cluster from the flags is reported at every start, before the store is open.
+                if (members != member.env().settings().founding()) {
+                    knowsPeers.complete(null);
+                    followOwnAddress(members, listener);
+                }
                 SortedMap<Long, String> urls = new TreeMap<>();
                 members.forEach(
                         info -> info.peerUrls().stream().findFirst().ifPresent(url -> urls.put(info.id(), url)));

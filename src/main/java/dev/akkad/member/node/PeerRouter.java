@@ -120,6 +120,11 @@ final class PeerRouter implements PeerTransport.Receiver {
         peerState.transport().send(from, PeerTransport.Lane.RAFT, YOU_ARE_REMOVED);
     }
 
+    @Override
+    public void disconnected(long peer) {
+        peerState.connections.broke(peer);
+    }
+
     /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
         peerState.protocols.told(from, trip.protocol());

@@ -70,6 +70,12 @@ final class DirectTransport implements PeerTransport {
     }
 
     @Override
+    public void reply(long to, Bytes payload) {
+        byte[] frame = Format.reply(payload);
+        onLoop(() -> port.channels().forEach(channel -> Incoming.reply(channel, to, frame)));
+    }
+
+    @Override
     public void receiver(Receiver next) {
         receiver = next;
         PeerTransport current = artery;
@@ -164,7 +170,12 @@ final class DirectTransport implements PeerTransport {
     private final class NettyWire implements Wire {
         @Override
         public void dial(Connection connection) {
-            Outgoing dialled = new Outgoing(port, links, connection, () -> outgoing.remove(connection));
+            Outgoing dialled = new Outgoing(
+                    port,
+                    links,
+                    connection,
+                    payload -> deliver(connection.peer(), payload),
+                    () -> outgoing.remove(connection));
             outgoing.put(connection, dialled);
             dialled.dial(connectMillis);
         }
@@ -201,6 +212,14 @@ final class DirectTransport implements PeerTransport {
         @Override
         public void close(Connection connection) {
             of(connection).close();
+        }
+
+        @Override
+        public void disconnected(long peer) {
+            Receiver current = receiver;
+            if (current != null) {
+                current.disconnected(peer);
+            }
         }
 
         @Override

@@ -4,11 +4,13 @@ import static dev.akkad.base.Checks.require;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.remote.PeerUrls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +23,8 @@ import java.util.List;
  *   introduction  length:4 greeting to:8 count:1 (length:2 url)…   a later version may append to it
  *   payload       length:4 bytes
  *   ping          -1:4
- *   receipt       one byte
+ *   receipt       0:1
+ *   reply         length:1 bytes                                     former releases take each byte for a receipt
  * </pre>
  */
 final class Format {
@@ -34,6 +37,7 @@ final class Format {
     static final int GREETING_BYTES = 20;
     static final int INTRODUCTION_BYTES_MAX = 4096;
     static final int PING = -1;
+    private static final int REPLY_BYTES_MAX = 255;
 
     private Format() {}
 
@@ -43,6 +47,15 @@ final class Format {
 
     private static ByteBuf write(Greeting greeting, ByteBuf out) {
         return out.writeInt(greeting.version()).writeLong(greeting.clusterId()).writeLong(greeting.memberId());
+    }
+
+    static byte[] reply(Bytes payload) {
+        int length = payload.length();
+        require(length > 0 && length <= REPLY_BYTES_MAX, "a reply of %d bytes (expected: 1..255)", length);
+        return ByteBuffer.allocate(1 + length)
+                .put((byte) length)
+                .put(payload.unsafeArray())
+                .array();
     }
 
     static Greeting greeting(ByteBuf in) {

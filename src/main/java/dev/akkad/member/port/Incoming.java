@@ -165,6 +165,14 @@ final class Incoming extends ChannelInboundHandlerAdapter {
         limits.admitted(channel);
     }
 
+    /** Writes {@code frame} if {@code channel} is a connection that member {@code to} has opened. */
+    static void reply(Channel channel, long to, byte[] frame) {
+        Incoming incoming = channel.pipeline().get(Incoming.class);
+        if (incoming != null && incoming.stage == Stage.PAYLOADS && incoming.from == to && channel.isWritable()) {
+            var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(frame), channel.voidPromise());
+        }
+    }
+
     private void sendReceipt(Channel channel) {
         sinceReceipt = 0;
         limits.active(channel);

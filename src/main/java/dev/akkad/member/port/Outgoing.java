@@ -1,5 +1,6 @@
 package dev.akkad.member.port;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
 import dev.akkad.member.link.Connection;
 import dev.akkad.member.link.Introduction;
@@ -19,11 +20,13 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -54,18 +57,23 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     private final PortContext port;
     private final PeerLinks links;
     private final Connection connection;
+    private final Consumer<Bytes> replies;
     private final Runnable whenEnded;
     private final ByteBuf greeting = Unpooled.buffer(Format.GREETING_BYTES, Format.GREETING_BYTES);
     private final Deque<Frame> queue = new ArrayDeque<>();
     private @Nullable Channel channel;
+    /** The reply that is being read. */
+    private @Nullable ByteBuffer reply;
+
     private Connection.Ending ending = Connection.Ending.LOST;
     private long queuedBytes;
     private boolean isClosed;
 
-    Outgoing(PortContext port, PeerLinks links, Connection connection, Runnable whenEnded) {
+    Outgoing(PortContext port, PeerLinks links, Connection connection, Consumer<Bytes> replies, Runnable whenEnded) {
         this.port = port;
         this.links = links;
         this.connection = connection;
+        this.replies = replies;
         this.whenEnded = whenEnded;
     }
 
@@ -164,9 +172,22 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
             }
             if (in.isReadable()) {
                 links.onReceipt(connection, now());
+                readReplies(in);
             }
         } finally {
             in.release();
+        }
+    }
+
+    private void readReplies(ByteBuf in) {
+        while (in.isReadable() && !isClosed) {
+            byte next = in.readByte();
+            if (reply == null) {
+                reply = next == 0 ? null : ByteBuffer.allocate(Byte.toUnsignedInt(next));
+            } else if (!reply.put(next).hasRemaining()) {
+                replies.accept(Bytes.wrap(reply.array()));
+                reply = null;
+            }
         }
     }
 

@@ -15,8 +15,10 @@ import org.slf4j.LoggerFactory;
  * one in the log. So the member starts with the address in its store and then follows each change that it applies. The
  * flags decide only for a member that is not in the log yet.
  *
- * <p>The address may have changed while the member was down. If no peer is heard at the stored address, it tries the
- * one from the flags, and keeps alternating. Older entries that a rebuilt system replays are ignored.
+ * <p>The address may have changed while the member was down. So if the flags name another, it asks its peers first: a
+ * later switch would open the store again. Without an answer it starts at the stored address; if no peer is heard
+ * there, it tries the one from the flags, and keeps alternating. Older entries that a rebuilt system replays are
+ * ignored.
  */
 public final class OwnAddress {
     private static final Logger LOG = LoggerFactory.getLogger(OwnAddress.class);
@@ -27,28 +29,52 @@ public final class OwnAddress {
     /** Used when the listen port matches the other address and not the current one: the member has probably moved. */
     private static final Duration SILENCE_ELSEWHERE = Duration.ofSeconds(3);
 
+    /** How long a start waits for the peers to confirm the address in the flags. */
+    public static final Duration CONFIRMATION = Duration.ofSeconds(5);
+
     private final long memberId;
+    private final List<PeerAddress> peers;
     private volatile String peerUrl;
     /** The highest applied index at which the membership was reported; written by one guardian at a time. */
     private volatile long heardIndex;
 
     /** @param storedUrl the peer URL in the store at the start; "" = none */
-    OwnAddress(long memberId, String storedUrl) {
+    OwnAddress(long memberId, String storedUrl, PeerAddress... peers) {
         this.memberId = memberId;
+        this.peers = List.of(peers);
         this.peerUrl = storedUrl;
     }
 
     /** Reads the member's peer URL from its store. */
     public static OwnAddress of(long memberId, MachineStore store) {
         List<String> urls = new ArrayList<>();
+        List<String> others = new ArrayList<>();
         store.scan(MachineStore.Bucket.MEMBERS, (key, value) -> {
             MemberRecord member = MemberRecord.decode(value);
-            if (member.id() == memberId) {
-                urls.addAll(member.peerUrls());
-            }
+            (member.id() == memberId ? urls : others).addAll(member.peerUrls());
             return true;
         });
-        return new OwnAddress(memberId, urls.isEmpty() ? "" : urls.get(0));
+        return new OwnAddress(
+                memberId,
+                urls.isEmpty() ? "" : urls.get(0),
+                others.stream().filter(PeerUrls::isTcp).map(PeerAddress::ofUrl).toArray(PeerAddress[]::new));
+    }
+
+    /** Who can tell whether the member has moved to the address in the flags; empty if that is not in question. */
+    public List<PeerAddress> peersToAsk(RemoteSettings flags, boolean isNamed) {
+        return isNamed && !peerUrl.isEmpty() && !leadsTo(peerUrl, flags.advertise()) ? peers : List.of();
+    }
+
+    /** Whether a peer's membership has this member at {@code address}. */
+    public boolean isListedAt(PeerAddress address, List<MemberRecord> members) {
+        return members.stream()
+                .filter(member -> member.id() == memberId)
+                .flatMap(member -> member.peerUrls().stream().limit(1))
+                .anyMatch(url -> leadsTo(url, address));
+    }
+
+    private static boolean leadsTo(String url, PeerAddress address) {
+        return PeerUrls.isTcp(url) && PeerAddress.ofUrl(url).equals(address);
     }
 
     /**

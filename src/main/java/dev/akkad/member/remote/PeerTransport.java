@@ -28,6 +28,12 @@ public interface PeerTransport {
         send(to, lane, payload.joined());
     }
 
+    /**
+     * Sends at most 255 bytes back on each connection that {@code to} has opened, and so reaches a process that is not
+     * at its peer URL. The payload may arrive several times, or not at all: former releases ignore it.
+     */
+    default void reply(long to, Bytes payload) {}
+
     /** Sets the receiver, replacing any earlier one. It is called on the transport's thread and must not block. */
     void receiver(Receiver receiver);
 
@@ -43,5 +49,8 @@ public interface PeerTransport {
 
         /** A payload from a removed member was dropped. */
         default void turnedAway(long from) {}
+
+        /** The connection for heartbeats to a peer has broken, as when its process ends. */
+        default void disconnected(long peer) {}
     }
 }

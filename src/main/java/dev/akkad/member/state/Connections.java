@@ -20,14 +20,18 @@ public final class Connections {
     /** For this long after its start a member greets its peers, and hastens the first election once they answer. */
     public static final long MEETING_MILLIS = 5_000;
 
-    private record Heard(long sinceMillis, long lastMillis) {}
+    private record Heard(long sinceMillis, long lastMillis, boolean isBroken) {
+        boolean isConnected(long nowMillis) {
+            return !isBroken && nowMillis - lastMillis <= GAP_MILLIS_MAX;
+        }
+    }
 
     private final Map<Long, Heard> heard = new ConcurrentHashMap<>();
 
     public void heard(long peer, long nowMillis) {
         heard.compute(peer, (id, before) -> {
-            boolean goesOn = before != null && nowMillis - before.lastMillis() <= GAP_MILLIS_MAX;
-            return new Heard(goesOn ? before.sinceMillis() : nowMillis, nowMillis);
+            boolean goesOn = before != null && before.isConnected(nowMillis);
+            return new Heard(goesOn ? before.sinceMillis() : nowMillis, nowMillis, false);
         });
     }
 
@@ -36,6 +40,11 @@ public final class Connections {
         if (!heard.containsKey(peer)) {
             heard(peer, clock.monotonicMillis());
         }
+    }
+
+    /** The connection to {@code peer} has broken: it counts as disconnected until it answers a probe again. */
+    public void broke(long peer) {
+        heard.computeIfPresent(peer, (id, before) -> new Heard(before.sinceMillis(), before.lastMillis(), true));
     }
 
     /** Forgets removed members. */
@@ -56,8 +65,6 @@ public final class Connections {
     /** Whether {@code peer} is connected and has been for {@code atLeast}. */
     public boolean isConnectedFor(long peer, Duration atLeast, long nowMillis) {
         Heard last = heard.get(peer);
-        return last != null
-                && nowMillis - last.lastMillis() <= GAP_MILLIS_MAX
-                && nowMillis - last.sinceMillis() >= atLeast.toMillis();
+        return last != null && last.isConnected(nowMillis) && nowMillis - last.sinceMillis() >= atLeast.toMillis();
     }
 }

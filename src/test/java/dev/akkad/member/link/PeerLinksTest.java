@@ -29,6 +29,7 @@ final class PeerLinksTest {
     private final List<Connection> dialled = new ArrayList<>();
     private final PeerLinks links =
             new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, SizeLimits.FORMER, new Recorder());
+    private final List<Long> disconnected = new ArrayList<>();
     private long now;
     private long queued;
     private int dropped;
@@ -298,6 +299,18 @@ final class PeerLinksTest {
         assertThat(done).containsExactly("artery forgotten", "dial 1 http://s:101", "dial 2 http://a:1");
     }
 
+    @Test
+    void onlyTheEndOfTheOpenConnectionForHeartbeatsIsADisconnection() {
+        Connection raft = connect(RAFT);
+        links.onEnded(connect(Lane.BULK), Connection.Ending.LOST, now);
+        assertThat(disconnected).isEmpty();
+
+        links.onEnded(raft, Connection.Ending.LOST, now);
+        links.onEnded(raft, Connection.Ending.LOST, now);
+
+        assertThat(disconnected).containsExactly(PEER);
+    }
+
     private final class Recorder implements Wire {
         @Override
         public void dial(Connection connection) {
@@ -331,6 +344,11 @@ final class PeerLinksTest {
         @Override
         public void close(Connection connection) {
             done.add("close " + connection.number());
+        }
+
+        @Override
+        public void disconnected(long peer) {
+            disconnected.add(peer);
         }
 
         @Override

@@ -23,6 +23,7 @@ final class Peer implements AutoCloseable {
     final BlockingQueue<Bytes> received = new LinkedBlockingQueue<>();
     final BlockingQueue<Bytes> leftToArtery = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> turnedAway = new LinkedBlockingQueue<>();
+    final BlockingQueue<Long> disconnected = new LinkedBlockingQueue<>();
     final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     final PeerPort port;
     final PeerTransport transport;
@@ -45,6 +46,11 @@ final class Peer implements AutoCloseable {
             @Override
             public void turnedAway(long from) {
                 turnedAway.add(from);
+            }
+
+            @Override
+            public void disconnected(long peer) {
+                disconnected.add(peer);
             }
         });
     }

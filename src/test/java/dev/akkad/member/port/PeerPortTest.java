@@ -153,6 +153,26 @@ final class PeerPortTest {
         assertThat(one.leftToArtery).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplyTakesTheDiallersConnectionAndItsEndIsReported(boolean tls) throws Exception {
+        useTls(tls);
+        Peer one = dialler();
+        Bytes longest = Bytes.wrap(new byte[255]);
+        try (Peer two = new Peer(CLUSTER, 2, settings(2))) {
+            one.transport.send(2, RAFT, HELLO);
+            next(two.received);
+
+            two.transport.reply(3, Bytes.utf8("for another"));
+            two.transport.reply(1, longest);
+            two.transport.reply(1, HELLO);
+
+            assertThat(next(one.received)).isEqualTo(longest);
+            assertThat(next(one.received)).isEqualTo(HELLO);
+        }
+        assertThat(next(one.disconnected)).isEqualTo(2);
+    }
+
     @Test
     void aLaneThatIsNotReadDelaysNoOther() throws Exception {
         ServerSocket listener = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));

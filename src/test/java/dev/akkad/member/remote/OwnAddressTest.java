@@ -2,6 +2,7 @@ package dev.akkad.member.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.MemberInfo;
 import java.time.Duration;
 import java.util.List;
@@ -71,5 +72,29 @@ class OwnAddressTest {
                 OwnAddress.patience(flags("m1:2", "0.0.0.0:2").withAdvertised(new PeerAddress("m2", 2), flag));
 
         assertThat(moved).isLessThan(renamed);
+    }
+
+    @Test
+    void thePeersAreAskedOnlyIfTheFlagsNameAnotherAddress() {
+        PeerAddress m2 = new PeerAddress("m2", 1);
+        OwnAddress stored = new OwnAddress(1, "http://m1:1", m2);
+
+        assertThat(stored.peersToAsk(flags("new:1", "0.0.0.0:1"), true)).containsExactly(m2);
+        assertThat(stored.peersToAsk(flags("m1:1", "0.0.0.0:1"), true)).isEmpty();
+        assertThat(stored.peersToAsk(flags("localhost:2380", "0.0.0.0:1"), false))
+                .isEmpty();
+        assertThat(new OwnAddress(1, "", m2).peersToAsk(flags("new:1", "0.0.0.0:1"), true))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyItsOwnFirstUrlConfirmsAMove() {
+        List<MemberRecord> roster = List.of(
+                new MemberRecord(1, "m1", List.of("http://a:1", "http://b:1"), List.of(), false),
+                new MemberRecord(2, "m2", List.of("http://c:1"), List.of(), false));
+
+        assertThat(own.isListedAt(new PeerAddress("a", 1), roster)).isTrue();
+        assertThat(own.isListedAt(new PeerAddress("b", 1), roster)).isFalse();
+        assertThat(own.isListedAt(new PeerAddress("c", 1), roster)).isFalse();
     }
 }
