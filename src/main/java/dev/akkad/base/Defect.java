@@ -152,6 +152,26 @@ public enum Defect {
     HASH_AWAITS_APPLY,
     /** Entries that the receiver of a snapshot needs next are dropped when memory runs short. */
     OVERFLOW_DROPPED,
+    /** A snapshot transfer fails at the first lost chunk, and the next begins at byte 0. */
+    TRANSFER_RESTARTS,
+    /** A snapshot's window does not grow with bandwidth and delay. */
+    SNAPSHOT_WINDOW_FIXED,
+    /** A snapshot transfer is given up while the receiver syncs it. */
+    FINAL_SYNC_NOT_AWAITED,
+    /** After a lost InstallSnapshot the store is sent again. */
+    INSTALL_NOT_REPEATED,
+    /** The entries after a snapshot are given up when the follower pauses for an election time-out. */
+    PIN_ENDS_IN_PAUSE,
+    /** They are given up once the follower has what the log held when the snapshot was delivered. */
+    PIN_ENDS_WHILE_BEHIND,
+    /** A log that exceeds its size is trimmed as far as the store holds it. */
+    TRIM_WITHOUT_RESERVE,
+    /** A log that exceeds its size is trimmed past a follower that was heard a moment ago. */
+    TRIM_IGNORES_FOLLOWERS,
+    /** Entries from the overflow file are sent again until they are acknowledged. */
+    OVERFLOW_REPEATED,
+    /** Entries from the overflow file are sent one append for each round trip. */
+    OVERFLOW_WITHOUT_WINDOW,
     /** Reads that are confirmed while a snapshot replaces KeyspaceActor are lost. */
     READS_LOST_IN_ADOPTION,
     /** A re-elected leader waits for one more write before it commits a change that it has already recorded. */
@@ -218,6 +238,16 @@ public enum Defect {
                     PROGRESS_AWAITS_NEW_WATCH,
                     HASH_AWAITS_APPLY,
                     OVERFLOW_DROPPED,
+                    TRANSFER_RESTARTS,
+                    SNAPSHOT_WINDOW_FIXED,
+                    FINAL_SYNC_NOT_AWAITED,
+                    INSTALL_NOT_REPEATED,
+                    PIN_ENDS_IN_PAUSE,
+                    PIN_ENDS_WHILE_BEHIND,
+                    TRIM_WITHOUT_RESERVE,
+                    TRIM_IGNORES_FOLLOWERS,
+                    OVERFLOW_REPEATED,
+                    OVERFLOW_WITHOUT_WINDOW,
                     READS_LOST_IN_ADOPTION,
                     NOTED_CHANGE_AWAITS_WRITE,
                     NOTICE_OVERTAKES_ENTRIES,

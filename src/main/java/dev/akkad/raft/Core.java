@@ -15,6 +15,9 @@ final class Core {
     final Durability durability;
     final StepBuilder out = new StepBuilder();
 
+    /** As of the last {@link Input.Overflowed}. */
+    long overflowAfter = Long.MAX_VALUE;
+
     private final RandomGenerator random;
     private long ticks;
     // Invariant: base <= released <= commit <= last.

@@ -42,6 +42,15 @@ public sealed interface Input {
     /** The snapshot requested by {@link Step.SnapshotNeeded} was delivered, or its transfer failed. */
     record SnapshotSent(long to, boolean delivered) implements Input {}
 
+    /**
+     * The caller can read the compacted entries after {@code after} back from its overflow file;
+     * {@link Long#MAX_VALUE} = none.
+     */
+    record Overflowed(long after) implements Input {}
+
+    /** Answers {@link Step.OverflowNeeded} with the entries after ({@code prevIndex}, {@code prevTerm}). */
+    record OverflowRead(long to, long prevIndex, long prevTerm, List<Entry> entries) implements Input {}
+
     /** A message to {@code to} is known to be lost: stop pipelining to it until it answers again. */
     record Unreachable(long to) implements Input {}
 

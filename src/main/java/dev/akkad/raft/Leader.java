@@ -227,6 +227,11 @@ final class Leader extends Role {
     }
 
     @Override
+    void onOverflowRead(Input.OverflowRead read) {
+        replication.onOverflowRead(read);
+    }
+
+    @Override
     void onUnreachable(long to) {
         replication.onUnreachable(to);
     }
@@ -247,7 +252,7 @@ final class Leader extends Role {
                     "member %x acknowledged index %d, but the log ends at %d",
                     response.from(), response.index(), core.log.lastIndex());
         }
-        if (peer.acknowledged(response.index(), core.log.baseIndex())) {
+        if (peer.acknowledged(response.index(), replication.availableAfter())) {
             advanceCommit();
         }
         if (core.role() == this) {

@@ -10,7 +10,7 @@ import dev.akkad.raft.PeerProgress.State;
  *   PROBE ───────────────────► REPLICATE        PROBE ──────────► SNAPSHOT
  *         ◄───────────────────                        ◄──────────
  *          refused, unreachable                       failed, or no answer in time
- *                              REPLICATE ◄──── SNAPSHOT   acknowledged at or after the base
+ *                              REPLICATE ◄──── SNAPSHOT   acknowledged what entries follow
  * </pre>
  *
  * Invariant: {@code match < next}. At most one append is in flight in PROBE, a window in REPLICATE, none in SNAPSHOT.
@@ -80,12 +80,12 @@ final class Progress {
     }
 
     /** @return whether the match index advanced */
-    boolean acknowledged(long index, long baseIndex) {
+    boolean acknowledged(long index, long availableAfter) {
         boolean advanced = index > match;
         match = Math.max(match, index);
         next = Math.max(next, match + 1);
         window.freeThrough(index);
-        if (state == State.PROBE || state == State.SNAPSHOT && match >= baseIndex) {
+        if (state == State.PROBE || state == State.SNAPSHOT && match >= availableAfter) {
             state = State.REPLICATE;
             next = match + 1;
             window.clear();

@@ -34,6 +34,8 @@ public final class Raft {
             .on(Input.TransferLeadership.class, run((r, i) -> r.currentRole().onTransferLeadership(i.to())))
             .on(Input.Compact.class, run((r, i) -> r.core.compact(i.index())))
             .on(Input.SnapshotSent.class, run((r, i) -> r.currentRole().onSnapshotSent(i.to(), i.delivered())))
+            .on(Input.Overflowed.class, run((r, i) -> r.core.overflowAfter = i.after()))
+            .on(Input.OverflowRead.class, run((r, i) -> r.currentRole().onOverflowRead(i)))
             .on(Input.Unreachable.class, run((r, i) -> r.currentRole().onUnreachable(i.to())))
             .on(Input.Campaign.class, run((r, i) -> r.campaign()))
             .build();
@@ -189,6 +191,12 @@ public final class Raft {
     public boolean isLoading(long id) {
         Progress peer = peer(id);
         return peer != null && peer.isLoading();
+    }
+
+    /** Ticks since this leader last heard from {@code id}; 0 if it does not replicate to it. */
+    public long silentTicks(long id) {
+        Progress peer = peer(id);
+        return peer == null ? 0 : core.ticks() - peer.heardTick();
     }
 
     /** The target of this leader's current leadership transfer, 0 = none. */

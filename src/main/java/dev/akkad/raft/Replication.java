@@ -7,6 +7,7 @@ import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.AppendResponse;
 import dev.akkad.raft.Message.Heartbeat;
 import dev.akkad.raft.PeerProgress.State;
+import dev.akkad.raft.Step.OverflowNeeded;
 import dev.akkad.raft.Step.SnapshotNeeded;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -133,14 +134,38 @@ final class Replication {
         if (!behind || !peer.isQuiet(core.ticks(), core.settings.heartbeatTicks())) {
             return;
         }
+        if (Defect.OVERFLOW_REPEATED.isOn() && peer.match() < log.baseIndex()) {
+            peer.probe(peer.match() + 1);
+        }
         // An unanswered probe is repeated empty: its entries may still be under way, and heartbeats overtake them.
         if (peer.maySend() && peer.next() <= log.lastIndex()) {
             replicate(to, peer);
         } else if (peer.next() <= log.baseIndex()) {
-            needSnapshot(to, peer);
+            needCompacted(to, peer);
         } else {
             send(to, peer, List.of());
         }
+    }
+
+    /** The index after which every entry is in the log or in the overflow file. */
+    long availableAfter() {
+        return Math.min(log.baseIndex(), core.overflowAfter);
+    }
+
+    /** These entries take the same window as those from the log. Without room, only their position is sent. */
+    void onOverflowRead(Input.OverflowRead read) {
+        Progress peer = peers.get(read.to());
+        if (peer == null || peer.state() == State.SNAPSHOT) {
+            return;
+        }
+        if (read.prevIndex() == peer.next() - 1) {
+            boolean waits = Defect.OVERFLOW_WITHOUT_WINDOW.isOn() && read.prevIndex() > peer.match();
+            send(read.to(), peer, read.prevTerm(), peer.maySend() && !waits ? read.entries() : List.of());
+            if (waits) {
+                return;
+            }
+        }
+        replicate(read.to(), peer);
     }
 
     void onSnapshotSent(long to, boolean delivered) {
@@ -171,8 +196,9 @@ final class Replication {
             if (peer.departsAt() != 0 && hasDeparted(peer)) {
                 all.remove();
             } else if (peer.state() == State.SNAPSHOT && peer.isOverdue(core.ticks())) {
-                // An empty append asks whether it arrived; a refusal leads to the next snapshot.
+                // An empty append asks whether it arrived; after a refusal the snapshot is needed again.
                 peer.probe(log.firstIndex());
+                peer.pause();
                 send(entry.getKey(), peer, List.of());
             }
         }
@@ -262,13 +288,10 @@ final class Replication {
 
     private boolean sendEntries(long to, Progress peer) {
         if (peer.next() <= log.baseIndex()) {
-            needSnapshot(to, peer);
+            needCompacted(to, peer);
             return false;
         }
         send(to, peer, sliceFrom(peer.next()));
-        if (peer.state() == State.PROBE) {
-            peer.pause();
-        }
         return true;
     }
 
@@ -277,12 +300,20 @@ final class Replication {
         if (prev < log.baseIndex()) {
             throw violation("append to member %x after index %d, before the log base %d", to, prev, log.baseIndex());
         }
-        core.out.send(new AppendRequest(core.term(), core.id(), to, prev, log.term(prev), core.commit(), entries));
+        send(to, peer, log.term(prev), entries);
+    }
+
+    private void send(long to, Progress peer, long prevTerm, List<Entry> entries) {
+        long prev = peer.next() - 1;
+        core.out.send(new AppendRequest(core.term(), core.id(), to, prev, prevTerm, core.commit(), entries));
         long bytes = 0;
         for (Entry entry : entries) {
             bytes += entry.sizeBytes();
         }
         peer.sent(prev + entries.size(), bytes, core.commit(), core.ticks());
+        if (peer.state() == State.PROBE && !entries.isEmpty()) {
+            peer.pause();
+        }
     }
 
     private List<Entry> sliceFrom(long from) {
@@ -292,6 +323,14 @@ final class Replication {
             sharedAtLastIndex = log.lastIndex();
         }
         return shared;
+    }
+
+    private void needCompacted(long to, Progress peer) {
+        if (peer.next() > core.overflowAfter) {
+            core.out.signal(new OverflowNeeded(to, peer.next() - 1));
+        } else {
+            needSnapshot(to, peer);
+        }
     }
 
     /** Requests a snapshot, unless the peer is inactive; in that case its next response triggers the request. */

@@ -115,6 +115,8 @@ abstract sealed class Role permits Follower, Electing, Leader {
 
     void onSnapshotSent(long to, boolean delivered) {}
 
+    void onOverflowRead(Input.OverflowRead read) {}
+
     void onUnreachable(long to) {}
 
     void onPreVoteResponse(PreVoteResponse response) {}

@@ -40,6 +40,9 @@ public record Step(
     /** Follower {@code to} is behind the compacted log: send it a snapshot, then report {@link Input.SnapshotSent}. */
     public record SnapshotNeeded(long to) implements Signal {}
 
+    /** Follower {@code to} needs the entries after {@code after}: read some, then report {@link Input.OverflowRead}. */
+    public record OverflowNeeded(long to, long after) implements Signal {}
+
     /** A snapshot was accepted; once this step is durable the machine must switch to it. */
     public record SnapshotAccepted(long index, long term) implements Signal {}
 

@@ -165,7 +165,13 @@ final class Links implements Wire {
         if (isFrozen(connection)) {
             tally.count("packets frozen");
         } else {
-            network.send(host, link(connection), connection.lane(), payload.joined(), false);
+            network.send(
+                    host,
+                    link(connection),
+                    connection.lane(),
+                    payload.joined(),
+                    false,
+                    () -> open.containsKey(connection));
         }
     }
 
@@ -202,7 +208,7 @@ final class Links implements Wire {
     @Override
     public void sendByArtery(long to, Lane lane, Bytes payload) {
         tally.count("packets by Artery");
-        network.send(host, new Network.Link(self, to), lane, payload, true);
+        network.send(host, new Network.Link(self, to), lane, payload, true, () -> true);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ final class Network {
             if (host.isAlive() && links != null) {
                 links.send(to, lane, payload);
             } else if (host.isAlive()) {
-                Network.this.send(host, new Link(self, to), lane, payload, true);
+                Network.this.send(host, new Link(self, to), lane, payload, true, () -> true);
             }
         }
 
@@ -129,6 +130,8 @@ final class Network {
 
     private final PeerLinks.Timing timing;
     private final Map<Long, Endpoint> endpoints = new HashMap<>();
+    private final Map<Link, Bandwidth> bandwidths = new HashMap<>();
+    private final Traffic traffic = new Traffic();
     private final Map<Track, Long> lastAt = new HashMap<>();
     /** With the signals that wait for the link. */
     private final Map<Link, List<Runnable>> cut = new HashMap<>();
@@ -209,7 +212,13 @@ final class Network {
         return !isCalm && random.nextInt(PERMILLE) < options.of(setting);
     }
 
-    void send(Host sender, Link link, PeerTransport.Lane lane, Bytes payload, boolean byArtery) {
+    Traffic traffic() {
+        return traffic;
+    }
+
+    /** @param isOpen whether its connection still exists; what waits for bandwidth is lost with it */
+    void send(
+            Host sender, Link link, PeerTransport.Lane lane, Bytes payload, boolean byArtery, BooleanSupplier isOpen) {
         loop.digest().add(payload.unsafeArray());
         tally.count("packets");
         observer.sent(++packets, link, payload);
@@ -219,10 +228,23 @@ final class Network {
             return;
         }
         Packet packet = new Packet(packets, sender, target, new Track(link, lane), payload, byArtery);
-        dispatch(packet, delay(random));
+        bandwidths
+                .computeIfAbsent(link, unused -> new Bandwidth(loop, wire, options.of(Setting.LINK_KILOBITS)))
+                .send(
+                        lane,
+                        payload.length(),
+                        () -> cut.containsKey(link) || !isOpen.getAsBoolean(),
+                        nanos -> depart(packet, nanos));
+    }
+
+    private void depart(Packet packet, long inNanos) {
+        Link link = packet.track().link();
+        Bytes payload = packet.payload();
+        traffic.carried(link, packet.track().lane(), payload);
+        dispatch(packet, inNanos + delay(random));
         if (happens(Setting.DUPLICATE_PERMILLE) && !isProposal(payload)) {
             tally.count("packets doubled");
-            dispatch(packet, delay(random));
+            dispatch(packet, inNanos + delay(random));
         }
         if (happens(Setting.REPLAY_PERMILLE) && !isProposal(payload)) {
             tally.count("packets replayed late");

@@ -59,9 +59,14 @@ final class Recovery {
         if (!(minority == Minority.DEAD ? servesWithout() : servesBeside(minority))) {
             return;
         }
+        world.network().traffic().reset();
         world.members().forEach(SimMember::start);
         if (!catchUp() || !serves(survivors(), "all members", timeoutNanos()) || !removedLeave()) {
             return;
+        }
+        // A log of a few entries overflows faster than a slow disk takes them, and then another snapshot is right.
+        if (world.options().of(Setting.QUEUES) == 0) {
+            world.network().traffic().checkSnapshots(world.findings());
         }
         stopNonMembers();
         world.stopWork();

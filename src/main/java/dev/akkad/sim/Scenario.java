@@ -234,6 +234,30 @@ public enum Scenario {
     LAGGING_PEER(Script.LAGGING_PEER.setting() + " compare-millis=60000", EnumSet.of(Defect.HASH_AWAITS_APPLY)),
     /** More is written than memory holds while a follower receives a snapshot. */
     SLOW_RECEIVER(Script.SLOW_RECEIVER.setting() + " queues=1 election-ticks=50", EnumSet.of(Defect.OVERFLOW_DROPPED)),
+    /** A member joins under writes, on a slow link that fails for a second or two in every ten. */
+    FLAKY_JOIN(Script.FLAKY_JOIN.setting() + CatchUps.SLOW_LINK, EnumSet.of(Defect.TRANSFER_RESTARTS)),
+    /** A member that was away for long returns on such a link. */
+    FLAKY_RETURN(Script.FLAKY_RETURN.setting() + CatchUps.SLOW_LINK, EnumSet.noneOf(Defect.class)),
+    /** A snapshot crosses a fast link with a long round trip. */
+    LONG_LINK(
+            Script.LONG_LINK.setting() + CatchUps.SLOW_LINK + " link-kilobits=1000000",
+            EnumSet.of(Defect.SNAPSHOT_WINDOW_FIXED)),
+    /** The receiver of a snapshot needs half a minute for its last chunks. */
+    SLOW_FINAL_SYNC(Script.SLOW_FINAL_SYNC.setting() + CatchUps.SLOW_LINK, EnumSet.of(Defect.FINAL_SYNC_NOT_AWAITED)),
+    /** The link fails between the last chunk of a snapshot and InstallSnapshot. */
+    LOST_INSTALL(Script.LOST_INSTALL.setting() + CatchUps.SLOW_LINK, EnumSet.of(Defect.INSTALL_NOT_REPEATED)),
+    /** A follower pauses while it loads a snapshot, and the leader trims its log. */
+    PAUSED_LOADER(
+            Script.PAUSED_LOADER.setting() + CatchUps.SLOW_LINK + " snapshot-entries=20 catch-up-entries=20",
+            EnumSet.of(Defect.PIN_ENDS_IN_PAUSE, Defect.PIN_ENDS_WHILE_BEHIND)),
+    /** The log is trimmed for its size while a follower lacks a few entries. */
+    SHORT_ABSENCE(
+            Script.SHORT_ABSENCE.setting() + CatchUps.SLOW_LINK,
+            EnumSet.of(Defect.TRIM_IGNORES_FOLLOWERS, Defect.TRIM_WITHOUT_RESERVE)),
+    /** A follower on a slow link is fed from the overflow file. */
+    SLOW_OVERFLOW(
+            Script.SLOW_OVERFLOW.setting() + CatchUps.SLOW_LINK,
+            EnumSet.of(Defect.OVERFLOW_REPEATED, Defect.OVERFLOW_WITHOUT_WINDOW)),
     /** A follower is asked for a read while it opens the store of a snapshot. */
     READ_IN_ADOPTION(
             Script.READ_IN_ADOPTION.setting() + " snapshot-entries=10 catch-up-entries=5",
@@ -286,6 +310,7 @@ public enum Scenario {
                     + " snapshot-entries=1000 catch-up-entries=50 progress-millis=1000 throughput=1 drift-permille=0"
                     + " kubernetes=0 minority=0 outages=1 answers=1 opening-millis=0 nested-permille=0"
                     + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
+                    + " link-kilobits=0"
                     + " forced-alone=0 checkpoint-millis=0 former-percent=0 freeze-percent=0 dead-urls=0";
 
     private final String overrides;

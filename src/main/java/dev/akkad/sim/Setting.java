@@ -85,6 +85,8 @@ public enum Setting {
     FREEZE_PERCENT(random -> pick(random, 0, 0, 20, 100)),
     /** Whether each member has a first peer URL at which nothing listens. */
     DEAD_URLS(random -> pick(random, 0, 0, 0, 1)),
+    /** The bandwidth of each direction between two members, in kilobits per second; 0 = no limit. */
+    LINK_KILOBITS(random -> pick(random, 0, 100_000, 1_000_000)),
     /** Which {@link Script} is played in place of clients and faults, from 1; 0 = none. */
     SCRIPT(random -> 0);
 

@@ -5,6 +5,7 @@ import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
 import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;
 import dev.akkad.member.codec.PeerMessage.RaftBatch;
 import dev.akkad.member.codec.PeerMessage.RoundTrip;
+import dev.akkad.member.codec.PeerMessage.SnapshotAck;
 import dev.akkad.member.codec.PeerMessage.YouAreKnown;
 import dev.akkad.member.codec.PeerMessage.YouAreRemoved;
 import java.util.Map;
@@ -16,6 +17,7 @@ final class DirectPeerMessages {
             RoundTrip.class, "roundTrip",
             KeepAliveRequest.class, "keepAlive",
             KeepAliveResponse.class, "keptAlive",
+            SnapshotAck.class, "chunkAck",
             AmIKnown.class, "amIKnown",
             YouAreKnown.class, "youAreKnown",
             YouAreRemoved.class, "removed");
@@ -41,6 +43,9 @@ final class DirectPeerMessages {
             out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
         } else if (message instanceof KeepAliveResponse m) {
             out.kind("keptAlive").number(m.correlation()).number(m.ttlSeconds());
+        } else if (message instanceof SnapshotAck m) {
+            out.kind("chunkAck").number(m.index()).number(m.nextOffset()).bool(m.rejected());
+            out.number(m.transfer()).number(m.gapIn());
         } else if (message instanceof AmIKnown) {
             out.kind("amIKnown");
         } else if (message instanceof YouAreKnown m) {
@@ -67,6 +72,13 @@ final class DirectPeerMessages {
                         in.hasField() && in.bool());
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number());
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
+            case "chunkAck" ->
+                new SnapshotAck(
+                        in.number(),
+                        in.number(),
+                        in.bool(),
+                        in.hasField() ? in.number() : 0,
+                        in.hasField() ? in.smallNumber() : 0);
             case "amIKnown" -> empty(in, new AmIKnown());
             case "youAreKnown" -> new YouAreKnown(in.bool());
             case "removed" -> empty(in, new YouAreRemoved());

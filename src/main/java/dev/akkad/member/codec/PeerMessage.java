@@ -30,10 +30,12 @@ public sealed interface PeerMessage {
     /**
      * One piece of the machine's state at ({@code index}, {@code term}), from a leader to a follower that is behind.
      *
-     * @param offset number of this piece, from 0; the receiver asks again from 0 when one is missing
+     * @param offset number of this piece, from 0
      * @param last whether the state is complete with this piece
      * @param checksum CRC-32C of all pieces so far
      * @param tokens with the last piece, the simple tokens that the entries up to {@code index} issued
+     * @param transfer the id of the transfer; 0 = the sender is of a release that never resends
+     * @param attempt from 1; rises each time that the sender goes back to the acknowledged offset
      */
     record SnapshotChunk(
             long index,
@@ -42,7 +44,9 @@ public sealed interface PeerMessage {
             boolean last,
             int checksum,
             Bytes data,
-            @LaterField List<AuthChange.TokenIssued> tokens)
+            @LaterField List<AuthChange.TokenIssued> tokens,
+            @LaterField long transfer,
+            @LaterField int attempt)
             implements PeerMessage {}
 
     /** A member with an empty log asks whether it has taken part in the cluster before. */
@@ -151,6 +155,21 @@ public sealed interface PeerMessage {
 
     record PictureTold(Picture picture) implements PeerMessage {}
 
-    /** The follower has written the chunks before {@code nextOffset}, or rejects the transfer. */
-    record SnapshotAck(long index, long nextOffset, boolean rejected) implements PeerMessage {}
+    /**
+     * The follower has written the chunks before {@code nextOffset}, or rejects the transfer.
+     *
+     * @param transfer as in the chunk; 0 = one end is of a release that rejects the transfer at any gap
+     * @param gapIn the attempt of a chunk that arrived beyond {@code nextOffset} and was ignored; 0 = there is no gap
+     */
+    record SnapshotAck(
+            long index,
+            long nextOffset,
+            boolean rejected,
+            @LaterField long transfer,
+            @LaterField int gapIn) implements PeerMessage {
+        /** The answer to an {@code InstallSnapshot} for a snapshot that the follower does not have. */
+        public static SnapshotAck missing(long index) {
+            return new SnapshotAck(index, 0, true, 0, 0);
+        }
+    }
 }

@@ -2,14 +2,16 @@ package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.raft.Entry;
-import dev.akkad.raft.Message;
+import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import dev.akkad.store.LogOverflow;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the entries that an {@link OverflowKeeper} holds on disk: those that the leader dropped from memory while a
@@ -21,24 +23,22 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class LogOverflows {
-
-    /** @param atMillis when the read was requested; it is repeated if the append is lost */
-    private record Asked(long after, long atMillis) {}
+    private static final Logger LOG = LoggerFactory.getLogger(LogOverflows.class);
 
     private final Supplier<ActorRef<OverflowCommand>> spawn;
-    private final long repeatMillis;
     private final long runBytes;
-    private final Map<Long, Asked> asked = new TreeMap<>();
+    /** The followers for which a read is under way. */
+    private final Set<Long> reading = new TreeSet<>();
+
     private @Nullable ActorRef<OverflowCommand> keeper;
     private long keptAfter;
     private long keptTo;
     private int unwritten;
 
     /** @param runBytes size of the entries in one append */
-    LogOverflows(Supplier<ActorRef<OverflowCommand>> spawn, long repeatMillis, long runBytes) {
+    LogOverflows(Supplier<ActorRef<OverflowCommand>> spawn, long runBytes) {
         this.runBytes = runBytes;
         this.spawn = spawn;
-        this.repeatMillis = repeatMillis;
     }
 
     /**
@@ -51,6 +51,9 @@ final class LogOverflows {
         boolean isCutOff = keeper != null && keptTo < raft.firstIndex() - 1;
         // Entries that the keeper has not written yet are still in memory, so queueing more would defeat the limit.
         if (neededAfter >= upTo || unwritten > 0 || isCutOff) {
+            if (neededAfter < upTo && unwritten > 0) {
+                LOG.warn("the disk does not keep up with the log entries for a lagging follower; dropping them");
+            }
             stop();
             return;
         }
@@ -70,47 +73,33 @@ final class LogOverflows {
         }
     }
 
+    /** The index after which the disk holds every entry that the log has dropped, {@link Long#MAX_VALUE} = none. */
+    long keptAfter(Raft raft) {
+        return keeper != null && keptTo >= raft.firstIndex() - 1 ? keptAfter : Long.MAX_VALUE;
+    }
+
     /** Whether every entry after {@code index} is on disk or in the log. */
     boolean isWholeAfter(long index, Raft raft) {
-        boolean isKept = keeper != null && index >= keptAfter && keptTo >= raft.firstIndex() - 1;
-        return index >= raft.firstIndex() - 1 || isKept;
+        return index >= Math.min(raft.firstIndex() - 1, keptAfter(raft));
     }
 
-    /**
-     * Requests the entries after a follower's {@code match} index from disk, if they are no longer in memory.
-     *
-     * @return whether a read was requested now; it may take a while, because it queues behind pending writes
-     */
-    boolean advance(Raft raft, long to, long match, long nowMillis) {
-        ActorRef<OverflowCommand> reading = keeper;
-        if (reading == null || match >= raft.firstIndex() - 1 || !isWholeAfter(match, raft)) {
-            return false;
+    /** Requests entries from disk, one read at a time for each follower. Raft asks again for what it still needs. */
+    void read(long to, long after, Raft raft) {
+        if (keeper != null && after >= keptAfter(raft) && reading.add(to)) {
+            keeper.tell(new OverflowCommand.Read(to, after));
         }
-        Asked before = asked.get(to);
-        if (before != null && before.after() == match && nowMillis - before.atMillis() < repeatMillis) {
-            return false;
-        }
-        asked.put(to, new Asked(match, nowMillis));
-        reading.tell(new OverflowCommand.Read(to, match));
-        return true;
     }
 
-    /** @return entries from disk for a follower, as if they came from the log; null = none */
-    Message.@Nullable AppendRequest heard(OverflowReply reply, Raft raft) {
+    /** @return entries from disk for a follower; null = none */
+    Input.@Nullable OverflowRead heard(OverflowReply reply) {
         if (reply == OverflowReply.Plain.KEPT) {
             unwritten = Math.max(0, unwritten - 1);
         } else if (reply == OverflowReply.Plain.LOST) {
             stop();
-        } else if (reply instanceof OverflowReply.Found found && raft.leader() == raft.id()) {
+        } else if (reply instanceof OverflowReply.Found found) {
+            reading.remove(found.to());
             LogOverflow.Part part = found.part();
-            return new Message.AppendRequest(
-                    raft.term(),
-                    raft.id(),
-                    found.to(),
-                    found.after(),
-                    part.termBefore(),
-                    raft.committed(),
-                    part.entries());
+            return new Input.OverflowRead(found.to(), found.after(), part.termBefore(), part.entries());
         }
         return null;
     }
@@ -122,6 +111,6 @@ final class LogOverflows {
             keeper = null;
         }
         unwritten = 0;
-        asked.clear();
+        reading.clear();
     }
 }

@@ -1,23 +1,34 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.base.Defect;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
+import dev.akkad.raft.Entry;
 import dev.akkad.raft.Raft;
+import java.util.List;
 
 /**
  * Decides when and how far the log is compacted. Never past the store's durable index, so that journal and store
  * together are always complete. And not past the entries that a follower needs after its snapshot, unless memory runs
  * short.
+ *
+ * <p>A log with too many entries keeps {@code catchUpEntries} of them. One with too many bytes keeps as many of those
+ * as fit into half of its limit, and until memory runs short also what a recently heard follower lacks.
  */
 final class LogTrimmer {
+    /** Each compaction is a journal record, so one that a follower holds back waits for this fraction of the log. */
+    private static final int WORTHWHILE_DIVISOR = 4;
+
     private final MemberSettings.Limits limits;
+    private final long absenceTicks;
     private long applied;
     private long durable;
     private long asked;
     private long awaited;
 
-    LogTrimmer(MemberSettings.Limits limits) {
+    LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing) {
         this.limits = limits;
+        this.absenceTicks = TransferTiming.of(timing).absence().dividedBy(timing.tick());
     }
 
     void applied(long appliedIndex, long durableIndex) {
@@ -35,17 +46,9 @@ final class LogTrimmer {
      * @param neededAfter index after which a follower needs the entries
      */
     long compactTo(Raft raft, long neededAfter) {
-        long base = raft.firstIndex() - 1;
-        long upTo = 0;
-        if (raft.logBytes() > limits.logBytesMax()) {
-            upTo = durable;
-        } else if (applied - base >= limits.snapshotEntries() + limits.catchUpEntries()) {
-            upTo = Math.min(durable, applied - limits.catchUpEntries());
-        }
-        if (raft.logBytes() <= LogPressure.HIGH * limits.logBytesMax()) {
-            upTo = Math.min(upTo, neededAfter);
-        }
-        if (upTo <= base || upTo <= asked) {
+        long done = Math.max(asked, raft.firstIndex() - 1);
+        long upTo = durable > done ? Math.min(durable, wanted(raft, neededAfter)) : 0;
+        if (upTo <= done) {
             return 0;
         }
         asked = upTo;
@@ -54,13 +57,63 @@ final class LogTrimmer {
     }
 
     /** Whether to ask the store for a write now, because the log would be cut further if the store held more. */
-    boolean needsStore(Raft raft) {
-        boolean isLong = applied - (raft.firstIndex() - 1) >= limits.snapshotEntries() + limits.catchUpEntries();
-        long wanted = raft.logBytes() > limits.logBytesMax() ? applied : isLong ? applied - limits.catchUpEntries() : 0;
-        if (wanted <= durable || awaited > durable) {
+    boolean needsStore(Raft raft, long neededAfter) {
+        long wanted = awaited > durable || applied <= durable ? 0 : wanted(raft, neededAfter);
+        if (wanted <= durable) {
             return false;
         }
         awaited = wanted;
         return true;
+    }
+
+    /** How far the log would be compacted if the store held all that is applied. */
+    private long wanted(Raft raft, long neededAfter) {
+        long base = raft.firstIndex() - 1;
+        boolean isShortOfMemory = raft.logBytes() > LogPressure.HIGH * limits.logBytesMax();
+        long pinned = isShortOfMemory ? Long.MAX_VALUE : neededAfter;
+        long upTo = 0;
+        if (applied - base >= limits.snapshotEntries() + limits.catchUpEntries()) {
+            upTo = unlessHeldBack(applied - limits.catchUpEntries(), pinned, base);
+        }
+        if (raft.logBytes() > limits.logBytesMax()) {
+            long allowed =
+                    unlessHeldBack(applied, isShortOfMemory ? pinned : Math.min(pinned, slowestMatch(raft)), base);
+            if (allowed > upTo) {
+                upTo = Math.max(upTo, Math.min(allowed, beforeReserve(raft)));
+            }
+        }
+        return upTo;
+    }
+
+    private static long unlessHeldBack(long upTo, long pinned, long base) {
+        if (pinned >= upTo) {
+            return upTo;
+        }
+        return pinned - base > (upTo - base) / WORTHWHILE_DIVISOR ? pinned : 0;
+    }
+
+    /** The lowest match index among the followers that were heard recently and that the log can still serve. */
+    private long slowestMatch(Raft raft) {
+        long slowest = Long.MAX_VALUE;
+        for (long id : raft.progress().keySet()) {
+            long match = raft.matchIndex(id);
+            if (match > 0 && match >= raft.firstIndex() - 1 && raft.silentTicks(id) < absenceTicks) {
+                slowest = Math.min(slowest, match);
+            }
+        }
+        return Defect.TRIM_IGNORES_FOLLOWERS.isOn() ? Long.MAX_VALUE : slowest;
+    }
+
+    private long beforeReserve(Raft raft) {
+        long last = raft.lastIndex();
+        long from = Math.max(raft.firstIndex(), last - limits.catchUpEntries() + 1);
+        List<Entry> newest = raft.slice(from, last, Long.MAX_VALUE);
+        long room = Defect.TRIM_WITHOUT_RESERVE.isOn() ? 0 : limits.logBytesMax() / 2;
+        int kept = 0;
+        while (kept < newest.size()
+                && (room -= newest.get(newest.size() - 1 - kept).sizeBytes()) >= 0) {
+            kept++;
+        }
+        return last - kept;
     }
 }

@@ -3,7 +3,6 @@ package dev.akkad.member.consensus;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
 import dev.akkad.base.Defect;
-import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
@@ -24,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the Raft messages of one actor turn into one payload per peer and lane, or into several if a peer could
- * not receive it.
+ * Batches the Raft messages of one actor turn into one payload per peer and lane, or into several if it would be
+ * large.
  *
  * <p>An append without entries is a commit notice: it only carries the commit index. While appends follow each other
  * closely, the notice waits for the next one, which carries that index too; a separate payload would wake
@@ -38,6 +37,9 @@ final class Outbox {
 
     /** Entries follow closely when the last two appends were no further apart than this. */
     private static final long CLOSE_NANOS = 3_000_000;
+
+    /** A payload arrives whole or not at all, so it must be short beside the time for which a slow link stays up. */
+    private static final int PAYLOAD_ENTRY_BYTES = 1 << 20;
 
     private static final long RECENT_NANOS = 1_000_000_000;
 
@@ -175,13 +177,13 @@ final class Outbox {
         drops.add(Drops.Reason.TOO_LARGE, to, messages.size(), clock.monotonicMillis());
     }
 
-    /** Sends as few payloads as any release can receive; a message that is larger goes alone. */
+    /** A message that is larger than {@link #PAYLOAD_ENTRY_BYTES} goes alone. */
     private void sendEntries(long to, List<Message> messages) {
         int first = 0;
         long bytes = 0;
         for (int i = 0; i < messages.size(); i++) {
             long more = entryBytes(messages.get(i));
-            if (bytes + more > SizeLimits.FORMER.entryBytesMax()) {
+            if (bytes + more > PAYLOAD_ENTRY_BYTES) {
                 send(to, PeerTransport.Lane.ENTRIES, messages.subList(first, i));
                 first = i;
                 bytes = 0;

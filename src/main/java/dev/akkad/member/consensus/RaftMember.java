@@ -97,6 +97,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     .on(Step.ForwardDropped.class, run((raft, full) -> raft.env.dropped(LEADER_TRANSFER, full.from())))
                     .on(Step.ChangeDropped.class, run((raft, dropped) -> raft.changes.dropped(dropped.change())))
                     .on(Step.SnapshotNeeded.class, run((raft, needed) -> raft.senders.start(needed.to())))
+                    .on(Step.OverflowNeeded.class, run((raft, needed) -> raft.senders.read(needed)))
                     .on(Step.SnapshotAccepted.class, run(RaftMember::onSnapshotAccepted))
                     .on(Step.ReadDropped.class, run((raft, dropped) -> raft.rounds.dropped(dropped.context())))
                     .on(Step.LeadershipYielded.class, run((raft, yielded) -> raft.leadership.yielded(yielded.to())))
@@ -205,9 +206,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.feed = new ApplyFeed(applied);
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
         this.pressure = new LogPressure(env, machineState);
-        this.trimmer = new LogTrimmer(settings.limits());
-        this.senders =
-                new SnapshotSenders(context, env, machineState, shared.peerState(), shared.identities(), supervision);
+        this.trimmer = new LogTrimmer(settings.limits(), settings.timing());
+        this.senders = new SnapshotSenders(context, shared, supervision, raft, this::stepIfAny, outbox);
         this.leadership = new LeadershipLog(env, raftState, machineState, guardian);
         this.elections = new ElectionLog(env.clock());
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
@@ -251,17 +251,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(MoveLeader.class, this::onMoveLeader)
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessageEquals(RaftCommand.Campaign.INSTANCE, this::onCampaign)
-                .onMessage(SnapshotOpened.class, opened -> {
-                    senders.opened(opened.to(), opened.index(), raft);
-                    return this;
-                })
-                .onMessage(SnapshotDelivered.class, this::onSnapshotDelivered)
+                .onMessage(SnapshotOpened.class, opened -> settleAfter(() -> senders.opened(opened)))
+                .onMessage(SnapshotDelivered.class, delivered -> settleAfter(() -> senders.delivered(delivered)))
                 .onMessage(SnapshotReceived.class, this::onSnapshotReceived)
-                .onMessage(SnapshotAcked.class, acked -> {
-                    senders.acked(acked.from(), acked.ack());
-                    return this;
-                })
-                .onMessage(FromOverflow.class, this::onFromOverflow)
+                .onMessage(SnapshotAcked.class, acked -> settleAfter(() -> senders.acked(acked.from(), acked.ack())))
+                .onMessage(FromOverflow.class, overflow -> settleAfter(() -> senders.heard(overflow.reply())))
                 .onMessage(Crash.class, RaftMember::crash)
                 .onMessage(CrashJournal.class, crash -> {
                     journal.tell(new JournalCommand.Crash(crash.reason()));
@@ -283,7 +277,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         tick(ticker.passed());
         for (Message message : batch.messages()) {
             if (message instanceof Message.InstallSnapshot install && !isInstallable(install)) {
-                continue; // a previous incarnation received it; unanswered, the leader sends it again
+                senders.refuse(install); // a previous incarnation received it
+                continue;
             }
             outbox.heard(message);
             if (!logLoss.isLost(message, raft) && !pressure.drops(message, raft)) {
@@ -474,21 +469,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    private Behavior<RaftCommand> onSnapshotDelivered(SnapshotDelivered delivered) {
-        return sendCatchUp(delivered.to(), senders.delivered(delivered, raft));
-    }
-
-    private Behavior<RaftCommand> onFromOverflow(FromOverflow message) {
-        Message.AppendRequest append = senders.heard(message.reply(), raft);
-        return append == null ? settle() : sendCatchUp(append.to(), append);
-    }
-
-    /** Sends to a member that is behind the log and restarts its response timer; null = the transfer failed. */
-    private Behavior<RaftCommand> sendCatchUp(long to, @Nullable Message message) {
-        if (message != null) {
-            outbox.addAll(List.of(message));
-        }
-        perform(raft.step(new Input.SnapshotSent(to, message != null)));
+    private Behavior<RaftCommand> settleAfter(Runnable work) {
+        work.run();
         return settle();
     }
 
@@ -561,15 +543,16 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private void compactLog() {
-        long upTo = trimmer.compactTo(raft, senders.neededAfter(raft));
+        senders.review();
+        long neededAfter = senders.neededAfter();
+        long upTo = trimmer.compactTo(raft, neededAfter);
         if (upTo > 0) {
-            senders.dropping(raft, upTo);
+            senders.dropping(upTo);
             perform(raft.step(new Input.Compact(upTo)));
         }
-        if (trimmer.needsStore(raft)) {
+        if (trimmer.needsStore(raft, neededAfter)) {
             machineState.storeSoon();
         }
-        senders.advance(raft).forEach(to -> perform(raft.step(new Input.SnapshotSent(to, true))));
     }
 
     private void feedMachine(ActorRef<KeyspaceCommand> machine) {

@@ -25,7 +25,9 @@ import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,8 +35,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a leader's snapshot into its own directory, chunk by chunk, one transfer at a time. A chunk that is damaged or
- * out of order is rejected; a newer transfer replaces an older one.
+ * Writes a leader's snapshot into its own directory, chunk by chunk, one transfer at a time. A newer transfer replaces
+ * an older one. A chunk that is out of order is ignored, and its answer tells the sender where to resume; a damaged one
+ * ends the transfer.
  *
  * <p>If the disk is full, the transfer is abandoned to free its space. The rejection is delayed with exponential
  * backoff, because the leader starts the next transfer as soon as it receives it.
@@ -46,16 +49,44 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
     private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
     private static final Duration SPACE_RETRY_MAX = Duration.ofSeconds(8);
 
-    private enum SpaceRetry implements SnapshotReceiverCommand.Internal {
-        INSTANCE
+    private static final int ENDED_MAX = 16;
+
+    private enum Timer implements SnapshotReceiverCommand.Internal {
+        SPACE_RETRY,
+        SILENCE
     }
 
-    private record Transfer(
-            long from, long index, CheckpointStore.Incoming target, CRC32C checksum, long startedNanos) {
+    /** @param id 0 = the sender is of a release that never resends */
+    private record Key(long from, long index, long id) {
+        static Key of(Chunk message) {
+            return new Key(
+                    message.from(), message.chunk().index(), message.chunk().transfer());
+        }
+
         String peer() {
             return Long.toHexString(from);
         }
     }
+
+    private static final class Transfer {
+        private final Key key;
+        private final CheckpointStore.Incoming target;
+        private final CRC32C checksum = new CRC32C();
+        private final long startedNanos;
+        private long reportedNanos;
+        private long nextOffset;
+        private long bytes;
+
+        Transfer(Key key, CheckpointStore.Incoming target, long nowNanos) {
+            this.key = key;
+            this.target = target;
+            this.startedNanos = nowNanos;
+            this.reportedNanos = nowNanos;
+        }
+    }
+
+    /** @param pieces how many the complete snapshot had; 0 = the transfer failed */
+    private record Ended(Key key, long pieces) {}
 
     private final TimerScheduler<SnapshotReceiverCommand> timers;
     private final MemberEnvironment env;
@@ -64,7 +95,8 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
     private final MemberPorts.Incoming incoming;
     private final ActorRef<RaftCommand> raft;
     private @Nullable Transfer transfer;
-    private long nextOffset;
+    /** The last transfers with an id: their late chunks must not replace the current one, and may need an answer. */
+    private final Deque<Ended> ended = new ArrayDeque<>();
     /**
      * Indexes of the complete snapshots in arrival order, starting with the last one that RaftMember is known to have
      * seen. RaftMember may install a later one while its {@link Discard} is in transit, so this list survives restarts.
@@ -110,9 +142,10 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         return newReceiveBuilder()
                 .onMessage(Chunk.class, this::onChunk)
                 .onMessage(Discard.class, this::onDiscard)
-                .onMessageEquals(SpaceRetry.INSTANCE, this::onSpaceRetry)
-                .onSignal(PreRestart.class, signal -> abandon())
-                .onSignal(PostStop.class, signal -> abandon())
+                .onMessageEquals(Timer.SPACE_RETRY, this::onSpaceRetry)
+                .onMessageEquals(Timer.SILENCE, () -> abandon("the sender is silent"))
+                .onSignal(PreRestart.class, signal -> abandon("the receiver restarts"))
+                .onSignal(PostStop.class, signal -> abandon("the receiver stops"))
                 .build();
     }
 
@@ -121,32 +154,54 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
             unanswered = message;
             return this;
         }
-        PeerMessage.SnapshotChunk chunk = message.chunk();
+        Key key = Key.of(message);
         try {
-            if (chunk.offset() == 0) {
-                abandon();
-                transfer = new Transfer(
-                        message.from(),
-                        chunk.index(),
-                        incoming.open(chunk.index()),
-                        new CRC32C(),
-                        env.clock().monotonicNanos());
-                meters().inFlight.of(transfer.peer()).increment();
-                nextOffset = 0;
-            }
-            ack(message.from(), chunk.index(), !write(message.from(), chunk));
+            receive(key, message.chunk());
         } catch (NoSpaceException e) {
             getContext().getLog().warn("snapshot waits for space: {}", e.getMessage());
-            abandon();
+            abandon("no space");
             unanswered = message;
-            timers.startSingleTimer(SpaceRetry.INSTANCE, spaceRetry);
+            timers.startSingleTimer(Timer.SPACE_RETRY, spaceRetry);
             spaceRetry = min(spaceRetry.multipliedBy(2), SPACE_RETRY_MAX);
         } catch (IOException e) {
-            getContext().getLog().error("cannot receive snapshot at {}", chunk.index(), e);
-            abandon();
-            ack(message.from(), chunk.index(), true);
+            getContext().getLog().error("cannot receive snapshot at {}", key.index(), e);
+            abandon(e.toString());
+            reject(key);
         }
         return this;
+    }
+
+    private void receive(Key key, PeerMessage.SnapshotChunk chunk) throws IOException {
+        for (Ended over : ended) {
+            if (over.key().equals(key)) {
+                answer(key, over.pieces(), over.pieces() == 0, 0);
+                return;
+            }
+        }
+        Transfer current = transfer != null && transfer.key.equals(key) ? transfer : null;
+        if (chunk.offset() == 0 && (current == null || key.id() == 0)) {
+            current = begin(key);
+        }
+        long expected = current == null ? 0 : current.nextOffset;
+        if (current != null && chunk.offset() == expected) {
+            write(current, chunk);
+        } else {
+            answer(key, expected, key.id() == 0, chunk.offset() > expected ? chunk.attempt() : 0);
+        }
+        if (transfer != null && transfer.key.equals(key)) {
+            timers.startSingleTimer(
+                    Timer.SILENCE, TransferTiming.of(env.settings().timing()).absence());
+        }
+    }
+
+    private Transfer begin(Key key) throws IOException {
+        abandon("another transfer has begun");
+        Transfer begun =
+                new Transfer(key, incoming.open(key.index()), env.clock().monotonicNanos());
+        transfer = begun;
+        meters().inFlight.of(key.peer()).increment();
+        getContext().getLog().info("receiving snapshot at {} from member {}", key.index(), key.peer());
+        return begun;
     }
 
     private static Duration min(Duration one, Duration other) {
@@ -157,7 +212,7 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         Chunk refused = unanswered;
         unanswered = null;
         if (refused != null) {
-            ack(refused.from(), refused.chunk().index(), true);
+            reject(Key.of(refused));
         }
         return this;
     }
@@ -174,44 +229,46 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         return this;
     }
 
-    private boolean write(long from, PeerMessage.SnapshotChunk chunk) throws IOException {
-        Transfer current = transfer;
-        if (current == null
-                || current.from() != from
-                || current.index() != chunk.index()
-                || nextOffset != chunk.offset()) {
-            return false;
-        }
-        current.checksum().update(chunk.data().unsafeArray());
-        if ((int) current.checksum().getValue() != chunk.checksum()) {
-            abandon();
-            return false;
+    private void write(Transfer current, PeerMessage.SnapshotChunk chunk) throws IOException {
+        current.checksum.update(chunk.data().unsafeArray());
+        if ((int) current.checksum.getValue() != chunk.checksum()) {
+            abandon("wrong checksum");
+            reject(current.key);
+            return;
         }
         if (!chunk.data().isEmpty()) {
-            current.target().append(chunk.data());
+            current.target.append(chunk.data());
         }
-        nextOffset++;
+        current.nextOffset++;
+        current.bytes += chunk.data().length();
+        long now = env.clock().monotonicNanos();
         if (chunk.last()) {
-            long received = env.clock().monotonicNanos();
-            current.target().complete(chunk.index(), chunk.term());
-            transfer = null;
+            current.target.complete(chunk.index(), chunk.term());
+            end(current, current.nextOffset);
             spaceRetry = SPACE_RETRY;
-            measure(current, received);
+            measure(current, now);
             whole.add(chunk.index());
             identities.tokens().cameWithSnapshot(chunk.index(), chunk.tokens());
             raft.tell(new RaftCommand.SnapshotReceived(chunk.index()));
-            getContext().getLog().info("received snapshot at {} in {} pieces", chunk.index(), nextOffset);
+            getContext().getLog().info("received snapshot at {} in {} pieces", chunk.index(), current.nextOffset);
+        } else if (now - current.reportedNanos >= TransferTiming.REPORT.toNanos()) {
+            current.reportedNanos = now;
+            getContext()
+                    .getLog()
+                    .info(
+                            "snapshot at {} from member {}: {} bytes written",
+                            chunk.index(),
+                            current.key.peer(),
+                            current.bytes);
         }
-        return true;
+        answer(current.key, current.nextOffset, false, 0);
     }
 
     /** @param receivedNanos when the last chunk was written, before the sync */
     private void measure(Transfer received, long receivedNanos) {
         long now = env.clock().monotonicNanos();
-        meters().inFlight.of(received.peer()).decrement();
-        meters().successes.of(received.peer()).increment();
-        meters().durations.of(received.peer()).add(now - received.startedNanos());
-        env.meters().store().snapshotsReceived.add(now - received.startedNanos());
+        meters().durations.of(received.key.peer()).add(now - received.startedNanos);
+        env.meters().store().snapshotsReceived.add(now - received.startedNanos);
         env.meters().store().snapshotSyncs.add(now - receivedNanos);
     }
 
@@ -219,25 +276,47 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         return env.meters().peers().receivedSnapshots;
     }
 
-    private void ack(long to, long index, boolean rejected) {
-        peerState
-                .transport()
-                .send(
-                        to,
-                        PeerTransport.Lane.RAFT,
-                        PeerCodec.encode(new PeerMessage.SnapshotAck(index, nextOffset, rejected)));
+    private void reject(Key key) {
+        answer(key, 0, true, 0);
     }
 
-    private Behavior<SnapshotReceiverCommand> abandon() {
-        if (transfer != null) {
-            meters().inFlight.of(transfer.peer()).decrement();
-            meters().failures.of(transfer.peer()).increment();
+    private void answer(Key key, long nextOffset, boolean rejected, int gapIn) {
+        PeerMessage ack = new PeerMessage.SnapshotAck(key.index(), nextOffset, rejected, key.id(), gapIn);
+        peerState.transport().send(key.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(ack));
+    }
+
+    /** @param pieces 0 = it failed */
+    private void end(Transfer over, long pieces) {
+        transfer = null;
+        meters().inFlight.of(over.key.peer()).decrement();
+        (pieces > 0 ? meters().successes : meters().failures)
+                .of(over.key.peer())
+                .increment();
+        if (over.key.id() != 0) {
+            if (ended.size() == ENDED_MAX) {
+                ended.remove();
+            }
+            ended.add(new Ended(over.key, pieces));
+        }
+    }
+
+    private Behavior<SnapshotReceiverCommand> abandon(String reason) {
+        Transfer current = transfer;
+        if (current != null) {
+            end(current, 0);
+            getContext()
+                    .getLog()
+                    .warn(
+                            "snapshot at {} from member {} failed after {} bytes: {}",
+                            current.key.index(),
+                            current.key.peer(),
+                            current.bytes,
+                            reason);
             try {
-                transfer.target().close();
+                current.target.close();
             } catch (IOException e) {
                 getContext().getLog().warn("cannot remove an unfinished snapshot", e);
             }
-            transfer = null;
         }
         return this;
     }

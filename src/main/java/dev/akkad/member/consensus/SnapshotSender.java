@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Defect;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.codec.PeerCodec;
@@ -23,21 +24,16 @@ import dev.akkad.store.CheckpointStore;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams a snapshot of the store to one follower that is behind the log, with at most {@link #WINDOW} unacknowledged
- * chunks. Ends with {@link RaftCommand.SnapshotDelivered}. Chunks are never resent: a lost one fails the transfer, and
- * Raft starts another.
+ * Streams a snapshot of the store to one follower that is behind the log, within a {@link SnapshotWindow}. Ends with
+ * {@link RaftCommand.SnapshotDelivered}, unless its owner stops it.
+ *
+ * <p>Chunks are resent only when the follower reports a gap, never because time has passed: on a slow link they are
+ * still under way. Silence is met with an empty chunk, which shows the follower the gap if there is one.
  */
 final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
-    private static final int PIECE_BYTES_MAX = 256 * 1024;
-    private static final int WINDOW = 8;
-
-    /** Election timeouts without an answer after which the transfer is given up. */
-    private static final int SILENCES_MAX = 10;
-
     private static final Duration STORE_LOOK = Duration.ofMillis(10);
 
     /** How long the store gets to write what is applied. An older snapshot works too: the log holds the rest. */
@@ -60,30 +56,37 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
         INSTANCE
     }
 
+    /** @param transfer the id that chunks, acknowledgements and the reports to {@code owner} carry */
+    record Order(long to, long transfer, ActorRef<RaftCommand> owner) {
+        void fail() {
+            owner.tell(new RaftCommand.SnapshotDelivered(to, transfer, 0, 0));
+        }
+    }
+
     private final MemberEnvironment env;
     private final PeerState peerState;
     private final Identities identities;
-    private final long to;
-    private final ActorRef<RaftCommand> owner;
+    private final Order order;
     private final TimerScheduler<Command> timers;
+    private final TransferTiming timing;
     private final CheckpointStore.Snapshot snapshot;
-    private final CRC32C checksum = new CRC32C();
-    private @Nullable Bytes ahead;
-    private long sent;
-    private int silences;
-    private boolean complete;
+    private final SnapshotWindow window = new SnapshotWindow();
     private final PeerMeters.SnapshotMeters meters;
-    private long startedNanos;
+    private final long startedNanos;
+    private long progressNanos;
+    private long reportedNanos;
+    private @Nullable Bytes ahead;
+    private int attempt = 1;
+    /** Whether the follower has shown that it is not of a release that rejects every chunk out of order. */
+    private boolean isResumable;
+
+    private boolean isRead;
+    private boolean isDelivered;
 
     static Behavior<Command> create(
-            MemberEnvironment env,
-            MachineState machineState,
-            PeerState peerState,
-            Identities identities,
-            long to,
-            ActorRef<RaftCommand> owner) {
+            MemberEnvironment env, MachineState machineState, PeerState peerState, Identities identities, Order order) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            Behavior<Command> sending = open(env, machineState, peerState, identities, to, owner);
+            Behavior<Command> sending = open(env, machineState, peerState, identities, order);
             long wanted = machineState.appliedIndex;
             if (machineState.store() == null || machineState.durableIndex() >= wanted) {
                 return sending;
@@ -102,25 +105,19 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     }
 
     private static Behavior<Command> open(
-            MemberEnvironment env,
-            MachineState machineState,
-            PeerState peerState,
-            Identities identities,
-            long to,
-            ActorRef<RaftCommand> owner) {
+            MemberEnvironment env, MachineState machineState, PeerState peerState, Identities identities, Order order) {
         return Behaviors.setup(context -> {
             CheckpointStore store = machineState.store();
             try {
                 if (store != null) {
                     CheckpointStore.Snapshot snapshot = store.snapshot();
-                    return Behaviors.withTimers(timers -> new SnapshotSender(
-                                    context, timers, env, peerState, identities, to, owner, snapshot)
-                            .begin());
+                    return Behaviors.withTimers(timers ->
+                            new SnapshotSender(context, timers, env, peerState, identities, order, snapshot).begin());
                 }
             } catch (UncheckedIOException e) {
-                context.getLog().warn("no snapshot for member {}: {}", Long.toHexString(to), e.toString());
+                context.getLog().warn("no snapshot for member {}: {}", Long.toHexString(order.to()), e.toString());
             }
-            owner.tell(new RaftCommand.SnapshotDelivered(to, 0, 0));
+            order.fail();
             return Behaviors.stopped();
         });
     }
@@ -131,32 +128,41 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
             MemberEnvironment env,
             PeerState peerState,
             Identities identities,
-            long to,
-            ActorRef<RaftCommand> owner,
+            Order order,
             CheckpointStore.Snapshot snapshot) {
         super(context);
         this.env = env;
         this.peerState = peerState;
         this.identities = identities;
-        this.to = to;
-        this.owner = owner;
+        this.order = order;
         this.timers = timers;
+        this.timing = TransferTiming.of(env.settings().timing());
         this.snapshot = snapshot;
         this.meters = env.meters().peers().sentSnapshots;
+        this.startedNanos = now();
+        this.progressNanos = startedNanos;
+        this.reportedNanos = startedNanos;
     }
 
     private String peer() {
-        return Long.toHexString(to);
+        return Long.toHexString(order.to());
+    }
+
+    private long now() {
+        return env.clock().monotonicNanos();
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessageEquals(Begin.INSTANCE, () -> send(0))
-                .onMessage(Acked.class, this::onAcked)
+                .onMessageEquals(Begin.INSTANCE, this::fillWindow)
+                .onMessage(Acked.class, acked -> onAck(acked.ack()))
                 .onMessageEquals(Silence.INSTANCE, this::onSilence)
                 .onSignal(PostStop.class, stop -> {
                     meters.inFlight.of(peer()).decrement();
+                    (isDelivered ? meters.successes : meters.failures)
+                            .of(peer())
+                            .increment();
                     snapshot.close();
                     return this;
                 })
@@ -164,89 +170,117 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     }
 
     private Behavior<Command> begin() {
-        getContext().getLog().info("sending snapshot at {} to member {}", snapshot.index(), Long.toHexString(to));
-        owner.tell(new RaftCommand.SnapshotOpened(to, snapshot.index()));
-        startedNanos = env.clock().monotonicNanos();
+        getContext().getLog().info("sending snapshot at {} to member {}", snapshot.index(), peer());
+        order.owner().tell(new RaftCommand.SnapshotOpened(order.to(), order.transfer(), snapshot.index()));
         meters.inFlight.of(peer()).increment();
         // Deferred, because an actor that stops during setup gets no PostStop and would keep the store open.
         getContext().getSelf().tell(Begin.INSTANCE);
         return this;
     }
 
-    private Behavior<Command> onAcked(Acked message) {
-        PeerMessage.SnapshotAck ack = message.ack();
-        if (ack.index() != snapshot.index()) {
+    private Behavior<Command> onAck(PeerMessage.SnapshotAck ack) {
+        if (ack.index() != snapshot.index() || ack.transfer() != 0 && ack.transfer() != order.transfer()) {
             return this;
         }
+        isResumable = ack.transfer() != 0;
         if (ack.rejected()) {
-            return end(0);
+            return fail("the member rejected it");
         }
-        if (complete && ack.nextOffset() == sent) {
-            return end(snapshot.index());
+        if (ack.nextOffset() > window.acknowledged()) {
+            window.acknowledge(ack.nextOffset(), now());
+            progressNanos = now();
+            report();
         }
-        return send(ack.nextOffset());
+        if (isRead && window.isEmpty()) {
+            return succeed();
+        }
+        if (ack.gapIn() == attempt) { // the gaps of earlier attempts are being filled
+            if (ack.nextOffset() == 0 && window.acknowledged() > 0 || Defect.TRANSFER_RESTARTS.isOn()) {
+                return fail("the member no longer has its beginning");
+            }
+            attempt++;
+            window.lost().forEach(this::send);
+        }
+        return fillWindow();
     }
 
-    /** A read error fails the transfer, and RaftMember is notified. */
-    private Behavior<Command> send(long written) {
+    private void report() {
+        if (now() - reportedNanos >= TransferTiming.REPORT.toNanos()) {
+            reportedNanos = now();
+            getContext()
+                    .getLog()
+                    .info(
+                            "snapshot at {} to member {}: {} bytes acknowledged, resumed {} times",
+                            snapshot.index(),
+                            peer(),
+                            window.acknowledgedBytes(),
+                            attempt - 1);
+        }
+    }
+
+    private Behavior<Command> fillWindow() {
+        timers.startTimerWithFixedDelay(Silence.INSTANCE, timing.probe());
         try {
-            sendPieces(written);
+            if (ahead == null && !isRead) {
+                ahead = snapshot.next(SnapshotWindow.PIECE_BYTES_MAX);
+            }
+            while (!isRead && window.hasRoom()) {
+                Bytes data = ahead == null ? Bytes.EMPTY : ahead;
+                ahead = ahead == null ? null : snapshot.next(SnapshotWindow.PIECE_BYTES_MAX);
+                isRead = ahead == null;
+                send(window.add(data, isRead, now()));
+            }
             return this;
         } catch (UncheckedIOException e) {
-            getContext().getLog().warn("cannot send snapshot at {}: {}", snapshot.index(), e.toString());
-            return end(0);
+            return fail(e.toString());
         }
     }
 
-    private void sendPieces(long written) {
-        silences = 0;
-        timers.startTimerWithFixedDelay(
-                Silence.INSTANCE, env.settings().timing().electionTimeout());
-        if (ahead == null && sent == 0) {
-            ahead = snapshot.next(PIECE_BYTES_MAX);
-        }
-        while (!complete && sent - written < WINDOW) {
-            Bytes piece = ahead == null ? Bytes.EMPTY : ahead;
-            ahead = ahead == null ? null : snapshot.next(PIECE_BYTES_MAX);
-            complete = ahead == null;
-            sendPiece(sent++, complete, piece);
-        }
-    }
-
-    private void sendPiece(long offset, boolean isLast, Bytes piece) {
-        checksum.update(piece.unsafeArray());
+    private void send(SnapshotWindow.Piece piece) {
         PeerMessage chunk = new PeerMessage.SnapshotChunk(
                 snapshot.index(),
                 snapshot.term(),
-                offset,
-                isLast,
-                (int) checksum.getValue(),
-                piece,
-                isLast ? identities.tokens().issuedUpTo(snapshot.index()) : List.of());
-        peerState.transport().send(to, PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
+                piece.offset(),
+                piece.last(),
+                piece.checksum(),
+                piece.data(),
+                piece.last() ? identities.tokens().issuedUpTo(snapshot.index()) : List.of(),
+                order.transfer(),
+                attempt);
+        peerState.transport().send(order.to(), PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
     }
 
-    /**
-     * Probes the follower with an empty chunk. A follower that has restarted or missed a chunk rejects it at once; one
-     * that is merely slow acknowledges the earlier chunks first.
-     */
     private Behavior<Command> onSilence() {
-        if (++silences == SILENCES_MAX) {
-            return end(0);
+        Duration patience = Defect.FINAL_SYNC_NOT_AWAITED.isOn() ? Duration.ofSeconds(10) : timing.stall();
+        if (now() - progressNanos >= patience.toNanos()) {
+            return fail("no progress for " + patience.toSeconds() + " s");
         }
-        sendPiece(complete ? sent : sent++, false, Bytes.EMPTY);
+        send(window.probe(isResumable, now()));
         return this;
     }
 
-    private Behavior<Command> end(long index) {
-        owner.tell(new RaftCommand.SnapshotDelivered(to, index, snapshot.term()));
-        (index > 0 ? meters.successes : meters.failures).of(peer()).increment();
-        if (index > 0) {
-            long took = env.clock().monotonicNanos() - startedNanos;
-            meters.durations.of(peer()).add(took);
-            env.meters().store().snapshots.add(took);
-            Milestones.sentSnapshot(index, peer());
-        }
+    private Behavior<Command> succeed() {
+        isDelivered = true;
+        order.owner()
+                .tell(new RaftCommand.SnapshotDelivered(
+                        order.to(), order.transfer(), snapshot.index(), snapshot.term()));
+        long took = now() - startedNanos;
+        meters.durations.of(peer()).add(took);
+        env.meters().store().snapshots.add(took);
+        Milestones.sentSnapshot(snapshot.index(), peer());
+        return Behaviors.stopped();
+    }
+
+    private Behavior<Command> fail(String reason) {
+        getContext()
+                .getLog()
+                .warn(
+                        "snapshot at {} to member {} failed after {} bytes: {}",
+                        snapshot.index(),
+                        peer(),
+                        window.acknowledgedBytes(),
+                        reason);
+        order.fail();
         return Behaviors.stopped();
     }
 }

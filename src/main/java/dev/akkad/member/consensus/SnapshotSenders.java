@@ -4,27 +4,31 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import dev.akkad.base.Defect;
-import dev.akkad.member.auth.Identities;
+import dev.akkad.machine.Protocol;
+import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.state.MachineState;
+import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerState;
 import dev.akkad.member.supervision.Supervision;
+import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
-import dev.akkad.raft.PeerProgress;
 import dev.akkad.raft.Raft;
-import java.util.ArrayList;
+import dev.akkad.raft.Step;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's snapshot transfers, at most one per follower, and the log entries that they pin. A follower needs the
  * entries after its snapshot; if they were compacted it would need another snapshot at once, and under load it would
  * never catch up. Pinned entries that do not fit in memory go to disk ({@link LogOverflows}).
+ *
+ * <p>A transfer lasts until the follower has loaded the store and caught up. It outlives a time without a leader,
+ * because the same member may be elected again.
  */
 final class SnapshotSenders {
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
@@ -32,150 +36,288 @@ final class SnapshotSenders {
     /** Before the snapshot is opened, and after a failure, no entries are pinned. */
     private static final long NOTHING = Long.MAX_VALUE;
 
-    /**
-     * @param index of the snapshot
-     * @param membership in force at that index
-     * @param target once delivered, the index at which the follower has caught up; 0 = still being sent
-     */
-    private record Transfer(ActorRef<SnapshotSender.Command> sender, long index, Membership membership, long target) {}
+    /** A follower of a former release does not say that it has lost a snapshot; it only never installs it. */
+    private static final int INSTALLS_MAX = 5;
+
+    private static final class Transfer {
+        private final long to;
+        private final long id;
+        /** Null once the snapshot is delivered. */
+        private @Nullable ActorRef<SnapshotSender.Command> sender;
+
+        private long index = NOTHING;
+        private long term;
+        /** In force at {@link #index}. */
+        private Membership membership = Membership.NONE;
+
+        private int installs;
+        /** The follower's highest match index; Raft forgets it at an election. */
+        private long match;
+        /** The end of the log when the snapshot was delivered. */
+        private long target;
+
+        /** When the follower was last known not to have installed the snapshot. */
+        private long uninstalledMillis;
+
+        private long progressMillis;
+
+        Transfer(long to, long id, ActorRef<SnapshotSender.Command> sender) {
+            this.to = to;
+            this.id = id;
+            this.sender = sender;
+        }
+
+        boolean awaitsInstall() {
+            return sender == null && match < index;
+        }
+    }
 
     private final ActorContext<RaftCommand> context;
+    private final RaftMember.Shared shared;
     private final MemberEnvironment env;
-    private final MachineState machineState;
-    private final PeerState peerState;
-    private final Identities identities;
     private final Supervision supervision;
+    private final Raft raft;
+    private final Consumer<Input> step;
+    private final Outbox outbox;
+    private final TransferTiming timing;
     private final LogOverflows overflows;
     private final SortedMap<Long, Transfer> byPeer = new TreeMap<>();
+    private long overflowAfter = NOTHING;
 
+    /** @param step passes an input to {@code raft} and carries out the result */
     SnapshotSenders(
             ActorContext<RaftCommand> context,
-            MemberEnvironment env,
-            MachineState machineState,
-            PeerState peerState,
-            Identities identities,
-            Supervision supervision) {
+            RaftMember.Shared shared,
+            Supervision supervision,
+            Raft raft,
+            Consumer<Input> step,
+            Outbox outbox) {
         this.context = context;
-        this.env = env;
-        this.machineState = machineState;
-        this.peerState = peerState;
-        this.identities = identities;
+        this.shared = shared;
+        this.env = shared.env();
         this.supervision = supervision;
+        this.raft = raft;
+        this.step = step;
+        this.outbox = outbox;
+        this.timing = TransferTiming.of(env.settings().timing());
         this.overflows = new LogOverflows(
                 () -> supervision.spawnOnce(
                         context,
                         "overflow",
-                        OverflowKeeper.create(machineState, context.getSelf()),
+                        OverflowKeeper.create(shared.machineState(), context.getSelf()),
                         BLOCKING,
                         () -> context.getSelf().tell(new RaftMember.FromOverflow(OverflowReply.Plain.LOST))),
-                env.settings().timing().electionTimeout().toMillis() / 3,
                 env.settings().limits().queues().batchBytes());
     }
 
+    /** Raft needs a snapshot for {@code to}. If one is there already, only its InstallSnapshot is repeated. */
     void start(long to) {
-        Transfer running = byPeer.get(to);
-        if (running != null && running.target() == 0) {
+        Transfer known = byPeer.get(to);
+        if (known != null && known.sender != null) {
             return;
         }
+        if (known != null && known.awaitsInstall() && !Defect.INSTALL_NOT_REPEATED.isOn()) {
+            install(known);
+            return;
+        }
+        SnapshotSender.Order order = new SnapshotSender.Order(to, env.nextId(), context.getSelf());
         ActorRef<SnapshotSender.Command> sender = supervision.spawnOnce(
                 context,
                 "snapshot-sender",
-                SnapshotSender.create(env, machineState, peerState, identities, to, context.getSelf()),
+                SnapshotSender.create(env, shared.machineState(), shared.peerState(), shared.identities(), order),
                 BLOCKING,
                 () -> {
                     if (!Defect.SENDER_UNWATCHED.isOn()) {
-                        context.getSelf().tell(new RaftCommand.SnapshotDelivered(to, 0, 0));
+                        order.fail();
                     }
                 });
-        byPeer.put(to, new Transfer(sender, NOTHING, Membership.NONE, 0));
+        byPeer.put(to, new Transfer(to, order.transfer(), sender));
     }
 
-    /** The sender has opened a snapshot of the store at {@code index}. */
-    void opened(long to, long index, Raft raft) {
-        if (index >= raft.firstIndex() - 1) {
-            Membership membership = raft.membershipAt(index);
-            byPeer.computeIfPresent(
-                    to, (peer, transfer) -> new Transfer(transfer.sender(), index, membership, transfer.target()));
+    private @Nullable Transfer find(long to, long id) {
+        Transfer transfer = byPeer.get(to);
+        return transfer != null && transfer.id == id ? transfer : null;
+    }
+
+    void opened(RaftCommand.SnapshotOpened opened) {
+        Transfer transfer = find(opened.to(), opened.transfer());
+        if (transfer == null) {
+            return;
+        }
+        if (opened.index() < raft.firstIndex() - 1) {
+            giveUp(transfer, "the entries after it are gone");
+        } else {
+            transfer.index = opened.index();
+            transfer.membership = raft.membershipAt(opened.index());
         }
     }
 
     void acked(long from, PeerMessage.SnapshotAck ack) {
         Transfer transfer = byPeer.get(from);
-        if (transfer != null) {
-            transfer.sender().tell(new SnapshotSender.Acked(ack));
+        if (transfer == null) {
+            return;
+        }
+        if (transfer.sender != null) {
+            transfer.sender.tell(new SnapshotSender.Acked(ack));
+        } else if (transfer.awaitsInstall() && ack.equals(PeerMessage.SnapshotAck.missing(transfer.index))) {
+            giveUp(transfer, "the member no longer has it");
         }
     }
 
-    /**
-     * Handles the end of a transfer.
-     *
-     * @return the message that installs the snapshot; null if the transfer failed or the entries after it are gone
-     */
-    Message.@Nullable InstallSnapshot delivered(RaftCommand.SnapshotDelivered delivered, Raft raft) {
-        long to = delivered.to();
-        long index = delivered.index();
-        Transfer transfer = byPeer.get(to);
+    /** On a follower: tells the leader that repeating {@code install} is of no use. */
+    void refuse(Message.InstallSnapshot install) {
+        PeerMessage missing = PeerMessage.SnapshotAck.missing(install.index());
+        shared.peerState().transport().send(install.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(missing));
+    }
+
+    void delivered(RaftCommand.SnapshotDelivered delivered) {
+        Transfer transfer = find(delivered.to(), delivered.transfer());
+        if (transfer == null) {
+            return;
+        }
+        transfer.sender = null;
         // Index 0 is a failure, or a store that has written nothing yet and so lacks the founding members.
-        boolean isOfUse = index > 0 && raft.leader() == raft.id() && overflows.isWholeAfter(index, raft);
-        if (transfer == null || transfer.index() != index || !isOfUse) {
-            byPeer.remove(to);
-            return null;
+        if (delivered.index() == 0) {
+            fail(transfer);
+            return;
         }
-        byPeer.put(to, new Transfer(transfer.sender(), index, transfer.membership(), raft.lastIndex()));
-        return new Message.InstallSnapshot(raft.term(), raft.id(), to, index, delivered.term(), transfer.membership());
+        transfer.term = delivered.term();
+        transfer.target = raft.lastIndex();
+        transfer.progressMillis = env.clock().monotonicMillis();
+        install(transfer);
     }
 
-    /** @return entries from disk for a follower, null = none */
-    Message.@Nullable AppendRequest heard(OverflowReply reply, Raft raft) {
-        return overflows.heard(reply, raft);
+    private void install(Transfer transfer) {
+        if (!overflows.isWholeAfter(transfer.index, raft)) {
+            giveUp(transfer, "the entries after it are gone");
+        } else if (transfer.installs == INSTALLS_MAX) {
+            giveUp(transfer, "the member does not install it");
+        } else if (raft.leader() == raft.id()) {
+            transfer.installs++;
+            outbox.addAll(List.of(new Message.InstallSnapshot(
+                    raft.term(), raft.id(), transfer.to, transfer.index, transfer.term, transfer.membership)));
+            step.accept(new Input.SnapshotSent(transfer.to, true));
+        }
+    }
+
+    private void giveUp(Transfer transfer, String reason) {
+        context.getLog().warn("gave up the snapshot for member {}: {}", Long.toHexString(transfer.to), reason);
+        if (transfer.sender != null) {
+            context.stop(transfer.sender);
+        }
+        fail(transfer);
+    }
+
+    private void fail(Transfer transfer) {
+        byPeer.remove(transfer.to);
+        step.accept(new Input.SnapshotSent(transfer.to, false));
+    }
+
+    void read(Step.OverflowNeeded needed) {
+        overflows.read(needed.to(), needed.after(), raft);
+    }
+
+    void heard(OverflowReply reply) {
+        Input.OverflowRead read = overflows.heard(reply);
+        announceOverflow();
+        if (read != null) {
+            step.accept(read);
+        }
+    }
+
+    private void announceOverflow() {
+        if (overflowAfter != overflows.keptAfter(raft)) {
+            overflowAfter = overflows.keptAfter(raft);
+            step.accept(new Input.Overflowed(overflowAfter));
+        }
     }
 
     /** Index after which entries are still needed, {@link Long#MAX_VALUE} = none is. */
-    long neededAfter(Raft raft) {
-        if (byPeer.isEmpty()) {
-            return NOTHING;
-        }
-        SortedMap<Long, PeerProgress> progress = raft.progress();
-        byPeer.entrySet().removeIf(entry -> isOver(entry.getValue(), progress.get(entry.getKey()), raft));
+    long neededAfter() {
         long needed = NOTHING;
-        for (var entry : byPeer.entrySet()) {
-            needed = Math.min(needed, Math.max(entry.getValue().index(), raft.matchIndex(entry.getKey())));
+        for (Transfer transfer : byPeer.values()) {
+            needed = Math.min(needed, Math.max(transfer.index, transfer.match));
         }
         return needed;
     }
 
     /** Call before compacting up to {@code upTo}: moves the entries that a follower still needs to disk. */
-    void dropping(Raft raft, long upTo) {
-        overflows.dropping(raft, Defect.OVERFLOW_DROPPED.isOn() ? NOTHING : neededAfter(raft), upTo);
+    void dropping(long upTo) {
+        overflows.dropping(raft, Defect.OVERFLOW_DROPPED.isOn() ? NOTHING : neededAfter(), upTo);
+        announceOverflow();
     }
 
-    /**
-     * Requests from disk the entries that followers need next.
-     *
-     * @return the followers whose response timer restarts
-     */
-    List<Long> advance(Raft raft) {
-        if (byPeer.isEmpty()) {
-            return List.of();
+    /** Notes the followers' progress, and ends the transfers that are done or of no more use. Call in every turn. */
+    void review() {
+        if (!byPeer.isEmpty()) {
+            List.copyOf(byPeer.values()).forEach(this::review);
         }
-        List<Long> waiting = new ArrayList<>();
-        byPeer.forEach((to, transfer) -> {
-            long match = raft.matchIndex(to);
-            boolean isInstalled = transfer.target() > 0 && match >= transfer.index();
-            if (isInstalled && overflows.advance(raft, to, match, env.clock().monotonicMillis())) {
-                waiting.add(to);
-            }
-        });
-        return waiting;
+        if (byPeer.isEmpty() && overflowAfter != NOTHING) {
+            overflows.stop();
+        }
+        announceOverflow();
     }
 
-    private static boolean isOver(Transfer transfer, @Nullable PeerProgress peer, Raft raft) {
-        if (transfer.target() == 0) {
-            return false; // still being sent; the sender reports the end
+    private void review(Transfer transfer) {
+        long now = env.clock().monotonicMillis();
+        if (transfer.sender != null || transfer.awaitsInstall()) {
+            transfer.uninstalledMillis = now;
         }
-        return peer == null
-                || !peer.recentlyActive()
-                || peer.state() == PeerProgress.State.PROBE
-                || peer.match() >= Math.max(transfer.target(), raft.firstIndex() - 1);
+        if (raft.matchIndex(transfer.to) > transfer.match || transfer.match >= raft.lastIndex()) {
+            transfer.match = Math.max(transfer.match, raft.matchIndex(transfer.to));
+            transfer.progressMillis = now;
+        }
+        boolean hasCaughtUp = transfer.sender == null && transfer.match >= Math.max(transfer.target, keptAnywayAfter());
+        String futility = futility(transfer, now);
+        if (hasCaughtUp && (hasLoaded(transfer, now) || futility != null)) {
+            byPeer.remove(transfer.to);
+        } else if (futility != null) {
+            giveUp(transfer, futility);
+        }
+    }
+
+    /** A follower acknowledges entries while it loads the store, and may yet pause or run out of room for them. */
+    private boolean hasLoaded(Transfer transfer, long nowMillis) {
+        long sinceMillis = nowMillis - transfer.uninstalledMillis;
+        if (!shared.peerState().protocols.speaks(transfer.to, Protocol.FIFTH)) {
+            return sinceMillis >= timing.absence().toMillis(); // it never says that it is loading
+        }
+        int heartbeatTicks = env.settings().timing().heartbeatTicks();
+        boolean hasAnsweredSince =
+                sinceMillis > millis(2L * heartbeatTicks) && raft.silentTicks(transfer.to) <= heartbeatTicks;
+        return hasAnsweredSince && !raft.isLoading(transfer.to);
+    }
+
+    private long millis(long ticks) {
+        return ticks * env.settings().timing().tick().toMillis();
+    }
+
+    /** The index after which the log keeps its entries for any follower. */
+    private long keptAnywayAfter() {
+        long reserve = Defect.PIN_ENDS_WHILE_BEHIND.isOn()
+                ? Long.MAX_VALUE
+                : env.settings().limits().catchUpEntries();
+        return Math.max(raft.firstIndex() - 1, raft.committed() - reserve);
+    }
+
+    /** Why nothing more should be sent or kept for a transfer; null if it should. */
+    private @Nullable String futility(Transfer transfer, long nowMillis) {
+        if (raft.leader() != 0 && raft.leader() != raft.id()) {
+            return "another member leads";
+        }
+        if (raft.leader() == raft.id() && !raft.progress().containsKey(transfer.to)) {
+            return "it was removed";
+        }
+        long silentMillis = millis(raft.silentTicks(transfer.to));
+        boolean pauses =
+                Defect.PIN_ENDS_IN_PAUSE.isOn() && transfer.sender == null && !raft.recentlyActive(transfer.to);
+        if (silentMillis >= timing.absence().toMillis() || pauses) {
+            return "it has been silent for " + timing.absence().toSeconds() + " s";
+        }
+        if (transfer.sender == null
+                && nowMillis - transfer.progressMillis >= timing.stall().toMillis()) {
+            return "it has made no progress for " + timing.stall().toSeconds() + " s";
+        }
+        return null;
     }
 }

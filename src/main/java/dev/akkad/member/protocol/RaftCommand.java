@@ -57,10 +57,10 @@ public sealed interface RaftCommand {
     record HandOver(Runnable done) implements RaftCommand {}
 
     /** A snapshot transfer begins. */
-    record SnapshotOpened(long to, long index) implements RaftCommand {}
+    record SnapshotOpened(long to, long transfer, long index) implements RaftCommand {}
 
     /** A snapshot transfer ended. {@code index} 0 = it failed. */
-    record SnapshotDelivered(long to, long index, long term) implements RaftCommand {}
+    record SnapshotDelivered(long to, long transfer, long index, long term) implements RaftCommand {}
 
     /** The snapshot at {@code index} is complete and synced on the local disk. */
     record SnapshotReceived(long index) implements RaftCommand {}

@@ -64,9 +64,9 @@ class PeerCodecTest {
                 "9f6874696d654c6566749f02f5183b183c81416bffff");
         GOLDEN.put(
                 new PeerMessage.SnapshotChunk(
-                        80, 1, 0, true, -1, Bytes.of(0, 0xff), List.of(new AuthChange.TokenIssued("a", "b"))),
-                "9f656368756e6b9f18500100f5204200ff819f61616162ffffff");
-        GOLDEN.put(new PeerMessage.SnapshotAck(80, 1, false), "9f686368756e6b41636b9f185001f4ffff");
+                        80, 1, 0, true, -1, Bytes.of(0, 0xff), List.of(new AuthChange.TokenIssued("a", "b")), 9, 2),
+                "9f656368756e6b9f18500100f5204200ff819f61616162ff0902ffff");
+        GOLDEN.put(new PeerMessage.SnapshotAck(80, 1, false, 9, 2), "9f686368756e6b41636b9f185001f40902ffff");
         GOLDEN.put(new PeerMessage.HashQuestion(7, 101, 90, 12), "9f64686173689f071865185a0cffff");
         GOLDEN.put(
                 new PeerMessage.HashAnswer(7, PeerMessage.HashState.HASHED, 102, -1, 90, 12, 3),
@@ -179,6 +179,10 @@ class PeerCodecTest {
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f6662656174656e9f02030105ffffffff")))
                 .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5, false))));
+        assertThat(PeerCodec.decode(bytes("9f656368756e6b9f18500100f5204200ff80ffff")))
+                .isEqualTo(new PeerMessage.SnapshotChunk(80, 1, 0, true, -1, Bytes.of(0, 0xff), List.of(), 0, 0));
+        assertThat(PeerCodec.decode(bytes("9f686368756e6b41636b9f185001f4ffff")))
+                .isEqualTo(new PeerMessage.SnapshotAck(80, 1, false, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
                 .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4020506ffff")))

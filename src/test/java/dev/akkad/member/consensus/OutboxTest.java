@@ -151,6 +151,15 @@ final class OutboxTest {
         assertThat(sentIndexes()).containsExactly(List.of(1L), List.of(2L));
     }
 
+    /** As one payload, a window might take longer than a slow link stays up, and none of it would ever arrive. */
+    @Test
+    void aFullWindowLeavesInSmallPayloads() {
+        outbox.addAll(List.of(sized(1, 400 << 10), sized(2, 400 << 10), sized(3, 400 << 10), sized(4, 1 << 20)));
+        outbox.flush();
+
+        assertThat(sentIndexes()).containsExactly(List.of(1L, 2L), List.of(3L), List.of(4L));
+    }
+
     private List<List<Long>> sentIndexes() {
         return sent.stream()
                 .map(payload -> payload.stream()

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class SlowFollowerTest {
     private static final long LEADER = 1;
     private static final long SLOW = 2;
-    private static final long REPEAT_MILLIS = 100;
     private static final Membership MEMBERS =
             new Membership(new TreeSet<>(List.of(LEADER)), new TreeSet<>(List.of(SLOW)));
 
@@ -71,7 +70,7 @@ final class SlowFollowerTest {
         data.found(new Identity(1, LEADER, "m"));
         member.machineState().store(data.openStore());
         keeper = BehaviorTestKit.create(OverflowKeeper.create(member.machineState(), shell.getRef()));
-        overflows = new LogOverflows(keeper::getRef, REPEAT_MILLIS, 1 << 20);
+        overflows = new LogOverflows(keeper::getRef, 1 << 20);
         carryOut(leader, leader.step(Input.Campaign.INSTANCE));
         deliverAll();
         assertThat(snapshotsNeeded).isOne();
@@ -91,6 +90,11 @@ final class SlowFollowerTest {
             snapshotsNeeded += (int) step.signals().stream()
                     .filter(Step.SnapshotNeeded.class::isInstance)
                     .count();
+            for (Step.Signal signal : step.signals()) {
+                if (signal instanceof Step.OverflowNeeded needed) {
+                    overflows.read(needed.to(), needed.after(), leader);
+                }
+            }
             if (step.events().isEmpty()) {
                 return;
             }
@@ -113,6 +117,7 @@ final class SlowFollowerTest {
     private void dropLog(long neededAfter) {
         long upTo = leader.committed();
         overflows.dropping(leader, neededAfter, upTo);
+        carryOut(leader, leader.step(new Input.Overflowed(overflows.keptAfter(leader))));
         carryOut(leader, leader.step(new Input.Compact(upTo)));
     }
 
@@ -121,10 +126,21 @@ final class SlowFollowerTest {
             keeper.runOne();
         }
         for (RaftCommand command : shell.getAllReceived()) {
-            Message append = overflows.heard(((RaftMember.FromOverflow) command).reply(), leader);
-            if (append != null) {
-                wire.add(append);
+            Input read = overflows.heard(((RaftMember.FromOverflow) command).reply());
+            if (read != null) {
+                carryOut(leader, leader.step(read));
             }
+        }
+    }
+
+    /** One heartbeat, its answer, and the reads that follow from it. */
+    private void heartbeat() {
+        for (int tick = 0; tick < 5; tick++) {
+            carryOut(leader, leader.step(Input.Tick.INSTANCE));
+        }
+        for (int turn = 0; turn < 3; turn++) {
+            deliverAll();
+            keeperWorks();
         }
     }
 
@@ -150,7 +166,6 @@ final class SlowFollowerTest {
         assertThat(overflows.isWholeAfter(snapshot, leader)).isTrue();
         install(snapshot);
         for (int turn = 0; turn < 3; turn++) {
-            overflows.advance(leader, SLOW, leader.matchIndex(SLOW), 0);
             keeperWorks();
             deliverAll();
         }
@@ -166,18 +181,38 @@ final class SlowFollowerTest {
         write(10);
         dropLog(snapshot);
         install(snapshot);
-        overflows.advance(leader, SLOW, snapshot, 0);
         keeperWorks();
         wire.clear();
 
-        overflows.advance(leader, SLOW, snapshot, REPEAT_MILLIS - 1);
-        keeperWorks();
-        assertThat(wire).isEmpty();
-        overflows.advance(leader, SLOW, snapshot, REPEAT_MILLIS);
-        keeperWorks();
-        deliverAll();
+        heartbeat();
 
         assertThat(slow.lastIndex()).isEqualTo(leader.lastIndex());
+        assertThat(snapshotsNeeded).isOne();
+    }
+
+    @Test
+    void runsFollowEachOtherWithoutAnAnswerAndAreNotRepeated() {
+        long snapshot = leader.committed();
+        for (int run = 0; run < 3; run++) {
+            write(10);
+            dropLog(snapshot);
+            keeperWorks();
+        }
+        install(snapshot);
+
+        for (int turn = 0; turn < 100; turn++) {
+            keeperWorks();
+            carryOut(leader, leader.step(Input.Tick.INSTANCE));
+            carryOut(
+                    leader,
+                    leader.step(new Input.Receive(new Message.HeartbeatResponse(leader.term(), SLOW, LEADER, 0))));
+        }
+
+        assertThat(wire)
+                .filteredOn(message -> message instanceof Message.AppendRequest append
+                        && !append.entries().isEmpty())
+                .extracting(message -> ((Message.AppendRequest) message).prevIndex())
+                .containsExactly(snapshot, snapshot + 10, snapshot + 20);
     }
 
     /** The entries that the log dropped last are written before anything is read. */
@@ -189,9 +224,6 @@ final class SlowFollowerTest {
         install(snapshot);
 
         for (int tick = 0; tick < 200; tick++) {
-            if (overflows.advance(leader, SLOW, leader.matchIndex(SLOW), 20L * tick)) {
-                carryOut(leader, leader.step(new Input.SnapshotSent(SLOW, true)));
-            }
             carryOut(leader, leader.step(Input.Tick.INSTANCE));
             deliverAll();
         }

@@ -49,7 +49,7 @@ final class SnapshotReceiverTest {
             Effect.TimerScheduled<?> timer = receiver.expectEffectClass(Effect.TimerScheduled.class);
             waited.add(timer.delay().toSeconds());
             receiver.run((SnapshotReceiverCommand) timer.msg());
-            assertThat(sent).containsExactly(new PeerMessage.SnapshotAck(index, 0, true));
+            assertThat(sent).containsExactly(new PeerMessage.SnapshotAck(index, 0, true, index, 0));
             sent.clear();
         }
         assertThat(waited).containsExactly(1L, 2L, 4L, 8L, 8L);
@@ -64,7 +64,7 @@ final class SnapshotReceiverTest {
         BehaviorTestKit<SnapshotReceiverCommand> first = BehaviorTestKit.create(behavior);
         for (long index : List.of(10, 20, 30)) {
             first.run(new SnapshotReceiverCommand.Chunk(
-                    LEADER, new PeerMessage.SnapshotChunk(index, 1, 0, true, 0, Bytes.EMPTY, List.of())));
+                    LEADER, new PeerMessage.SnapshotChunk(index, 1, 0, true, 0, Bytes.EMPTY, List.of(), index, 1)));
         }
         BehaviorTestKit<SnapshotReceiverCommand> restarted = BehaviorTestKit.create(behavior);
 
@@ -72,6 +72,51 @@ final class SnapshotReceiverTest {
         assertThat(disk.whole).containsExactly(10L, 20L, 30L);
         restarted.run(new SnapshotReceiverCommand.Discard(20));
         assertThat(disk.whole).containsExactly(20L, 30L);
+    }
+
+    @Test
+    void aLateFirstChunkDoesNotReplaceTheTransferAfterIt() {
+        var receiver = BehaviorTestKit.create(
+                MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), new Directories(), raft.getRef()));
+
+        List.of(piece(10, 0), piece(20, 0), piece(20, 1), piece(10, 0), piece(20, 0), piece(20, 2))
+                .forEach(receiver::run);
+
+        assertThat(sent).endsWith(new PeerMessage.SnapshotAck(20, 3, false, 20, 0));
+    }
+
+    /** It never resends, so it must be told to begin again; and its next transfer may have the same index. */
+    @Test
+    void aSenderOfAFormerReleaseIsRejectedAtAGap() {
+        var receiver = BehaviorTestKit.create(
+                MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), new Directories(), raft.getRef()));
+
+        for (long offset : List.of(0, 1, 3, 0)) {
+            receiver.run(new SnapshotReceiverCommand.Chunk(
+                    LEADER, new PeerMessage.SnapshotChunk(10, 1, offset, false, 0, Bytes.EMPTY, List.of(), 0, 0)));
+        }
+
+        assertThat(sent)
+                .endsWith(
+                        new PeerMessage.SnapshotAck(10, 2, true, 0, 0),
+                        new PeerMessage.SnapshotAck(10, 1, false, 0, 0));
+    }
+
+    @Test
+    void theTransferOfASilentSenderIsAbandoned() {
+        var member = MemberContexts.of(1, sent);
+        var receiver =
+                BehaviorTestKit.create(MemberContexts.snapshotReceiver(member, new Directories(), raft.getRef()));
+        receiver.run(piece(10, 0));
+
+        receiver.run((SnapshotReceiverCommand)
+                receiver.expectEffectClass(Effect.TimerScheduled.class).msg());
+        receiver.run(piece(10, 1));
+
+        assertThat(sent).endsWith(new PeerMessage.SnapshotAck(10, 0, true, 10, 0));
+        assertThat(receiver.getAllLogEntries())
+                .anyMatch(line -> line.message()
+                        .equals("snapshot at 10 from member 2 failed after 0 bytes: the sender is silent"));
     }
 
     private static final class Directories implements MemberPorts.Incoming, CheckpointStore.Incoming {
@@ -101,6 +146,6 @@ final class SnapshotReceiverTest {
 
     private static SnapshotReceiverCommand.Chunk piece(long index, long offset) {
         return new SnapshotReceiverCommand.Chunk(
-                LEADER, new PeerMessage.SnapshotChunk(index, 1, offset, false, 0, Bytes.EMPTY, List.of()));
+                LEADER, new PeerMessage.SnapshotChunk(index, 1, offset, false, 0, Bytes.EMPTY, List.of(), index, 1));
     }
 }
