@@ -26,6 +26,14 @@ public enum Defect {
     COMMIT_BY_MINORITY,
     /** Messages of older terms are accepted. */
     STALE_TERM_OBEYED,
+    /** No fence is written, so a member that restarts with uncommitted entries needs a majority to serve. */
+    NEVER_FENCED,
+    /** A restarted member serves from its store, before it has applied the journal's tail. */
+    SERVES_BEFORE_RECOVERY,
+    /** The leader trusts the member that forwards a call to have authorized it. */
+    FORWARDED_CALLS_TRUSTED,
+    /** A new member serves from its empty store. */
+    SERVES_BEFORE_PUBLICATION,
     /** Entries are appended without checking the previous index and term. */
     APPEND_UNCHECKED,
     /** A delayed append truncates the entries that arrived after it. */

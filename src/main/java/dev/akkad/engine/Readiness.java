@@ -3,6 +3,7 @@ package dev.akkad.engine;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.machine.Outcome;
 import dev.akkad.member.Member;
+import dev.akkad.member.Startup;
 import dev.akkad.member.auth.Credentials;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class Readiness {
         this.isClosed = isClosed;
     }
 
-    /** Waits until it is ready; if it cannot reach a majority, until its store is open. */
+    /** Waits until it is ready; if it cannot reach a majority, until it serves or needs one to do so. */
     void awaitStarted(EmbeddedMember member) {
         long[] campaignNanos = {System.nanoTime()};
         await(member.name() + " does not serve", LIMIT, () -> {
@@ -54,7 +55,8 @@ final class Readiness {
             }
             List<Awake> side = sideOf(member);
             if (running.node().whenReady().isDone() || !isMajority(side, running)) {
-                return running.hosted().isOpen();
+                Startup.Phase phase = running.node().startup().phase();
+                return phase == Startup.Phase.WHOLE || phase == Startup.Phase.AWAITING_LEADER;
             }
             if (System.nanoTime() - campaignNanos[0] > CAMPAIGN_NANOS) {
                 campaignNanos[0] = System.nanoTime();

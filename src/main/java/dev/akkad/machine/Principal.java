@@ -16,6 +16,11 @@ public record Principal(String user, long authRevision) {
      */
     public static final Principal SELF = new Principal("", -1);
 
+    /** The same caller, to be judged by its permissions at a later auth revision instead of being called outdated. */
+    public Principal at(long revision) {
+        return authRevision > 0 ? new Principal(user, revision) : this;
+    }
+
     boolean isSelf() {
         return authRevision == -1 && user.isEmpty();
     }

@@ -28,7 +28,7 @@ public enum Protocol {
     THIRD("3.7.0"),
     /** Adds the pictures that a member's page asks the others for. */
     FOURTH("3.7.0"),
-    /** Adds nothing that an older member cannot read: it tells the others that this member fills in newer fields. */
+    /** Adds the client's name to the calls that a member forwards to the leader. */
     FIFTH("3.7.0");
 
     /** The protocol of this release. */

@@ -25,7 +25,7 @@ public interface Member {
      */
     Member as(Credentials caller);
 
-    /** Whether authentication is enabled; cheap enough for the hot path. True until the store is open. */
+    /** Whether authentication is enabled; cheap enough for the hot path. True until the state is whole. */
     boolean isAuthEnabled();
 
     /** Completes with a {@code Response.Done} if the caller has this privilege; for calls that involve no keys. */
@@ -87,6 +87,9 @@ public interface Member {
 
     /** The member's metrics. */
     MemberMeters meters();
+
+    /** The progress of its start. Until its state is whole, calls wait and {@link #status} is not for clients. */
+    Startup startup();
 
     /** The member's recent status; cheap, never blocks. */
     MemberStatus status();

@@ -13,6 +13,7 @@ final class Core {
     final RaftSettings settings;
     final RaftLog log;
     final Durability durability;
+    private final ApplyFence fence;
     final StepBuilder out = new StepBuilder();
 
     /** As of the last {@link Input.Overflowed}. */
@@ -36,7 +37,8 @@ final class Core {
         this.log = log;
         this.durability = new Durability(log.lastIndex());
         this.released = Math.max(log.baseIndex(), appliedIndex);
-        this.commit = Math.max(released, Math.min(log.committedConfigIndex(), log.lastIndex()));
+        this.commit = Math.max(released, Math.min(log.committedIndex(), log.lastIndex()));
+        this.fence = new ApplyFence(log, commit);
         this.role = new Follower(this, NOBODY);
     }
 
@@ -59,6 +61,10 @@ final class Core {
     /** Last index that may be applied, or that the state machine already held at startup. */
     long released() {
         return released;
+    }
+
+    long recoveryIndex() {
+        return fence.recoveryIndex();
     }
 
     Role role() {
@@ -105,12 +111,18 @@ final class Core {
     void emit(RaftEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             durability.clip(appended.entries().get(0).index() - 1);
+            fence.truncated(appended.entries().get(0).index() - 1);
         }
         if (event instanceof RaftEvent.SnapshotInstalled installed) {
             durability.clip(installed.index() - 1);
+            fence.truncated(installed.index());
         }
+        long fenced = log.fence();
         log.apply(event);
         out.event(event);
+        if (log.fence() != fenced) {
+            fence.changed(durability.nextSequence(), log.fence());
+        }
     }
 
     void become(Role next) {
@@ -164,6 +176,9 @@ final class Core {
             if (change > commit && change <= index && log.changeOfVoters() == change) {
                 noteCommit(change);
             }
+            if (index > log.fence()) {
+                noteCommit(index);
+            }
             commit = index;
             release();
         }
@@ -171,14 +186,26 @@ final class Core {
 
     void onPersisted(long sequence) {
         durability.persisted(sequence);
+        fence.persisted(sequence);
         role.onPersisted();
         release();
     }
 
-    /** Records durably, once, that the CONFIG entry at {@code index} is committed. */
+    /** A fence below what an earlier incarnation may have applied would be false. */
+    boolean mayFence() {
+        return log.fence() == ApplyFence.NONE && commit >= recoveryIndex();
+    }
+
+    void fence() {
+        if (mayFence()) {
+            emit(new RaftEvent.Committed(commit, true));
+        }
+    }
+
+    /** Records durably, once, that the entries up to {@code index} are committed. */
     void noteCommit(long index) {
-        if (log.committedConfigIndex() < index) {
-            emit(new RaftEvent.ConfigCommitted(index));
+        if (log.committedIndex() < index) {
+            emit(new RaftEvent.Committed(index));
         }
     }
 
@@ -218,6 +245,6 @@ final class Core {
     /** Releases committed entries only once they are durable here, so that the store is never ahead of the journal. */
     private void release() {
         long upTo = Defect.APPLIES_UNWRITTEN.isOn() ? commit : Math.min(commit, durability.index());
-        released = Math.max(released, upTo);
+        released = Math.max(released, Math.min(upTo, fence.limit()));
     }
 }

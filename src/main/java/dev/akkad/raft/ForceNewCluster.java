@@ -35,7 +35,7 @@ public final class ForceNewCluster {
                         new RaftEvent.TermStarted(term),
                         new RaftEvent.VoteCast(term, self),
                         new RaftEvent.EntriesAppended(List.copyOf(entries)),
-                        new RaftEvent.ConfigCommitted(log.lastIndex() + entries.size()));
+                        new RaftEvent.Committed(log.lastIndex() + entries.size()));
     }
 
     private static Entry entry(RaftLog log, List<Entry> before, long term, ConfigChange.Type type, long id) {

@@ -54,6 +54,11 @@ public sealed interface Input {
     /** A message to {@code to} is known to be lost: stop pipelining to it until it answers again. */
     record Unreachable(long to) implements Input {}
 
+    /** Record that nothing after the commit index is applied; see {@link ApplyFence}. */
+    enum Fence implements Input {
+        INSTANCE
+    }
+
     /** Campaign now, without waiting for the election timeout. For a single voter at startup, and tests. */
     enum Campaign implements Input {
         INSTANCE

@@ -383,7 +383,7 @@ final class Leader extends Role {
         if (notedChange < change) {
             notedChange = change;
             // It may have been noted in an earlier term as leader.
-            boolean isNoted = core.log.committedConfigIndex() >= change && !Defect.NOTED_CHANGE_AWAITS_WRITE.isOn();
+            boolean isNoted = core.log.committedIndex() >= change && !Defect.NOTED_CHANGE_AWAITS_WRITE.isOn();
             core.noteCommit(change);
             notedSequence = isNoted ? core.durability.sequence() : core.durability.nextSequence();
         }

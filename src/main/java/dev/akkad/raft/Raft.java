@@ -37,6 +37,7 @@ public final class Raft {
             .on(Input.Overflowed.class, run((r, i) -> r.core.overflowAfter = i.after()))
             .on(Input.OverflowRead.class, run((r, i) -> r.currentRole().onOverflowRead(i)))
             .on(Input.Unreachable.class, run((r, i) -> r.currentRole().onUnreachable(i.to())))
+            .on(Input.Fence.class, run((r, i) -> r.core.fence()))
             .on(Input.Campaign.class, run((r, i) -> r.campaign()))
             .build();
 
@@ -101,6 +102,19 @@ public final class Raft {
     /** Last index that may be applied: committed and durable here, or covered by a snapshot or by the store. */
     public long released() {
         return core.released();
+    }
+
+    /**
+     * The state machine has all that it had before the restart once it has applied this index. It falls when a leader
+     * replaces entries.
+     */
+    public long recoveryIndex() {
+        return core.recoveryIndex();
+    }
+
+    /** Whether {@link Input.Fence} would have an effect. */
+    public boolean mayFence() {
+        return core.mayFence();
     }
 
     /** Last index that is known to be durable here. */

@@ -1,5 +1,6 @@
 package dev.akkad.raft;
 
+import dev.akkad.base.LaterField;
 import java.util.List;
 
 /** A change to one member's durable state. The journal is a list of these, and {@link RaftLog} folds them. */
@@ -17,11 +18,17 @@ public sealed interface RaftEvent {
     record EntriesAppended(List<Entry> entries) implements RaftEvent {}
 
     /**
-     * The CONFIG entry at {@code index}, and all entries before it, are committed. This must be durable because of
-     * removals: the removed member shuts down, and a member that forgot the commit in a restart would wait for its vote
-     * forever.
+     * The entries up to {@code index} are committed. Recorded for a change of the voters, because a removed member
+     * shuts down, and a member that forgot the commit in a restart would wait for its vote forever. Also sets and
+     * lifts the {@link ApplyFence}.
+     *
+     * @param isFence whether no later entry is applied until another event changes the log or its commit index
      */
-    record ConfigCommitted(long index) implements RaftEvent {}
+    record Committed(long index, @LaterField boolean isFence) implements RaftEvent {
+        public Committed(long index) {
+            this(index, false);
+        }
+    }
 
     /**
      * The log up to {@code index} was dropped. Carries the whole base, so that no older event is needed again.

@@ -30,7 +30,7 @@ public final class RaftLog {
             .on(RaftEvent.TermStarted.class, RaftLog::termStarted)
             .on(RaftEvent.VoteCast.class, RaftLog::voteCast)
             .on(RaftEvent.EntriesAppended.class, RaftLog::entriesAppended)
-            .on(RaftEvent.ConfigCommitted.class, RaftLog::configCommitted)
+            .on(RaftEvent.Committed.class, RaftLog::committed)
             .on(RaftEvent.LogCompacted.class, RaftLog::logCompacted)
             .on(RaftEvent.SnapshotInstalled.class, RaftLog::snapshotInstalled)
             .build();
@@ -43,7 +43,8 @@ public final class RaftLog {
     private boolean anchored;
     private Membership baseMembership = Membership.NONE;
     private Membership membership = Membership.NONE;
-    private long committedConfigIndex;
+    private long committedIndex;
+    private long fence = ApplyFence.NONE;
     private final EntryRing entries = new EntryRing();
     // The resulting membership, by the index of each CONFIG entry in the log.
     private final NavigableMap<Long, Membership> configs = new TreeMap<>();
@@ -160,9 +161,14 @@ public final class RaftLog {
         return next == null ? Long.MAX_VALUE : next;
     }
 
-    /** Index of the last CONFIG entry whose commit is recorded in the journal, 0 = none. */
-    public long committedConfigIndex() {
-        return committedConfigIndex;
+    /** The index of the {@link ApplyFence} that the events so far leave in place. */
+    long fence() {
+        return fence;
+    }
+
+    /** Last index whose commit is recorded in the journal, 0 = none. */
+    public long committedIndex() {
+        return committedIndex;
     }
 
     /** Index of the latest CONFIG entry in the log, 0 = none. */
@@ -231,6 +237,7 @@ public final class RaftLog {
     }
 
     private RaftLog entriesAppended(RaftEvent.EntriesAppended event) {
+        fence = ApplyFence.NONE;
         long from = event.entries().get(0).index();
         if (from >= entries.first() && from <= entries.last() + 1) {
             truncateFrom(from);
@@ -253,8 +260,9 @@ public final class RaftLog {
         return this;
     }
 
-    private RaftLog configCommitted(RaftEvent.ConfigCommitted event) {
-        committedConfigIndex = Math.max(committedConfigIndex, event.index());
+    private RaftLog committed(RaftEvent.Committed event) {
+        committedIndex = Math.max(committedIndex, event.index());
+        fence = event.isFence() ? event.index() : ApplyFence.NONE;
         return this;
     }
 
@@ -292,6 +300,7 @@ public final class RaftLog {
     }
 
     private RaftLog snapshotInstalled(RaftEvent.SnapshotInstalled event) {
+        fence = ApplyFence.NONE;
         entries.restart(event.index() + 1);
         hardState = event.hardState();
         anchored = true;

@@ -8,8 +8,11 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.member.auth.Credentials;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /** Enables authentication, adds and deletes users, and checks that deleted and anonymous users are refused. */
 final class Administrator {
@@ -20,9 +23,10 @@ final class Administrator {
 
     private static final long PAUSE_MILLIS = 300;
     private static final long ROUND_MILLIS = 3000;
+    private static final int LOCAL_CALLS_PER_FORWARDED = 3;
     private static final Set<Outcome> ALREADY_EXISTS =
             Set.of(new Outcome.Refused(EtcdError.USER_EXISTS), new Outcome.Refused(EtcdError.ROLE_EXISTS));
-    private static final List<Request> SET_UP = List.of(
+    static final List<Request> SET_UP = List.of(
             new AuthRequest.UserAdd(ROOT, Bytes.EMPTY, true),
             new AuthRequest.RoleAdd(ROOT),
             new AuthRequest.UserGrantRole(ROOT, ROOT),
@@ -30,6 +34,9 @@ final class Administrator {
 
     private final World world;
     private final SplittableRandom random;
+    /** Deleted users, by an index at which they are gone. */
+    private final NavigableMap<Long, String> deletedAt = new TreeMap<>();
+
     private int guests;
 
     /** An index at which authentication is on; 0 = it may still be off. */
@@ -44,6 +51,7 @@ final class Administrator {
         if (world.options().of(Setting.USERS) != 0) {
             changeUsers();
             callAnonymously();
+            world.whenStarted(this::callLocally);
         }
     }
 
@@ -67,6 +75,7 @@ final class Administrator {
         Request read = Requests.of(Action.Read.of("k0"));
         inOrder(lifecycle, () -> {
             world.tally().count("users deleted");
+            deletedAt.put(world.consensus().committed(), guest);
             expectRefusal(
                     randomMember(),
                     "a deleted user",
@@ -92,19 +101,35 @@ final class Administrator {
         }
     }
 
-    /** LeaseLeases is served locally, so only the member's own store can tell it that authentication is on. */
     private void callAnonymously() {
-        if (!world.isWorking()) {
-            return;
+        if (world.isWorking()) {
+            SimMember member = randomMember();
+            callLocally(member);
+            if (enabledAt > 0 && random.nextInt(LOCAL_CALLS_PER_FORWARDED) == 0) {
+                expectRefusal(
+                        member,
+                        "an anonymous TimeToLive",
+                        (node, reply) -> node.as(Credentials.NOBODY).timeToLive(1, true, reply));
+            }
+            world.laterMillis(PAUSE_MILLIS, this::callAnonymously);
         }
-        SimMember member = randomMember();
-        if (enabledAt > 0 && member.storedIndex() >= enabledAt) {
+    }
+
+    /** The leader never hears of these calls, so only the member's own state can refuse them. */
+    private void callLocally(SimMember member) {
+        if (enabledAt > 0 && member.lowestIndex() >= enabledAt) {
             expectRefusal(
                     member,
                     "an unauthenticated client",
                     (node, reply) -> node.as(Credentials.NOBODY).leases(reply));
         }
-        world.laterMillis(PAUSE_MILLIS, this::callAnonymously);
+        Map.Entry<Long, String> guest = deletedAt.floorEntry(member.lowestIndex());
+        if (guest != null) {
+            expectRefusal(
+                    member,
+                    "a deleted user",
+                    (node, reply) -> LocalReader.READ.ask(node.as(Credentials.of(null, guest.getValue())), reply));
+        }
     }
 
     private void expectRefusal(SimMember member, String who, Question question) {

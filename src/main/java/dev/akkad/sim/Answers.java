@@ -51,9 +51,9 @@ final class Answers {
             this.host = member.host();
             this.request = request;
             this.atNanos = atNanos;
-            // A request may wait one time-out for the store to open; its own begins then.
+            // A request may wait one time-out for a whole state; its own begins then.
             this.timeoutNanos =
-                    member.answersWithin(SLACK) * (member.node().members().isEmpty() ? 2 : 1);
+                    member.answersWithin(SLACK) * (member.node().startup().isWhole() ? 1 : 2);
             this.runsSinceNanos = atNanos;
         }
 

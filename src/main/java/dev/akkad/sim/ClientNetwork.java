@@ -86,6 +86,9 @@ final class ClientNetwork {
                 @Override
                 public void complete(Outcome outcome) {
                     check.accept(outcome);
+                    if (outcome instanceof Outcome.Done done) {
+                        member.answeredAt(done.response().revision());
+                    }
                     answer(process.host(), outcome, answered);
                 }
 

@@ -46,6 +46,7 @@ public final class Coverage {
             "packets of the dead",
             "packets reordered",
             "packets replayed late",
+            "reads answered by a starting member",
             "reads during an adoption",
             "refused: COMPACTED",
             "refused: DONE_WITHOUT_ANSWER",

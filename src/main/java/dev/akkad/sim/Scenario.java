@@ -177,6 +177,16 @@ public enum Scenario {
             EnumSet.of(Defect.WRITER_FORGETS, Defect.SENDER_UNWATCHED)),
     /** Unauthenticated clients call starting members while authentication is on. */
     STRANGERS("users=1 crash=30 opening-millis=1000 disk-micros=3000", EnumSet.of(Defect.UNGUARDED_AT_START)),
+    /** Members crash with writes and changes of users that their stores lack, and are called as they start. */
+    JOURNAL_TAIL("users=1 crash=60 crash-all=10 opening-millis=50", EnumSet.of(Defect.SERVES_BEFORE_RECOVERY)),
+    /** Members join a cluster with authentication, and are called before they have its state. */
+    EMPTY_JOINER(
+            "users=1 strict=0 add-learner=30 add-voter=10 remove=20 opening-millis=1000",
+            EnumSet.of(Defect.SERVES_BEFORE_PUBLICATION)),
+    /** A leader loses its majority with a write in flight, and restarts alone. */
+    LONE_RESTART(Script.LONE_RESTART.setting(), EnumSet.of(Defect.NEVER_FENCED)),
+    /** Anonymous clients call a follower that has yet to apply that authentication is on. */
+    LAGGING_GUARDS(Script.LAGGING_GUARDS.setting(), EnumSet.of(Defect.FORWARDED_CALLS_TRUSTED)),
     /** Others join a member started with {@code --force-new-cluster}, and then its RaftMember restarts. */
     FORCED_ALONE(
             "members=1 forced-alone=1 strict=0 add-voter=10 kill-raft-member=30",

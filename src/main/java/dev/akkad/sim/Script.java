@@ -60,7 +60,9 @@ enum Script {
     FULL_WINDOW(Script::acknowledgeAFullWindow),
     DELETED_SECRETS(Script::deleteLargeValues),
     CROWDED_STREAM(Script::watchOneKeyManyTimes),
-    REPLACED_WRITE(Script::replaceEntriesBeingWritten);
+    REPLACED_WRITE(Script::replaceEntriesBeingWritten),
+    LONE_RESTART(StartupScripts::restartWithoutAMajority),
+    LAGGING_GUARDS(StartupScripts::callAMemberThatLags);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

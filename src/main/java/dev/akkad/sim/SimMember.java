@@ -68,6 +68,9 @@ final class SimMember {
     private long nextOpeningNanos;
     private long appliedIndex;
     private long storedIndex;
+    private long startedFromIndex;
+    private long appliedRevision;
+    private long lowestRevision;
     private long publishedIndex = Long.MAX_VALUE;
     private int starts;
     /** The number of the process in which an actor threw an Error; 0 = none. */
@@ -158,6 +161,23 @@ final class SimMember {
         return storedIndex;
     }
 
+    /**
+     * No answer may come from a state before this index: what it has stored, what its earlier processes applied, and
+     * what was committed before its first start.
+     */
+    long lowestIndex() {
+        return Math.max(storedIndex, startedFromIndex);
+    }
+
+    /** The same for revisions, raised by each of its answers. */
+    long lowestRevision() {
+        return lowestRevision;
+    }
+
+    void answeredAt(long revision) {
+        lowestRevision = Math.max(lowestRevision, revision);
+    }
+
     /** An index that covers its publish entry; {@code Long.MAX_VALUE} until it has been ready once. */
     long publishedIndex() {
         return publishedIndex;
@@ -239,6 +259,9 @@ final class SimMember {
             return;
         }
         starts++;
+        startedFromIndex =
+                Math.max(startedFromIndex, starts == 1 ? world.consensus().committed() : appliedIndex);
+        answeredAt(starts == 1 ? world.revisions().last() : appliedRevision);
         world.disturbances().disturbed(id);
         trouble.processStarts();
         world.tally().count("starts");
@@ -256,6 +279,7 @@ final class SimMember {
         process = started;
         keepBusy(openingNanos()); // clients can call before the store is open
         boot(started);
+        world.started(this);
     }
 
     /** Lets a script slow down the next opening of the store, once. */
@@ -515,6 +539,7 @@ final class SimMember {
 
         @Override
         public void revised(Revision revision, boolean tombstone, Bytes encoded) {
+            appliedRevision = revision.main();
             world.revisions().revised(name, revision, tombstone, encoded);
         }
 

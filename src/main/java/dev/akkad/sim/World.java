@@ -32,6 +32,7 @@ final class World implements AutoCloseable {
     private final History history;
     private final List<SimMember> members = new ArrayList<>();
     private final List<Consumer<SimMember>> whenCrashed = new ArrayList<>();
+    private final List<Consumer<SimMember>> whenStarted = new ArrayList<>();
     private final Nemesis nemesis;
     private final Recruiter recruiter;
     private final Bounds bounds;
@@ -129,6 +130,7 @@ final class World implements AutoCloseable {
         clientNetwork.start();
         operator.start();
         new Administrator(this).start();
+        new LocalReader(this).start();
         nemesis.start();
         disturbances.start();
         new FaultPause(this).start();
@@ -298,6 +300,14 @@ final class World implements AutoCloseable {
     /** Registers a listener for crashes, so that clients notice broken connections. */
     void whenCrashed(Consumer<SimMember> listener) {
         whenCrashed.add(listener);
+    }
+
+    void whenStarted(Consumer<SimMember> listener) {
+        whenStarted.add(listener);
+    }
+
+    void started(SimMember member) {
+        whenStarted.forEach(listener -> listener.accept(member));
     }
 
     void crashed(SimMember member) {

@@ -15,6 +15,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
@@ -214,6 +215,11 @@ public final class FakeMember implements Member, AutoCloseable {
     @Override
     public AnswerMemory answers() {
         return answers;
+    }
+
+    @Override
+    public Startup startup() {
+        return Startup.WHOLE;
     }
 
     @Override

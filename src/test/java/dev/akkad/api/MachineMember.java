@@ -19,6 +19,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
@@ -260,6 +261,11 @@ public final class MachineMember implements Member, AutoCloseable {
         public void progress() {
             throw new UnsupportedOperationException();
         }
+    }
+
+    @Override
+    public Startup startup() {
+        return Startup.WHOLE;
     }
 
     @Override

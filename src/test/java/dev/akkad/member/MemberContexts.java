@@ -3,6 +3,8 @@ package dev.akkad.member;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.codec.CodecException;
@@ -84,6 +86,15 @@ public final class MemberContexts {
         log.apply(new RaftEvent.Bootstrapped(
                 Membership.ofVoters(List.of(member.env().settings().memberId()))));
         return Raft.recover(RaftTuning.of(member.env().settings()), new SplittableRandom(1), log, 0);
+    }
+
+    /** Publishes {@code machine} as the whole state of a member that has nothing to recover. */
+    public static void serve(MemberContext member, Machine machine) {
+        machine.bootstrapMembers(List.of(new MemberRecord(
+                member.env().settings().memberId(), "m", List.of("http://m:2380"), List.of("http://m:2379"), false)));
+        member.machineState().machine = machine;
+        member.raftState().recoverTo(0);
+        member.opening().openIfWhole();
     }
 
     /** @param sent gets every message to another member */

@@ -25,6 +25,9 @@ final class Invariants {
     private final Map<Long, Long> commitBefore = new HashMap<>();
     // Each member's configuration at the end of its last step.
     private final Map<Long, Membership> inForceBefore = new HashMap<>();
+    // The last entry with an effect that each member has applied: in any process, and before its current one.
+    private final Map<Long, Long> appliedEver = new HashMap<>();
+    private final Map<Long, Long> appliedBeforeStart = new HashMap<>();
     private long leaderChangeCount;
     private long readCount;
     private long snapshotCount;
@@ -34,6 +37,7 @@ final class Invariants {
             new CommitNeverDiffers(),
             new OneLeaderPerTerm(),
             new StateMachineSafety(),
+            new RecoveryCoversApplied(),
             new ReadsAreLinearizable(),
             new OneChangeAtATime());
 
@@ -86,6 +90,7 @@ final class Invariants {
 
     void onCrash(long id) {
         commitBefore.remove(id);
+        appliedBeforeStart.put(id, appliedEver.getOrDefault(id, 0L));
     }
 
     void onReadAsked(long context) {
@@ -259,6 +264,19 @@ final class Invariants {
                 require(durable, "member %s applied %s before it was durable", member.id, entry);
                 expected++;
             }
+        }
+    }
+
+    /** A member that has applied up to its recovery index has all that it had before a restart. */
+    private final class RecoveryCoversApplied implements Invariant {
+        @Override
+        public void check(Cluster cluster, TestMember member, Step step) {
+            long before = appliedBeforeStart.getOrDefault(member.id, 0L);
+            long recovery = member.raft().recoveryIndex();
+            require(recovery >= before, "member %s recovers to %s, but had applied %s", member.id, recovery, before);
+            member.released.stream()
+                    .filter(entry -> !entry.data().isEmpty())
+                    .forEach(entry -> appliedEver.merge(member.id, entry.index(), Math::max));
         }
     }
 

@@ -56,7 +56,7 @@ final class MembershipChangeTest {
         Cores.persist(leader, leader.step(change(ConfigChange.Type.REMOVE, 2)));
 
         Step counted = leader.step(receive(matches(1, 2, 1, 2)));
-        assertThat(counted.events()).containsExactly(new RaftEvent.ConfigCommitted(2));
+        assertThat(counted.events()).containsExactly(new RaftEvent.Committed(2));
         assertThat(counted.messages()).isEmpty();
         assertThat(leader.committed()).isEqualTo(1);
 

@@ -121,6 +121,7 @@ final class RandomRun {
         for (long id : leader.membership().all()) {
             TestMember member = cluster.member(id);
             check(member.applied() == leader.lastIndex(), "%d applied %d", id, member.applied());
+            check(member.applied() >= member.raft().recoveryIndex(), "%d has not recovered", id);
             check(member.raft().membership().equals(leader.membership()), "%d has another membership", id);
             check(
                     member.raft().leader() == leader.id(),
@@ -160,6 +161,8 @@ final class RandomRun {
             cluster.step(member.id, new Input.Unreachable(anyMember().id));
         } else if (dice < 175) {
             cluster.step(member.id, new Input.Loading(random.nextBoolean()));
+        } else if (dice < 185) {
+            cluster.step(member.id, Input.Fence.INSTANCE);
         } else if (dice < 350) {
             tick(member);
         } else if (dice < 500 && slowDisks) {

@@ -9,6 +9,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
+import dev.akkad.member.Startup;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.mvcc.KeyRange;
 import java.util.Set;
@@ -68,6 +69,11 @@ final class HealthChecks {
     }
 
     private void read(boolean serializable, Consumer<String> onResult) {
+        Startup startup = loop.member().startup();
+        if (!startup.isWhole()) {
+            onResult.accept("member is starting: " + startup.phase().text());
+            return;
+        }
         Request.Range range = new Request.Range(ANY_KEY, 0, serializable, ONE_KEY);
         // Probes carry no token; they learn only whether the read succeeds.
         loop.member()

@@ -138,7 +138,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
                 && loop.member().isAuthEnabled()
                 && request.getHeader("Authorization") == null
                 && !TlsContext.commonName(request.connection().sslSession()).isEmpty()
-                && !loop.member().members().isEmpty(); // until then the auth state is unknown and the call waits
+                && loop.member().startup().isWhole(); // until then the auth state is unknown and the call waits
     }
 
     /** {@code /readyz} and {@code /readyz/} run all checks, {@code /readyz/name} that one. */
@@ -269,8 +269,17 @@ public final class HttpPages implements Handler<HttpServerRequest> {
                 finish();
             }
             for (String name : names) {
-                checks.run(name, failure -> onResult(name, failure));
+                if (isExcused()) {
+                    onResult(name, "");
+                } else {
+                    checks.run(name, failure -> onResult(name, failure));
+                }
             }
+        }
+
+        /** A member that is catching up is alive: a probe that restarted it would only start it over. */
+        private boolean isExcused() {
+            return type.equals("livez") && !loop.member().startup().isWhole();
         }
 
         private void onResult(String name, String failure) {

@@ -74,7 +74,7 @@ final class LogDump {
             state = new HardState(vote.term(), vote.candidate());
             line("{\"type\":\"vote\",\"term\":" + vote.term() + ",\"candidate\":\"" + GoText.hex(vote.candidate())
                     + "\"}");
-        } else if (event instanceof RaftEvent.ConfigCommitted committed) {
+        } else if (event instanceof RaftEvent.Committed committed) {
             committed(committed.index());
             line("{\"type\":\"committed\",\"index\":" + committed.index() + "}");
         } else if (event instanceof RaftEvent.Bootstrapped founded) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.machine.AuthChange;
+import dev.akkad.machine.Principal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
@@ -28,7 +29,7 @@ final class CborModule extends SimpleModule {
             RaftEvent.TermStarted.class, "term",
             RaftEvent.VoteCast.class, "vote",
             RaftEvent.EntriesAppended.class, "entries",
-            RaftEvent.ConfigCommitted.class, "config",
+            RaftEvent.Committed.class, "config",
             RaftEvent.LogCompacted.class, "compact",
             RaftEvent.SnapshotInstalled.class, "snapshot");
 
@@ -56,6 +57,7 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.KeepAliveResponse.class, "keptAlive"),
             Map.entry(PeerMessage.TimeToLiveRequest.class, "timeToLive"),
             Map.entry(PeerMessage.TimeToLiveResponse.class, "timeLeft"),
+            Map.entry(PeerMessage.LeaseCallRefused.class, "leaseCallRefused"),
             Map.entry(PeerMessage.ChangeAsked.class, "change"),
             Map.entry(PeerMessage.ChangeRefused.class, "changeRefused"),
             Map.entry(PeerMessage.YouAreRemoved.class, "removed"),
@@ -90,6 +92,8 @@ final class CborModule extends SimpleModule {
         addDeserializer(Bytes.class, new ValueCodecs.BytesReader());
         addSerializer(Entry.class, new ValueCodecs.EntryWriter());
         addDeserializer(Entry.class, new ValueCodecs.EntryReader());
+        addSerializer(Principal.class, new ValueCodecs.PrincipalWriter());
+        addDeserializer(Principal.class, new ValueCodecs.PrincipalReader());
         addSerializer(Entry.Kind.class, new ValueCodecs.KindWriter());
         addDeserializer(Entry.Kind.class, new ValueCodecs.KindReader());
     }

@@ -1,5 +1,7 @@
 package dev.akkad.member.codec;
 
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.Principal;
 import dev.akkad.member.codec.PeerMessage.AmIKnown;
 import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
 import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;
@@ -41,6 +43,7 @@ final class DirectPeerMessages {
             out.number(m.entryBytesMax()).bool(m.stalled());
         } else if (message instanceof KeepAliveRequest m) {
             out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
+            writeCaller(out, m.caller());
         } else if (message instanceof KeepAliveResponse m) {
             out.kind("keptAlive").number(m.correlation()).number(m.ttlSeconds());
         } else if (message instanceof SnapshotAck m) {
@@ -70,7 +73,7 @@ final class DirectPeerMessages {
                         in.hasField() ? in.number() : 0,
                         in.hasField() ? in.smallNumber() : 0,
                         in.hasField() && in.bool());
-            case "keepAlive" -> new KeepAliveRequest(in.number(), in.number());
+            case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
             case "chunkAck" ->
                 new SnapshotAck(
@@ -86,6 +89,21 @@ final class DirectPeerMessages {
         };
         in.endKind();
         return message;
+    }
+
+    /** A former release would load Jackson, on Raft's thread, to skip this field. */
+    private static void writeCaller(CborWriter out, Principal caller) {
+        if (!caller.equals(Principal.SELF)) {
+            out.size(2).bytes(Bytes.utf8(caller.user())).number(caller.authRevision());
+        }
+    }
+
+    private static Principal readCaller(CborReader in) {
+        if (!in.hasField()) {
+            return Principal.SELF;
+        }
+        in.expect(CborWriter.LIST | 2);
+        return new Principal(in.bytes().utf8(), in.number());
     }
 
     /** Jackson skips later fields only in a record that has fields. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
+import dev.akkad.machine.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +52,12 @@ final class LaterFields extends InjectableValues {
         if (type == Bytes.class) {
             return Bytes.EMPTY;
         }
+        if (type == Principal.class) {
+            return Principal.SELF; // the sender has authorized its client itself
+        }
         if (type == List.class) {
             return List.of();
         }
-        throw new IllegalArgumentException(type + " (expected: int, long, boolean, Bytes or List)");
+        throw new IllegalArgumentException(type + " (expected: int, long, boolean, Bytes, Principal or List)");
     }
 }

@@ -5,6 +5,7 @@ import dev.akkad.base.LaterField;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.StateHash;
 import dev.akkad.raft.Message;
 import java.util.List;
@@ -14,13 +15,26 @@ public sealed interface PeerMessage {
     /** Raft messages of one turn, in order. */
     record RaftBatch(List<Message> messages) implements PeerMessage {}
 
-    /** A follower forwards a keep-alive; {@code correlation} comes back. */
-    record KeepAliveRequest(long correlation, long leaseId) implements PeerMessage {}
+    /**
+     * A follower forwards a keep-alive; {@code correlation} comes back.
+     *
+     * @param caller the client, whom the leader authorizes; a former release names none, which reads as
+     *     {@link Principal#SELF}
+     */
+    record KeepAliveRequest(
+            long correlation, long leaseId, @LaterField Principal caller) implements PeerMessage {}
 
     /** @param ttlSeconds 0 = no such lease, −1 = the responder is not the leader */
     record KeepAliveResponse(long correlation, long ttlSeconds) implements PeerMessage {}
 
-    record TimeToLiveRequest(long correlation, long leaseId, boolean keys) implements PeerMessage {}
+    record TimeToLiveRequest(
+            long correlation,
+            long leaseId,
+            boolean keys,
+            @LaterField Principal caller) implements PeerMessage {}
+
+    /** The leader does not authorize the caller of a keep-alive or a TimeToLive. Needs the fifth protocol. */
+    record LeaseCallRefused(long correlation, EtcdError error) implements PeerMessage {}
 
     /** @param leads whether the responder is the leader; if not, the other fields are meaningless */
     record TimeToLiveResponse(
@@ -110,6 +124,7 @@ public sealed interface PeerMessage {
      * @param id the request id that the entry will carry, by which the waiting client is found
      * @param strict whether enough members must have started
      * @param after the commit index when the client asked, which its entry must follow; 0 = not sent
+     * @param caller as in {@link KeepAliveRequest}
      */
     record ChangeAsked(
             long id,
@@ -117,7 +132,8 @@ public sealed interface PeerMessage {
             long memberId,
             List<String> peerUrls,
             boolean strict,
-            @LaterField long after)
+            @LaterField long after,
+            @LaterField Principal caller)
             implements PeerMessage {
         public MemberChange change() {
             return new MemberChange(kind, memberId, peerUrls);

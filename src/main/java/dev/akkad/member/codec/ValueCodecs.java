@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.Principal;
 import dev.akkad.raft.Entry;
 import java.io.IOException;
 
@@ -81,10 +82,39 @@ final class ValueCodecs {
             expect(in.nextToken(), JsonToken.END_ARRAY, context);
             return new Entry(index, term, kind, data);
         }
+    }
 
-        private static long number(JsonParser in, DeserializationContext context) throws IOException {
-            expect(in.nextToken(), JsonToken.VALUE_NUMBER_INT, context);
-            return in.getLongValue();
+    /** The name goes as bytes, because Jackson cuts a long text into pieces. */
+    static final class PrincipalWriter extends StdSerializer<Principal> {
+        private static final long serialVersionUID = 1L;
+
+        PrincipalWriter() {
+            super(Principal.class);
+        }
+
+        @Override
+        public void serialize(Principal principal, JsonGenerator out, SerializerProvider provider) throws IOException {
+            out.writeStartArray(principal, 2);
+            out.writeBinary(Bytes.utf8(principal.user()).unsafeArray());
+            out.writeNumber(principal.authRevision());
+            out.writeEndArray();
+        }
+    }
+
+    static final class PrincipalReader extends StdDeserializer<Principal> {
+        private static final long serialVersionUID = 1L;
+
+        PrincipalReader() {
+            super(Principal.class);
+        }
+
+        @Override
+        public Principal deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            expect(in.currentToken(), JsonToken.START_ARRAY, context);
+            in.nextToken();
+            Principal principal = new Principal(bytes(in, context).utf8(), number(in, context));
+            expect(in.nextToken(), JsonToken.END_ARRAY, context);
+            return principal;
         }
     }
 
@@ -132,5 +162,10 @@ final class ValueCodecs {
         if (seen != expected) {
             context.reportWrongTokenException(Object.class, expected, "%s in place of %s", seen, expected);
         }
+    }
+
+    private static long number(JsonParser in, DeserializationContext context) throws IOException {
+        expect(in.nextToken(), JsonToken.VALUE_NUMBER_INT, context);
+        return in.getLongValue();
     }
 }

@@ -5,6 +5,8 @@ import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Principal;
+import dev.akkad.machine.Privilege;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -24,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's queue of requested membership changes. Each is validated once, after all earlier changes are applied. So
- * the log holds only valid changes, and Raft and the state machine never disagree about the membership.
+ * The leader's queue of requested membership changes. Each is authorized and validated once, after all earlier changes
+ * are applied. So the log holds only valid changes, and Raft and the state machine never disagree about the membership.
  */
 final class MemberChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
@@ -35,7 +37,8 @@ final class MemberChanges {
     /** The share of the leader's log that a learner needs before it can be promoted, as in etcd. */
     private static final double READY_SHARE = 0.9;
 
-    private record Waiting(long from, PeerMessage.ChangeAsked asked) {}
+    /** @param committed the commit index when the request arrived */
+    private record Waiting(long from, PeerMessage.ChangeAsked asked, long committed) {}
 
     private final MemberEnvironment env;
     private final MachineState machineState;
@@ -53,11 +56,11 @@ final class MemberChanges {
     }
 
     /** Queues a request unless it is a duplicate or the queue is full; the sender retries. */
-    void ask(long from, PeerMessage.ChangeAsked asked) {
+    void ask(long from, PeerMessage.ChangeAsked asked, Raft raft) {
         boolean isKnown = asked.id() == underWay
                 || waiting.stream().anyMatch(other -> other.asked().id() == asked.id());
         if (!isKnown && waiting.size() < WAITING_MAX) {
-            waiting.add(new Waiting(from, asked));
+            waiting.add(new Waiting(from, asked, raft.committed()));
         }
     }
 
@@ -78,9 +81,10 @@ final class MemberChanges {
             return null;
         }
         underWay = 0;
-        while (!waiting.isEmpty()) {
+        while (!waiting.isEmpty() && knowsPermissions(machine, raft, waiting.element())) {
             Waiting first = waiting.remove();
-            EtcdError refusal = refusal(raft, machine, first.asked());
+            EtcdError unauthorized = machine.refusal(caller(machine, first), Privilege.ROOT);
+            EtcdError refusal = unauthorized != null ? unauthorized : refusal(raft, machine, first.asked());
             if (refusal == null) {
                 return input(raft, first.asked());
             }
@@ -93,6 +97,25 @@ final class MemberChanges {
     private static boolean isUpToDate(Machine machine, Raft raft) {
         return machine.appliedIndex() >= Math.max(raft.lastConfigIndex(), raft.firstIndex() - 1)
                 || Defect.CHANGES_OVERLAP.isOn();
+    }
+
+    /** Whether every change of users and roles that was acknowledged before the request is applied here. */
+    private static boolean knowsPermissions(Machine machine, Raft raft, Waiting request) {
+        return machine.appliedTerm() == raft.term() && machine.appliedIndex() >= request.committed();
+    }
+
+    /**
+     * A former release names no caller, and is trusted to have authorized it. Not so before it has published itself:
+     * until then it serves from an empty store, with authentication off.
+     */
+    private static Principal caller(Machine machine, Waiting request) {
+        if (Defect.FORWARDED_CALLS_TRUSTED.isOn()) {
+            return Principal.SELF;
+        }
+        boolean hasStarted = machine.members().stream()
+                .anyMatch(member ->
+                        member.id() == request.from() && !member.clientUrls().isEmpty());
+        return hasStarted ? request.asked().caller() : Principal.NOBODY;
     }
 
     private static @Nullable EtcdError refusal(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {

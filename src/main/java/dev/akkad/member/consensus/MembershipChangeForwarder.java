@@ -134,7 +134,8 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
                 waiting.change().memberId(),
                 waiting.change().peerUrls(),
                 waiting.strict(),
-                waiting.after());
+                waiting.after(),
+                waiting.caller());
         if (leader == env.settings().memberId()) {
             raft.tell(new RaftCommand.AskChange(leader, asked));
         } else if (leader != 0) {

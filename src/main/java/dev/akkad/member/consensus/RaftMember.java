@@ -42,12 +42,10 @@ import dev.akkad.member.protocol.RaftCommand.SnapshotDelivered;
 import dev.akkad.member.protocol.RaftCommand.SnapshotOpened;
 import dev.akkad.member.protocol.RaftCommand.SnapshotReceived;
 import dev.akkad.member.protocol.RaftCommand.StoreDurable;
-import dev.akkad.member.state.ConfirmedRound;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
@@ -126,6 +124,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final Raft raft;
     private final WriteQueue writes;
     private final ReadRounds rounds;
+    private final LinearizableReads reads;
     private final Outbox outbox;
     private final ApplyFeed feed;
     private final LogTrimmer trimmer;
@@ -135,11 +134,12 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final ElectionLog elections;
     private final MemberChanges changes;
     private final Transfers transfers = new Transfers();
-    private final LeaderProofs proofs = new LeaderProofs();
+
     private final LostProposals lost;
     private final LogLossDetector logLoss;
     private final SnapshotAdoption adoption;
     private final FirstElection firstElection;
+    private final Fencing fencing;
     private final TickCounter ticker;
 
     private boolean isNoticeTimerSet;
@@ -185,6 +185,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.machineState = shared.machineState();
         this.inFlight = shared.inFlight();
         this.rounds = new ReadRounds(env.meters().reads(), env::nextId);
+        this.reads = new LinearizableReads(env, machineState, inFlight, rounds);
         this.guardian = guardian;
         this.journal = journal;
         this.journalReplies = journalReplies;
@@ -215,6 +216,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.logLoss = new LogLossDetector(guardian);
         this.adoption = new SnapshotAdoption(guardian);
         this.firstElection = new FirstElection(env, shared.peerState().connections);
+        this.fencing = new Fencing(env, machineState);
         this.ticker = new TickCounter(
                 env.clock(),
                 settings.timing().tick(),
@@ -222,6 +224,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (stored < log.baseIndex()) {
             guardian.tell(new GuardianCommand.AdoptSnapshot(log.baseIndex()));
         }
+        raftState.recoverTo(raft.recoveryIndex());
         guardian.tell(new GuardianCommand.RaftStarted(getContext().getSelf()));
         getContext().getSelf().tell(Drain.INSTANCE);
         if (!Defect.READS_WAKE_NOBODY.isOn()) {
@@ -250,6 +253,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(AskChange.class, this::onAskChange)
                 .onMessage(MoveLeader.class, this::onMoveLeader)
                 .onMessage(HandOver.class, this::onHandOver)
+                .onMessage(RaftCommand.Stop.class, stop -> {
+                    fencing.stop(stop.done());
+                    return settle();
+                })
                 .onMessageEquals(RaftCommand.Campaign.INSTANCE, this::onCampaign)
                 .onMessage(SnapshotOpened.class, opened -> settleAfter(() -> senders.opened(opened)))
                 .onMessage(SnapshotDelivered.class, delivered -> settleAfter(() -> senders.delivered(delivered)))
@@ -274,6 +281,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onFromPeer(FromPeer batch) {
+        if (fencing.isStopping()) {
+            return this;
+        }
         tick(ticker.passed());
         for (Message message : batch.messages()) {
             if (message instanceof Message.InstallSnapshot install && !isInstallable(install)) {
@@ -342,15 +352,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private void drainReads() {
-        if (raft.leader() == 0) {
-            return; // retried once a leader is known
-        }
-        long now = env.clock().monotonicMillis();
-        List<PendingRead> reads =
-                inFlight.reads.take(Integer.MAX_VALUE, read -> 1, read -> inFlight.pending.isWaiting(read.id()));
-        if (!reads.isEmpty() || rounds.isOverdue(now)) {
-            perform(raft.step(new Input.ReadIndex(rounds.begin(reads, now))));
-        }
+        stepIfAny(reads.nextRound(raft));
     }
 
     private Behavior<RaftCommand> onFromJournal(FromJournal message) {
@@ -443,7 +445,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onAskChange(AskChange ask) {
-        changes.ask(ask.from(), ask.asked());
+        changes.ask(ask.from(), ask.asked(), raft);
         return settle();
     }
 
@@ -479,19 +481,12 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         outbox.addAll(writes.add(step));
         feed.committed(raft.released());
         for (Step.ReadReady ready : step.reads()) {
-            release(rounds.ready(ready));
+            if (reads.confirm(ready, raft, keyspace.isPresent())) {
+                keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
+            }
         }
         for (Step.Signal signal : step.signals()) {
             SIGNALS.apply(this, signal);
-        }
-    }
-
-    private void release(ConfirmedRound ready) {
-        List<PendingRead> reads = proofs.answer(machineState, inFlight, raft, ready);
-        boolean isLost = keyspace.isEmpty() && Defect.READS_LOST_IN_ADOPTION.isOn();
-        if (!reads.isEmpty() && !isLost) {
-            inFlight.confirmedReads.add(new ConfirmedRound(ready.index(), reads));
-            keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
         }
     }
 
@@ -499,7 +494,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> settle() {
         stepIfAny(changes.isEmpty() ? null : changes.next(raft));
         stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
+        stepIfAny(fencing.next(raft));
         compactLog();
+        raftState.recoverTo(raft.recoveryIndex());
         leadership.noteConfirmedChange(raft);
         leadership.notePromotion(raft);
         keyspace.ifPresent(this::feedMachine); // first, because a client may be waiting
@@ -515,6 +512,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             WriteQueue.Write write = writes.begin();
             env.meters().raft().journalEntries.add(write.entries());
             journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
+        } else if (writes.isIdle()) {
+            fencing.written();
         }
         if (!transfers.isEmpty()) {
             transfers.leads(raft.leader());

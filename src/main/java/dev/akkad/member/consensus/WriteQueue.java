@@ -86,6 +86,11 @@ final class WriteQueue {
         return !writing && !gathering.isEmpty();
     }
 
+    /** Whether all events are on disk. */
+    boolean isIdle() {
+        return !writing && gathering.isEmpty();
+    }
+
     /** Starts a write with the oldest queued events; the caller must make it durable. */
     Write begin() {
         List<RaftEvent> events = new ArrayList<>();

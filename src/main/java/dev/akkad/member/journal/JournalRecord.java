@@ -13,7 +13,7 @@ public record JournalRecord(List<RaftEvent> events) {
                 long last =
                         appended.entries().get(appended.entries().size() - 1).index();
                 index = Math.max(index, last);
-            } else if (event instanceof RaftEvent.ConfigCommitted committed) {
+            } else if (event instanceof RaftEvent.Committed committed) {
                 index = Math.max(index, committed.index());
             }
         }

@@ -242,7 +242,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         }
     }
 
-    /** Starts receiving committed entries and lets clients see this machine. */
+    /** Starts receiving committed entries and publishes this machine. */
     private void serve() {
         serving = true;
         defragmentIfWorthIt();
@@ -280,7 +280,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         ActorRef<KeyspaceCommand> self = getContext().getSelf();
         parts.watches().tell(new HubStarted(command -> self.tell(new ToHub(command)), hub.token()));
         guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
-        opening.opened();
+        opening.openIfWhole();
     }
 
     @Override
@@ -361,6 +361,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         }
         machineState.appliedIndex = machine.appliedIndex();
+        opening.openIfWhole();
     }
 
     private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
@@ -576,6 +577,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         if (!serving) {
             return this; // RaftMember asks again once this machine serves
         }
+        opening.openIfWhole(); // the journal is replayed, and may hold nothing that the store lacks
         raft.tell(new RaftCommand.ApplyFrom(machine.appliedIndex(), getContext().getSelf()));
         return this;
     }

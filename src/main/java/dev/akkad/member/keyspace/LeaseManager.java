@@ -298,14 +298,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (leader == 0 || leader == env.settings().memberId()) {
             return; // retried at the next check, until the request times out
         }
-        messages.send(
-                leader,
-                command instanceof KeepAlive keepAlive
-                        ? new PeerMessage.KeepAliveRequest(keepAlive.id(), keepAlive.leaseId())
-                        : new PeerMessage.TimeToLiveRequest(
-                                LeaseWork.idOf(command),
-                                ((TimeToLive) command).leaseId(),
-                                ((TimeToLive) command).keys()));
+        messages.send(leader, LeaseCallers.forwarded(command, leader, peerState.protocols));
     }
 
     /** Confirms leadership with a quorum first, because a leader may have been deposed without knowing it. */
@@ -314,7 +307,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long barrier = env.nextId();
         long asked = term;
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
+        // A refusal, like an unknown lease, may be outdated: it waits until all that is committed is applied.
         boolean isKnown = clock.find(renewed) != null
+                && LeaseCallers.refusal(machineState.machine, command) == null
                 && !Defect.RENEWAL_AWAITS_APPLY.isOn()
                 && !Defect.RENEWAL_AWAITS_DEAD_READER.isOn();
         boolean inTime = isKnown && isAlive(renewed);
@@ -342,10 +337,16 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         // Until the lease state has arrived, every lease would look revoked. The request is then retried, as on a
         // follower.
         boolean canRespond = hasLeaseState && confirmed.leads() && leadsIn(confirmed.term());
-        if (confirmed.command() instanceof KeepAlive keepAlive) {
-            if (confirmed.inTime()) {
-                renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
-            }
+        if (confirmed.inTime() && confirmed.command() instanceof KeepAlive keepAlive) {
+            renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
+        }
+        EtcdError refusal = canRespond ? LeaseCallers.refusal(machineState.machine, confirmed.command()) : null;
+        if (refusal != null && confirmed.from() == 0) {
+            inFlight.refuse(LeaseWork.idOf(confirmed.command()), refusal);
+        } else if (refusal != null) {
+            messages.send(
+                    confirmed.from(), new PeerMessage.LeaseCallRefused(LeaseWork.idOf(confirmed.command()), refusal));
+        } else if (confirmed.command() instanceof KeepAlive keepAlive) {
             renew(confirmed.from(), keepAlive, confirmed.inTime(), canRespond);
         } else if (confirmed.command() instanceof TimeToLive query) {
             answerTimeToLive(confirmed.from(), query, canRespond);
@@ -450,9 +451,15 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private Behavior<LeaseCommand> onFromPeer(FromPeer peer) {
         if (peer.message() instanceof PeerMessage.KeepAliveRequest request) {
-            confirm(peer.from(), new KeepAlive(request.correlation(), request.leaseId(), 0));
+            confirm(peer.from(), new KeepAlive(request.correlation(), request.caller(), request.leaseId(), 0));
         } else if (peer.message() instanceof PeerMessage.TimeToLiveRequest request) {
-            confirm(peer.from(), new TimeToLive(request.correlation(), request.leaseId(), request.keys()));
+            confirm(
+                    peer.from(),
+                    new TimeToLive(request.correlation(), request.caller(), request.leaseId(), request.keys()));
+        } else if (peer.message() instanceof PeerMessage.LeaseCallRefused refused) {
+            if (unfinished.forwarded.remove(refused.correlation()) != null) {
+                inFlight.refuse(refused.correlation(), refused.error());
+            }
         } else if (peer.message() instanceof PeerMessage.KeepAliveResponse response) {
             if (response.ttlSeconds() >= 0
                     && unfinished.forwarded.remove(response.correlation()) instanceof KeepAlive keepAlive) {

@@ -14,7 +14,6 @@ import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.member.auth.Passwords;
-import dev.akkad.member.state.MachineState;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
@@ -36,7 +35,7 @@ final class Authenticator {
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
     private final MemberNode node;
-    private final MachineState machineState;
+
     private final Identities identities;
     private final RandomGenerator secrets;
     private final Executor hashing;
@@ -49,14 +48,10 @@ final class Authenticator {
      * @param secrets a cryptographically secure generator
      * @param hashing runs bcrypt
      */
-    Authenticator(
-            MemberNode node,
-            MachineState machineState,
-            Identities identities,
-            RandomGenerator secrets,
-            Executor hashing) {
+    Authenticator(MemberNode node, Identities identities, RandomGenerator secrets, Executor hashing) {
+
         this.node = node;
-        this.machineState = machineState;
+
         this.identities = identities;
         this.secrets = secrets;
         this.hashing = hashing;
@@ -143,7 +138,7 @@ final class Authenticator {
     }
 
     private void ifMatches(String name, String password, Reply<Outcome> reply, Matched then) {
-        Machine machine = machineState.machine;
+        Machine machine = node.machine();
         if (machine == null) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
             return;

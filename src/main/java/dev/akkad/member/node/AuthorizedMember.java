@@ -17,6 +17,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
@@ -25,6 +26,7 @@ import dev.akkad.member.protocol.SnapshotStreamHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,20 +62,20 @@ final class AuthorizedMember implements Member {
         guarded(
                 (machine, principal) -> machine.refusal(principal, privilege),
                 reply,
-                () -> reply.complete(new Outcome.Done(new Response.Done(node.revision()))));
+                principal -> reply.complete(new Outcome.Done(new Response.Done(node.revision()))));
     }
 
     private void asRoot(Reply<Outcome> reply, Runnable then) {
-        guarded((machine, principal) -> machine.refusal(principal, Privilege.ROOT), reply, then);
+        guarded((machine, principal) -> machine.refusal(principal, Privilege.ROOT), reply, principal -> then.run());
     }
 
     /** Identifies the caller, then runs {@code then} unless {@code rule} returns an error. */
     private void guarded(
-            BiFunction<Machine, Principal, @Nullable EtcdError> rule, Reply<Outcome> reply, Runnable then) {
+            BiFunction<Machine, Principal, @Nullable EtcdError> rule, Reply<Outcome> reply, Consumer<Principal> then) {
         node.identified(caller, reply, (machine, principal) -> {
             EtcdError refusal = rule.apply(machine, principal);
             if (refusal == null) {
-                then.run();
+                then.accept(principal);
             } else {
                 reply.complete(new Outcome.Refused(refusal));
             }
@@ -105,7 +107,7 @@ final class AuthorizedMember implements Member {
         guarded(
                 (machine, principal) -> machine.keepAliveRefusal(principal, leaseId),
                 reply,
-                () -> node.keepAlive(leaseId, reply));
+                principal -> node.keepAlive(principal, leaseId, reply));
     }
 
     @Override
@@ -115,7 +117,7 @@ final class AuthorizedMember implements Member {
             if (refusal != null) {
                 reply.complete(new Outcome.Refused(refusal));
             } else {
-                node.timeToLive(leaseId, keys, authorizingResponse(principal, reply));
+                node.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply));
             }
         });
     }
@@ -168,7 +170,10 @@ final class AuthorizedMember implements Member {
 
     @Override
     public void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
-        asRoot(reply, () -> node.membership().change(kind, memberId, peerUrls, reply));
+        guarded(
+                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                reply,
+                principal -> node.membership().change(principal, kind, memberId, peerUrls, reply));
     }
 
     @Override
@@ -197,6 +202,11 @@ final class AuthorizedMember implements Member {
     @Override
     public AnswerMemory answers() {
         return node.answers();
+    }
+
+    @Override
+    public Startup startup() {
+        return node.startup();
     }
 
     @Override

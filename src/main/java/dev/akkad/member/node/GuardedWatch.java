@@ -10,7 +10,6 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.StartupGate;
 import dev.akkad.member.watch.SessionCommand;
 import dev.akkad.member.watch.WatchPermit;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuardedWatch implements WatchStream {
     private final MemberNode node;
-    private final MachineState machineState;
+
     private final InFlight inFlight;
     private final Identities identities;
     private final StartupGate startupGate;
@@ -45,14 +44,13 @@ final class GuardedWatch implements WatchStream {
 
     GuardedWatch(
             MemberNode node,
-            MachineState machineState,
             InFlight inFlight,
             Identities identities,
             StartupGate startupGate,
             Credentials caller,
             WatchStreamHandle session) {
         this.node = node;
-        this.machineState = machineState;
+
         this.inFlight = inFlight;
         this.identities = identities;
         this.startupGate = startupGate;
@@ -72,10 +70,10 @@ final class GuardedWatch implements WatchStream {
             } else {
                 session.tell(new SessionCommand.Fail(EtcdError.TOO_MANY_REQUESTS));
             }
-        } else if (machineState.machine == null && !Defect.WATCH_REFUSED_AT_START.isOn() || node.isAhead(caller)) {
+        } else if (node.machine() == null && !Defect.WATCH_REFUSED_AT_START.isOn() || node.isAhead(caller)) {
             waiting = new ArrayDeque<>();
             waiting.add(task);
-            if (machineState.machine == null) {
+            if (node.machine() == null) {
                 startupGate.hold(onOpen);
             } else {
                 identify();
@@ -116,7 +114,7 @@ final class GuardedWatch implements WatchStream {
     }
 
     private WatchPermit permit(KeyRange range) {
-        Machine machine = machineState.machine;
+        Machine machine = node.machine();
         if (machine == null) {
             return () -> GrpcErrors.of(EtcdError.STOPPED).text();
         }
@@ -150,7 +148,7 @@ final class GuardedWatch implements WatchStream {
 
         @Override
         public @Nullable String refusal() {
-            Machine machine = machineState.machine;
+            Machine machine = node.machine();
             if (machine == null) {
                 return null; // no events are sent without a machine
             }
@@ -172,7 +170,7 @@ final class GuardedWatch implements WatchStream {
                 Identities.Identity identity = identities.of(caller, now);
                 return identity.error() != null ? identity.error() : machine.watchRefusal(identity.principal(), range);
             }
-            return machine.watchRefusal(new Principal(creator.user(), now.revision()), range);
+            return machine.watchRefusal(creator.at(now.revision()), range);
         }
     }
 

@@ -123,11 +123,6 @@ public final class HostedMember {
         context.inFlight().pending.failAll(EtcdError.STOPPED);
     }
 
-    /** Whether the store is open, so that serializable reads are answered. */
-    public boolean isOpen() {
-        return node.machine() != null;
-    }
-
     public MemberNode node() {
         return node;
     }

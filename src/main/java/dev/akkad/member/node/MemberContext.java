@@ -48,14 +48,15 @@ public record MemberContext(
         MachineState machineState = new MachineState(spaceLow);
         InFlight inFlight = new InFlight(settings.limits().queues());
         LongSupplier wallSeconds = () -> TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
+        RaftState raftState = new RaftState(settings);
         return new MemberContext(
                 env,
-                new RaftState(settings),
+                raftState,
                 machineState,
                 inFlight,
                 new PeerState(),
                 new Identities(settings.auth(), clock::monotonicMillis, wallSeconds),
-                new StartupGate(env, machineState, inFlight),
+                new StartupGate(env, raftState, machineState, inFlight),
                 new MaintenanceQueues(),
                 new LeaseWork(),
                 new ConcurrentHashMap<>(),

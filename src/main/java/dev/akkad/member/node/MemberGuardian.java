@@ -214,10 +214,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                     DEFAULT);
         }
         supervision.spawn(
-                context,
-                "publisher",
-                Publisher.create(env, raftState, machineState, peerState, node.as(Credentials.SELF), node::ready),
-                DEFAULT);
+                context, "publisher", Publisher.create(env, raftState, machineState, peerState, node), DEFAULT);
         supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
     }
 

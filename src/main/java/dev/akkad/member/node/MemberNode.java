@@ -17,11 +17,11 @@ import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
@@ -43,11 +43,9 @@ import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
-import dev.akkad.member.state.RaftView;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchStreamHandle;
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.wire.EntryCodec;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +64,7 @@ import org.slf4j.LoggerFactory;
  * The running member as the client port sees it. Validates a request, assigns it an id, and queues it outside the
  * actors, so that whichever incarnation of the responsible actor runs next finds it.
  *
- * <p>Used directly, it treats the caller as anonymous, and lease, hash, defragment and snapshot calls are not
+ * <p>Used directly, it treats the caller as anonymous, and lease list, hash, defragment and snapshot calls are not
  * authorized at all. While authentication is enabled, clients must go through {@link #as}.
  */
 public final class MemberNode implements Member {
@@ -116,7 +114,7 @@ public final class MemberNode implements Member {
     /** @param secrets a cryptographically secure generator */
     void attach(ActorSystem<GuardianCommand> system, RandomGenerator secrets) {
         Executor hashing = system.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.password-dispatcher"));
-        authenticator = new Authenticator(this, machineState, member.identities(), secrets, hashing);
+        authenticator = new Authenticator(this, member.identities(), secrets, hashing);
         guardian = system;
         endSnapshotStreams(EtcdError.LEADER_CHANGED); // their actors stopped with the previous system
     }
@@ -152,6 +150,18 @@ public final class MemberNode implements Member {
         return done;
     }
 
+    /** For a member that stops: completes when its journal tells the next start what is applied. */
+    CompletableFuture<Void> fenceBeforeStop() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        ActorRef<RaftCommand> target = raft;
+        if (target == null || machine() == null) {
+            done.complete(null);
+        } else {
+            target.tell(new RaftCommand.Stop(() -> done.complete(null)));
+        }
+        return done;
+    }
+
     /** Fault injection: kills one kind of actor as a bug would. */
     public void kill(ActorKind victim) {
         tellGuardian(new GuardianCommand.Kill(victim));
@@ -162,9 +172,10 @@ public final class MemberNode implements Member {
         return new AuthorizedMember(this, caller);
     }
 
+    /** Null until the state is whole. */
     @Nullable
     Machine machine() {
-        return machineState.machine;
+        return member.opening().machine();
     }
 
     long revision() {
@@ -181,7 +192,7 @@ public final class MemberNode implements Member {
 
     @Override
     public boolean isAuthEnabled() {
-        Machine machine = machineState.machine;
+        Machine machine = machine();
         return machine == null || machine.accounts().isEnabled();
     }
 
@@ -194,7 +205,7 @@ public final class MemberNode implements Member {
 
     /** Identifies the caller and passes the principal to {@code then}; refuses an invalid token. */
     void identified(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
-        if (machineState.machine == null) {
+        if (machine() == null) {
             whenOpen(caller, reply, () -> identified(caller, reply, then));
         } else if (isAhead(caller)) {
             linearize(outcome -> {
@@ -210,7 +221,7 @@ public final class MemberNode implements Member {
     }
 
     /**
-     * Holds a call until the store is open. Internal calls fail at once: they retry, and health checks must not wait.
+     * Holds a call until the state is whole. Internal calls fail at once: they retry, and health checks must not wait.
      */
     private void whenOpen(Credentials caller, Reply<Outcome> reply, Runnable then) {
         if (caller == Credentials.SELF) {
@@ -221,7 +232,7 @@ public final class MemberNode implements Member {
     }
 
     private void identifiedNow(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
-        Machine machine = machineState.machine;
+        Machine machine = machine();
         if (machine == null || inFlight.stopping) {
             refuse(reply, EtcdError.STOPPED);
             return;
@@ -241,7 +252,11 @@ public final class MemberNode implements Member {
 
     @Override
     public void authenticate(String name, String password, Reply<Outcome> reply) {
-        authenticator().authenticate(name, password, reply);
+        if (machine() == null) {
+            member.opening().hold(reply, () -> authenticate(name, password, reply));
+        } else {
+            authenticator().authenticate(name, password, reply);
+        }
     }
 
     @Override
@@ -260,7 +275,7 @@ public final class MemberNode implements Member {
     }
 
     void submit(Credentials caller, Request request, Reply<Outcome> reply) {
-        Machine machine = machineState.machine;
+        Machine machine = machine();
         if (machine == null) {
             whenOpen(caller, reply, () -> submit(caller, request, reply));
             return;
@@ -389,17 +404,25 @@ public final class MemberNode implements Member {
 
     @Override
     public void keepAlive(long leaseId, Reply<Outcome> reply) {
+        as(Credentials.NOBODY).keepAlive(leaseId, reply);
+    }
+
+    void keepAlive(Principal caller, long leaseId, Reply<Outcome> reply) {
         long id = register(PendingRequests.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork().ask(new LeaseCommand.KeepAlive(id, leaseId, machineState.revision()));
+            member.leaseWork().ask(new LeaseCommand.KeepAlive(id, caller, leaseId, machineState.revision()));
         }
     }
 
     @Override
     public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
+        as(Credentials.NOBODY).timeToLive(leaseId, keys, reply);
+    }
+
+    void timeToLive(Principal caller, long leaseId, boolean keys, Reply<Outcome> reply) {
         long id = register(PendingRequests.Kind.LEASE, reply);
         if (id != 0) {
-            member.leaseWork().ask(new LeaseCommand.TimeToLive(id, leaseId, keys));
+            member.leaseWork().ask(new LeaseCommand.TimeToLive(id, caller, leaseId, keys));
         }
     }
 
@@ -463,7 +486,6 @@ public final class MemberNode implements Member {
     WatchStream openWatch(Credentials caller, WatchListener listener) {
         return new GuardedWatch(
                 this,
-                machineState,
                 inFlight,
                 member.identities(),
                 member.opening(),
@@ -497,36 +519,13 @@ public final class MemberNode implements Member {
     }
 
     @Override
+    public Startup startup() {
+        return member.opening().progress();
+    }
+
+    @Override
     public MemberStatus status() {
-        MemberSettings settings = env.settings();
-        RaftView view = raftState.view;
-        Machine machine = machineState.machine;
-        MemberStatus.Raft positions = new MemberStatus.Raft(
-                view.term(),
-                view.committed(),
-                machineState.appliedIndex,
-                view.leaderChanges(),
-                inFlight.pending.size(),
-                env.meters().raft().proposalsFailed.sum(),
-                raftState.stall.isSeen(view.leader(), env.clock().monotonicMillis()));
-        CheckpointStore disk = machineState.store();
-        MemberStatus.Store store = new MemberStatus.Store(
-                machineState.revision(),
-                machineState.compactRevision(),
-                disk == null ? 1 : disk.sizeBytes(),
-                disk == null ? 0 : disk.sizeInUseBytes(),
-                settings.limits().quotaBytes());
-        return new MemberStatus(
-                settings.clusterId(),
-                settings.memberId(),
-                view.leader(),
-                view.learner(),
-                positions,
-                store,
-                machine == null
-                        ? MemberStatus.Version.UNKNOWN
-                        : new MemberStatus.Version(machine.clusterVersion(), machine.downgrade()),
-                machine == null ? List.of() : machine.alarms());
+        return StatusReport.of(member);
     }
 
     @Override

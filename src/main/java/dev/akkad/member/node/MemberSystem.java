@@ -431,13 +431,13 @@ public final class MemberSystem {
                     node.endSnapshotStreams(EtcdError.STOPPED);
                 })
                 // Offline tools read the store, not the journal.
-                .thenCompose(done -> member.machineState()
-                        .storeBeforeStop()
-                        .orTimeout(LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                        .exceptionally(late -> {
-                            LOG.warn("stopping before the store has the last writes; the journal has them");
-                            return null;
-                        }))
+                .thenCompose(
+                        done -> CompletableFuture.allOf(member.machineState().storeBeforeStop(), node.fenceBeforeStop())
+                                .orTimeout(LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                                .exceptionally(late -> {
+                                    LOG.warn("stopping before the store has the last writes; the journal has them");
+                                    return null;
+                                }))
                 .thenCompose(done -> {
                     system.terminate();
                     return system.getWhenTerminated();

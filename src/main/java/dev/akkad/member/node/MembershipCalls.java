@@ -5,6 +5,7 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Response;
 import dev.akkad.member.MemberIds;
 import dev.akkad.member.Reply;
@@ -52,7 +53,7 @@ final class MembershipCalls {
         raft = raftMember;
     }
 
-    void change(MemberChange.Kind kind, long memberId, List<String> urls, Reply<Outcome> reply) {
+    void change(Principal caller, MemberChange.Kind kind, long memberId, List<String> urls, Reply<Outcome> reply) {
         List<String> peerUrls = urls.stream().sorted().toList();
         boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
         Machine machine = machineState.machine;
@@ -65,12 +66,16 @@ final class MembershipCalls {
             boolean adds = kind == MemberChange.Kind.ADD || kind == MemberChange.Kind.ADD_LEARNER;
             long now = env.clock().wallMillis() / MILLIS_PER_SECOND;
             long id = adds ? MemberIds.added(peerUrls, now) : memberId;
-            forward(machine, target, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
+            forward(machine, target, caller, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
         }
     }
 
     private void forward(
-            Machine machine, ActorRef<ForwarderCommand> target, MemberChange change, Reply<Outcome> reply) {
+            Machine machine,
+            ActorRef<ForwarderCommand> target,
+            Principal caller,
+            MemberChange change,
+            Reply<Outcome> reply) {
         boolean strict = env.settings().reconfiguration().strict();
         EtcdError refusal = strict ? strictRefusal(machine, change) : null;
         if (refusal != null) {
@@ -79,7 +84,7 @@ final class MembershipCalls {
         }
         long after = Math.max(1, raftState.view.committed()); // index 1 is always a leader's own entry
         inFlight.changes.register(new ChangeRequests.Waiting(
-                env.nextId(), change, strict, after, env.clock().monotonicMillis(), reply));
+                env.nextId(), change, caller, strict, after, env.clock().monotonicMillis(), reply));
         target.tell(ForwarderCommand.Look.NOW);
     }
 

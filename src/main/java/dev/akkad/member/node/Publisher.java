@@ -9,10 +9,10 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Defect;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.member.ClusterVersion;
-import dev.akkad.member.Member;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -58,8 +58,9 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     private final RaftState raftState;
     private final MachineState machineState;
     private final PeerState peerState;
-    private final Member requests;
-    private final Runnable ready;
+    private final MemberNode node;
+
+    private final StartupLog startupLog;
     private final long startedAtMillis;
     private boolean published;
     private boolean settled;
@@ -72,16 +73,14 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
 
     private long proposedAtMillis = Long.MIN_VALUE / 2;
 
-    /** @param ready called once, when the publication is applied */
     static Behavior<Command> create(
             MemberEnvironment env,
             RaftState raftState,
             MachineState machineState,
             PeerState peerState,
-            Member requests,
-            Runnable ready) {
+            MemberNode node) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new Publisher(context, timers, env, raftState, machineState, peerState, requests, ready)));
+                timers -> new Publisher(context, timers, env, raftState, machineState, peerState, node)));
     }
 
     private Publisher(
@@ -91,16 +90,15 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             RaftState raftState,
             MachineState machineState,
             PeerState peerState,
-            Member requests,
-            Runnable ready) {
+            MemberNode node) {
         super(context);
         this.timers = timers;
         this.env = env;
         this.raftState = raftState;
         this.machineState = machineState;
         this.peerState = peerState;
-        this.requests = requests;
-        this.ready = ready;
+        this.node = node;
+        this.startupLog = new StartupLog(env.clock());
         this.startedAtMillis = env.clock().monotonicMillis();
         this.agreedAtMillis = startedAtMillis;
         timers.startTimerWithFixedDelay(Look.INSTANCE, POLL_INTERVAL);
@@ -112,6 +110,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     }
 
     private Behavior<Command> onPoll() {
+        startupLog.observe(node.startup());
         Machine machine = machineState.machine;
         long now = env.clock().monotonicMillis();
         if (machine == null || raftState.view.leader() == 0 || now - proposedAtMillis < REPEAT_MILLIS) {
@@ -128,27 +127,30 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         if (next.isEmpty()) {
             agreedAtMillis = now;
         } else if (raftState.leads() || now - agreedAtMillis > OVERDUE_MILLIS) {
-            propose(
-                    next.get(),
-                    now); // before the publication, so that a single member has its version when it is ready
+            // Before the publication, so that a single member has its version when it is ready.
+            propose(machine, next.get(), now);
         }
         if (!isPublished) {
             MemberSettings settings = env.settings();
-            propose(new Request.PublishMember(settings.memberId(), settings.name(), settings.clientUrls()), now);
+            propose(
+                    machine,
+                    new Request.PublishMember(settings.memberId(), settings.name(), settings.clientUrls()),
+                    now);
         }
         return check(machine);
     }
 
-    private void propose(Request request, long now) {
+    /** Not as a client's request, which would wait for the publication. */
+    private void propose(Machine machine, Request request, long now) {
         proposedAtMillis = now;
-        requests.submit(request, outcome -> {});
+        node.propose(machine, Principal.SELF, request, outcome -> {});
     }
 
     private Behavior<Command> check(Machine machine) {
         logVersionChange(machine);
-        if (!published && isPublished(machine) && hasCaughtUp(machine)) {
+        if (!published && isPublished(machine) && node.startup().isWhole() && hasCaughtUp(machine)) {
             published = true;
-            ready.run();
+            node.ready();
         }
         if (published && !settled && !machine.clusterVersion().isEmpty()) {
             settled = true;
@@ -158,8 +160,8 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     }
 
     /**
-     * Whether what was committed when a leader was first seen is applied. After a crash the store holds an earlier
-     * publication, but may lack the last second of acknowledged writes.
+     * Whether what was committed when a leader was first seen is applied. After a restart the store holds an earlier
+     * publication, but lacks what the others have committed since.
      */
     private boolean hasCaughtUp(Machine machine) {
         RaftView view = raftState.view;

@@ -2,6 +2,7 @@ package dev.akkad.member.protocol;
 
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.LeaseChange;
+import dev.akkad.machine.Principal;
 import dev.akkad.member.codec.PeerMessage;
 import java.util.List;
 
@@ -22,9 +23,9 @@ public sealed interface LeaseCommand {
      *
      * @param revision this member's revision when the request arrived; at a later one the lease may be gone
      */
-    record KeepAlive(long id, long leaseId, long revision) implements LeaseCommand {}
+    record KeepAlive(long id, Principal caller, long leaseId, long revision) implements LeaseCommand {}
 
-    record TimeToLive(long id, long leaseId, boolean keys) implements LeaseCommand {}
+    record TimeToLive(long id, Principal caller, long leaseId, boolean keys) implements LeaseCommand {}
 
     /** All leases known here, soonest to expire first. */
     record ListLeases(long id) implements LeaseCommand {}

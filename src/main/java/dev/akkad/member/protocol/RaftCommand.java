@@ -56,6 +56,9 @@ public sealed interface RaftCommand {
     /** Transfers leadership to the best successor, if there is one, then runs {@code done}. */
     record HandOver(Runnable done) implements RaftCommand {}
 
+    /** The member stops: fences the journal, then runs {@code done}. */
+    record Stop(Runnable done) implements RaftCommand {}
+
     /** A snapshot transfer begins. */
     record SnapshotOpened(long to, long transfer, long index) implements RaftCommand {}
 

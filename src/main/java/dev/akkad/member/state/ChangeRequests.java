@@ -3,6 +3,7 @@ package dev.akkad.member.state;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.member.Reply;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,13 @@ public final class ChangeRequests {
      * @param after index that was committed when the client asked
      */
     public record Waiting(
-            long id, MemberChange change, boolean strict, long after, long startedMillis, Reply<Outcome> reply) {}
+            long id,
+            MemberChange change,
+            Principal caller,
+            boolean strict,
+            long after,
+            long startedMillis,
+            Reply<Outcome> reply) {}
 
     private final Map<Long, Waiting> byId = new ConcurrentSkipListMap<>();
 

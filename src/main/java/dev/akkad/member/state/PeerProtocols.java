@@ -34,6 +34,11 @@ public final class PeerProtocols {
         return told.getOrDefault(member, Protocol.FIRST).includes(protocol);
     }
 
+    /** Unlike {@code !speaks}, false for a peer that has announced nothing. */
+    public boolean predates(long member, Protocol protocol) {
+        return !told.getOrDefault(member, protocol).includes(protocol);
+    }
+
     /** Whether an entry that belongs to {@code protocol} may be proposed. */
     public boolean allSpeak(Protocol protocol, Protocol agreed) {
         return agreed.includes(protocol) && told.values().stream().allMatch(each -> each.includes(protocol));

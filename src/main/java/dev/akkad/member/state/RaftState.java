@@ -23,10 +23,23 @@ public final class RaftState {
     /** Whether {@code --force-new-cluster} is still to be carried out; that happens once per process. */
     public volatile boolean isForcedAlone;
 
+    private volatile long recoveryIndex = Long.MAX_VALUE;
+
     public RaftState(MemberSettings settings) {
         this.memberId = settings.memberId();
         this.stall = new CommitStall(settings.timing().requestTimeout().toMillis());
         this.isForcedAlone = settings.reconfiguration().alone();
+    }
+
+    /** {@link dev.akkad.raft.Raft#recoveryIndex}; {@code Long.MAX_VALUE} until the journal is replayed. */
+    public long recoveryIndex() {
+        return recoveryIndex;
+    }
+
+    public void recoverTo(long index) {
+        if (index != recoveryIndex) { // called in every turn of Raft, and seldom with news
+            recoveryIndex = index;
+        }
     }
 
     public boolean leads() {

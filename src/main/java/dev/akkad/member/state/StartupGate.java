@@ -1,31 +1,77 @@
 package dev.akkad.member.state;
 
+import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Reply;
+import dev.akkad.member.Startup;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds client requests until the state machine is open. The client port opens seconds before a large store does, and
- * until then the membership, and whether authentication is enabled, are unknown.
+ * Holds client requests until the member's state is whole, and then stays open. An earlier state could lack
+ * acknowledged writes, and would admit callers by outdated users and permissions, or with authentication off.
+ *
+ * <p>The state is whole when it has all that this member may have applied before it started, and holds the member's
+ * own publication. That entry is proposed after the first start, so it follows all that was acknowledged before the
+ * member joined, was restored, or came late to the founding.
  */
 public final class StartupGate {
     private static final Outcome OPEN = new Outcome.Done(new Response.Done(0));
 
     private final MemberEnvironment env;
+    private final RaftState raftState;
     private final MachineState machineState;
     private final InFlight inFlight;
     private final Set<Runnable> streams = ConcurrentHashMap.newKeySet();
 
-    public StartupGate(MemberEnvironment env, MachineState machineState, InFlight inFlight) {
+    private volatile boolean isOpen;
+
+    public StartupGate(MemberEnvironment env, RaftState raftState, MachineState machineState, InFlight inFlight) {
         this.env = env;
+        this.raftState = raftState;
         this.machineState = machineState;
         this.inFlight = inFlight;
     }
 
-    /** Runs {@code then} once the state machine is open; a call that waits too long is refused. */
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    /** The state machine for clients; null until the gate opens. */
+    public @Nullable Machine machine() {
+        return isOpen ? machineState.machine : null;
+    }
+
+    public Startup progress() {
+        if (isOpen) {
+            return Startup.WHOLE;
+        }
+        long applied = machineState.appliedIndex;
+        long recoveryIndex = raftState.recoveryIndex();
+        RaftView view = raftState.view;
+        long target = Math.max(view.committed(), recoveryIndex == Long.MAX_VALUE ? 0 : recoveryIndex);
+        return new Startup(phase(view, applied), applied, Math.max(applied, target));
+    }
+
+    private Startup.Phase phase(RaftView view, long applied) {
+        Machine machine = machineState.machine;
+        if (machineState.opened == null || machineState.store() == null) {
+            return Startup.Phase.OPENING_STORE;
+        } else if (machine != machineState.opened) {
+            return machine == null && !machineState.comparedFirst
+                    ? Startup.Phase.CHECKING_STORE
+                    : Startup.Phase.OPENING_STORE;
+        } else if (view.leader() == 0 && applied >= view.committed()) {
+            return Startup.Phase.AWAITING_LEADER;
+        }
+        return machine.members().isEmpty() ? Startup.Phase.AWAITING_SNAPSHOT : Startup.Phase.APPLYING_LOG;
+    }
+
+    /** Runs {@code then} once the gate is open; a call that waits too long is refused. */
     public void hold(Reply<Outcome> reply, Runnable then) {
         if (inFlight.stopping) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
@@ -49,17 +95,17 @@ public final class StartupGate {
         };
         PendingRequests.Waiting waiting = new PendingRequests.Waiting(
                 id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), held);
-        if (inFlight.pending.register(waiting) && machineState.machine != null) {
+        if (inFlight.pending.register(waiting) && isOpen) {
             inFlight.pending.complete(id, OPEN); // it opened in the meantime
         }
     }
 
     /**
-     * Calls {@code onOpen} once the state machine is open, without a timeout, unless {@link #letGo} is called first.
+     * Calls {@code onOpen} once the gate is open, without a timeout, unless {@link #letGo} is called first.
      */
     public void hold(Runnable onOpen) {
         streams.add(onOpen);
-        if (machineState.machine != null) {
+        if (isOpen) {
             release(onOpen);
         }
     }
@@ -68,8 +114,28 @@ public final class StartupGate {
         streams.remove(onOpen);
     }
 
-    /** Called when the state machine has been published. */
-    public void opened() {
+    /** Call when the published state machine has advanced. The calls that waited go on in this thread. */
+    public void openIfWhole() {
+        Machine machine = machineState.machine;
+        if (!isOpen && machine != null && isRecovered() && isPublished(machine)) {
+            open();
+        }
+    }
+
+    private boolean isRecovered() {
+        return machineState.appliedIndex >= raftState.recoveryIndex() || Defect.SERVES_BEFORE_RECOVERY.isOn();
+    }
+
+    private boolean isPublished(Machine machine) {
+        return Defect.SERVES_BEFORE_PUBLICATION.isOn()
+                || machine.members().stream()
+                        .anyMatch(member -> member.id() == env.settings().memberId()
+                                && (!member.clientUrls().isEmpty()
+                                        || env.settings().clientUrls().isEmpty()));
+    }
+
+    private void open() {
+        isOpen = true;
         inFlight.pending.completeAll(PendingRequests.Kind.OPENING, OPEN);
         streams.forEach(this::release);
     }

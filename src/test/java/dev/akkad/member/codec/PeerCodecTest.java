@@ -12,6 +12,7 @@ import dev.akkad.base.CompositeBytes;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Principal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Members of neighbouring versions talk to each other during an upgrade: these bytes may grow, never change. */
 class PeerCodecTest {
+    private static final Principal CALLER = new Principal("u", 3);
     private static final Map<PeerMessage, String> GOLDEN = new LinkedHashMap<>();
 
     static {
@@ -56,9 +58,14 @@ class PeerCodecTest {
                 new Message.ReadIndexResponse(2, 1, 3, 77, 101),
                 "9f64726166749f819f6b72656164496e64657865649f020103184d1865ffffffff");
         raft(new Message.TimeoutNow(2, 1, 3), "9f64726166749f819f6a74696d656f75744e6f779f020103ffffffff");
-        GOLDEN.put(new PeerMessage.KeepAliveRequest(1, -2), "9f696b656570416c6976659f0121ffff");
+        GOLDEN.put(new PeerMessage.KeepAliveRequest(1, -2, Principal.SELF), "9f696b656570416c6976659f0121ffff");
+        GOLDEN.put(new PeerMessage.KeepAliveRequest(1, -2, CALLER), "9f696b656570416c6976659f012182417503ffff");
+        GOLDEN.put(
+                new PeerMessage.LeaseCallRefused(1, EtcdError.USER_EMPTY),
+                "9f706c6561736543616c6c526566757365649f016a555345525f454d505459ffff");
         GOLDEN.put(new PeerMessage.KeepAliveResponse(1, 60), "9f696b657074416c6976659f01183cffff");
-        GOLDEN.put(new PeerMessage.TimeToLiveRequest(2, 9, true), "9f6a74696d65546f4c6976659f0209f5ffff");
+        GOLDEN.put(
+                new PeerMessage.TimeToLiveRequest(2, 9, true, CALLER), "9f6a74696d65546f4c6976659f0209f582417503ffff");
         GOLDEN.put(
                 new PeerMessage.TimeToLiveResponse(2, true, 59, 60, List.of(Bytes.utf8("k"))),
                 "9f6874696d654c6566749f02f5183b183c81416bffff");
@@ -73,8 +80,8 @@ class PeerCodecTest {
                 "9f666861736865649f0766484153484544186620185a0c03ffff");
         GOLDEN.put(new PeerMessage.AmIKnown(), "9f68616d494b6e6f776e9fffff");
         GOLDEN.put(
-                new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 12),
-                "9f666368616e67659f076341444409816a687474703a2f2f683a31f50cffff");
+                new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 12, CALLER),
+                "9f666368616e67659f076341444409816a687474703a2f2f683a31f50c82417503ffff");
         GOLDEN.put(
                 new PeerMessage.ChangeRefused(7, EtcdError.UNHEALTHY, 12),
                 "9f6d6368616e6765526566757365649f0769554e4845414c5448590cffff");
@@ -188,7 +195,10 @@ class PeerCodecTest {
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4020506ffff")))
                 .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
-                .isEqualTo(new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0));
+                .isEqualTo(new PeerMessage.ChangeAsked(
+                        7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0, Principal.SELF));
+        assertThat(PeerCodec.decode(bytes("9f6a74696d65546f4c6976659f0209f5ffff")))
+                .isEqualTo(new PeerMessage.TimeToLiveRequest(2, 9, true, Principal.SELF));
     }
 
     @Test

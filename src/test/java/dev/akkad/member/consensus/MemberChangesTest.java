@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
@@ -11,6 +13,7 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.MemberChange.Kind;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.MemoryStore;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.PeerMessage;
@@ -25,6 +28,7 @@ import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -89,11 +93,12 @@ final class MemberChangesTest {
     }
 
     private PeerMessage.ChangeAsked asked(long id, Kind kind, long memberId, String... urls) {
-        return new PeerMessage.ChangeAsked(id, kind, memberId, List.of(urls), false, raft.committed());
+        return new PeerMessage.ChangeAsked(
+                id, kind, memberId, List.of(urls), false, raft.committed(), Principal.NOBODY);
     }
 
     private Input ask(PeerMessage.ChangeAsked asked) {
-        changes.ask(PEER, asked);
+        changes.ask(PEER, asked, raft);
         return changes.next(raft);
     }
 
@@ -110,7 +115,7 @@ final class MemberChangesTest {
         assertThat(change.type()).isEqualTo(ConfigChange.Type.ADD_LEARNER);
         assertThat(change.memberId()).isEqualTo(9);
         assertThat(MemberChange.requestId(change.context())).isEqualTo(5);
-        changes.ask(PEER, asked(5, Kind.ADD_LEARNER, 9, "http://h:9"));
+        changes.ask(PEER, asked(5, Kind.ADD_LEARNER, 9, "http://h:9"), raft);
         assertThat(changes.isEmpty()).isTrue();
     }
 
@@ -156,7 +161,8 @@ final class MemberChangesTest {
     void anUpdateFromTheFirstReleaseIsProposedAfterACompaction() {
         carryOut(raft, raft.step(new Input.Compact(raft.committed())));
 
-        assertThat(ask(new PeerMessage.ChangeAsked(5, Kind.UPDATE, SELF, List.of("http://a:7"), false, 0)))
+        assertThat(ask(new PeerMessage.ChangeAsked(
+                        5, Kind.UPDATE, SELF, List.of("http://a:7"), false, 0, Principal.SELF)))
                 .isInstanceOf(Input.ProposeChange.class);
     }
 
@@ -178,8 +184,39 @@ final class MemberChangesTest {
     }
 
     @Test
+    void aFormerReleaseIsTrustedOnlyOnceItHasPublishedItself() {
+        Step step = raft.step(new Input.Propose(Collections.nCopies(4, Bytes.utf8("auth"))));
+        raft.step(new Input.Persisted(step.sequence()));
+        List.of(
+                        new AuthRequest.UserAdd("root", Bytes.EMPTY, true),
+                        new AuthRequest.RoleAdd("root"),
+                        new AuthRequest.UserGrantRole("root", "root"),
+                        new AuthRequest.Enable())
+                .forEach(change -> machine.apply(machine.appliedIndex() + 1, 1, Principal.NOBODY, change));
+        var unnamed =
+                new PeerMessage.ChangeAsked(5, Kind.UPDATE, SELF, List.of("http://a:7"), false, 0, Principal.SELF);
+
+        assertThat(ask(unnamed)).isNull();
+        refused(5, EtcdError.USER_EMPTY);
+
+        changes.ask(SELF, unnamed, raft);
+        assertThat(changes.next(raft)).isInstanceOf(Input.ProposeChange.class);
+    }
+
+    @Test
+    void aChangeWaitsForTheEntriesThatMayRevokeItsPermission() {
+        Step step = raft.step(new Input.Propose(List.of(Bytes.utf8("committed, not applied"))));
+        raft.step(new Input.Persisted(step.sequence()));
+
+        assertThat(ask(asked(5, Kind.ADD_LEARNER, 9, "http://h:9"))).isNull();
+
+        machine.skip(raft.committed(), raft.term());
+        assertThat(changes.next(raft)).isInstanceOf(Input.ProposeChange.class);
+    }
+
+    @Test
     void localClientsGetRefusalsToo() {
-        changes.ask(SELF, asked(5, Kind.REMOVE, 9));
+        changes.ask(SELF, asked(5, Kind.REMOVE, 9), raft);
 
         assertThat(changes.next(raft)).isNull();
         assertThat(guardian.receiveMessage())
@@ -192,7 +229,7 @@ final class MemberChangesTest {
         RaftLog log = new RaftLog();
         log.apply(new RaftEvent.Bootstrapped(Membership.ofVoters(List.of(SELF, PEER))));
         Raft follower = Raft.recover(RaftTuning.of(member.env().settings()), new SplittableRandom(1), log, 0);
-        changes.ask(PEER, asked(5, Kind.REMOVE, 9));
+        changes.ask(PEER, asked(5, Kind.REMOVE, 9), raft);
 
         assertThat(changes.next(follower)).isNull();
         assertThat(changes.isEmpty()).isTrue();

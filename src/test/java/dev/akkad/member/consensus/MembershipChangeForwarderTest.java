@@ -8,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.Reply;
 import dev.akkad.member.codec.PeerMessage;
@@ -27,8 +28,9 @@ final class MembershipChangeForwarderTest {
     private static final long LEADER = 8;
     private static final long ID = 5;
     private static final MemberChange REMOVAL = new MemberChange(MemberChange.Kind.REMOVE, 9, List.of());
+    private static final Principal CALLER = new Principal("root", 4);
     private static final PeerMessage.ChangeAsked ASKED =
-            new PeerMessage.ChangeAsked(ID, MemberChange.Kind.REMOVE, 9, List.of(), true, 3);
+            new PeerMessage.ChangeAsked(ID, MemberChange.Kind.REMOVE, 9, List.of(), true, 3, CALLER);
 
     private final ActorTestKit kit = ActorTestKit.create();
     private final TestProbe<RaftCommand> raft = kit.createTestProbe();
@@ -54,7 +56,7 @@ final class MembershipChangeForwarderTest {
     }
 
     private void ask() {
-        member.inFlight().changes.register(new ChangeRequests.Waiting(ID, REMOVAL, true, 3, 0, new Reply<>() {
+        member.inFlight().changes.register(new ChangeRequests.Waiting(ID, REMOVAL, CALLER, true, 3, 0, new Reply<>() {
             @Override
             public void complete(Outcome outcome) {
                 client.ref().tell(outcome);
@@ -121,7 +123,9 @@ final class MembershipChangeForwarderTest {
         client.awaitAssert(() -> assertThat(sent).contains(ASKED));
 
         isWanted = false;
-        member.inFlight().changes.register(new ChangeRequests.Waiting(ID + 1, REMOVAL, true, 3, 0, outcome -> {}));
+        member.inFlight()
+                .changes
+                .register(new ChangeRequests.Waiting(ID + 1, REMOVAL, CALLER, true, 3, 0, outcome -> {}));
 
         client.awaitAssert(() -> assertThat(sent).anyMatch(MembershipChangeForwarderTest::isTheSecond));
         sent.clear();

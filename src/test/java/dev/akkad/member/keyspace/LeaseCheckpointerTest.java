@@ -9,6 +9,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
@@ -240,7 +241,7 @@ final class LeaseCheckpointerTest {
     }
 
     private void renew() {
-        manager.run(new LeaseCommand.KeepAlive(register(renewals), LEASE, 1));
+        manager.run(new LeaseCommand.KeepAlive(register(renewals), Principal.NOBODY, LEASE, 1));
         settle();
     }
 
@@ -251,7 +252,7 @@ final class LeaseCheckpointerTest {
 
     private long remaining() {
         List<Outcome> answers = new ArrayList<>();
-        manager.run(new LeaseCommand.TimeToLive(register(answers), LEASE, false));
+        manager.run(new LeaseCommand.TimeToLive(register(answers), Principal.NOBODY, LEASE, false));
         settle();
         return ((Response.LeaseTimeToLive) ((Outcome.Done) answers.get(0)).response()).ttlSeconds();
     }

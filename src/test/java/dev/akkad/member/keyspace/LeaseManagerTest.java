@@ -113,7 +113,7 @@ final class LeaseManagerTest {
     }
 
     private void renew() {
-        leases.tell(new LeaseCommand.KeepAlive(register(client), LEASE, 1));
+        leases.tell(new LeaseCommand.KeepAlive(register(client), Principal.NOBODY, LEASE, 1));
         listed();
     }
 
@@ -228,7 +228,7 @@ final class LeaseManagerTest {
         knowsALease(3);
         TestProbe<LeaseCommand> former = kit.createTestProbe();
         member.leaseWork().servedBy(former.ref());
-        member.leaseWork().ask(new LeaseCommand.KeepAlive(register(client), LEASE, 1));
+        member.leaseWork().ask(new LeaseCommand.KeepAlive(register(client), Principal.NOBODY, LEASE, 1));
         former.expectMessageClass(LeaseCommand.KeepAlive.class);
 
         member.leaseWork().servedBy(leases);

@@ -17,12 +17,8 @@ final class AuthenticatorTest {
         MemberContext member = MemberContexts.of(1, new ArrayList<>());
         List<Runnable> waiting = new ArrayList<>();
         List<Outcome> answers = new ArrayList<>();
-        Authenticator passwords = new Authenticator(
-                new MemberNode(member),
-                member.machineState(),
-                member.identities(),
-                new SplittableRandom(1),
-                waiting::add);
+        Authenticator passwords =
+                new Authenticator(new MemberNode(member), member.identities(), new SplittableRandom(1), waiting::add);
 
         for (int i = 0; i < 65; i++) {
             passwords.changePassword(Credentials.NOBODY, "u", "p", answers::add);

@@ -53,8 +53,7 @@ final class OpeningTest {
                     new AuthRequest.Enable());
             changes.forEach(change -> machine.apply(machine.appliedIndex() + 1, 1, Principal.NOBODY, change));
         }
-        member.machineState().machine = machine;
-        member.opening().opened();
+        MemberContexts.serve(member, machine);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.consensus.MembershipChangeForwarder;
@@ -47,7 +48,7 @@ final class WithoutLeaderTest {
 
     @Test
     void authStatusAndUserListFailAsWritesDo() {
-        member.machineState().machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
+        MemberContexts.serve(member, Machine.open(new MemoryStore(), MachineSettings.DEFAULT));
         MemberNode node = new MemberNode(member);
         node.submit(new AuthRequest.Status(), answers::add);
         node.submit(new AuthRequest.UserList(), answers::add);
@@ -71,7 +72,9 @@ final class WithoutLeaderTest {
                 member.peerState(),
                 TestInbox.<RaftCommand>create().getRef()));
         MemberChange promotion = new MemberChange(MemberChange.Kind.PROMOTE, 9, List.of());
-        member.inFlight().changes.register(new ChangeRequests.Waiting(1, promotion, true, 1, 0, answers::add));
+        member.inFlight()
+                .changes
+                .register(new ChangeRequests.Waiting(1, promotion, Principal.NOBODY, true, 1, 0, answers::add));
 
         nowMillis = timeoutMillis - 251;
         forwarder.run(ForwarderCommand.Look.NOW);

@@ -1,0 +1,50 @@
+package dev.akkad.member.keyspace;
+
+import dev.akkad.base.Defect;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Principal;
+import dev.akkad.machine.Privilege;
+import dev.akkad.machine.Protocol;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
+import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
+import dev.akkad.member.state.PeerProtocols;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the client of a keep-alive or a TimeToLive to the leader, and authorizes it there: the member that took the
+ * call may not have applied the latest change of users and roles.
+ */
+final class LeaseCallers {
+    private LeaseCallers() {}
+
+    static PeerMessage forwarded(LeaseCommand command, long leader, PeerProtocols protocols) {
+        boolean isNamed = !protocols.predates(leader, Protocol.FIFTH);
+        if (command instanceof KeepAlive call) {
+            return new PeerMessage.KeepAliveRequest(
+                    call.id(), call.leaseId(), isNamed ? call.caller() : Principal.SELF);
+        }
+        TimeToLive call = (TimeToLive) command;
+        return new PeerMessage.TimeToLiveRequest(call.id(), call.leaseId(), call.keys(), call.caller());
+    }
+
+    /** Why the caller is refused, or null. Without a machine the leader has no leases either, and answers nothing. */
+    static @Nullable EtcdError refusal(@Nullable Machine machine, LeaseCommand command) {
+        if (machine == null || Defect.FORWARDED_CALLS_TRUSTED.isOn()) {
+            return null;
+        }
+        long revision = machine.accounts().revision();
+        if (command instanceof KeepAlive call) {
+            return machine.keepAliveRefusal(call.caller().at(revision), call.leaseId());
+        }
+        TimeToLive call = (TimeToLive) command;
+        Principal caller = call.caller().at(revision);
+        EtcdError unnamed = machine.refusal(caller, Privilege.AUTHENTICATED);
+        return unnamed != null
+                ? unnamed
+                : machine.hearRefusal(caller, call.keys() ? machine.leaseKeys(call.leaseId()) : List.of());
+    }
+}

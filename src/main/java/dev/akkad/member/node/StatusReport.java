@@ -1,0 +1,49 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.MemberStatus;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.RaftView;
+import dev.akkad.store.CheckpointStore;
+import java.util.List;
+
+/** Collects a member's status from what its actors have published. */
+final class StatusReport {
+    private StatusReport() {}
+
+    static MemberStatus of(MemberContext member) {
+        MachineState machineState = member.machineState();
+        MemberSettings settings = member.env().settings();
+        RaftView view = member.raftState().view;
+        Machine machine = machineState.machine;
+        MemberStatus.Raft positions = new MemberStatus.Raft(
+                view.term(),
+                view.committed(),
+                machineState.appliedIndex,
+                view.leaderChanges(),
+                member.inFlight().pending.size(),
+                member.env().meters().raft().proposalsFailed.sum(),
+                member.raftState()
+                        .stall
+                        .isSeen(view.leader(), member.env().clock().monotonicMillis()));
+        CheckpointStore disk = machineState.store();
+        MemberStatus.Store store = new MemberStatus.Store(
+                machineState.revision(),
+                machineState.compactRevision(),
+                disk == null ? 1 : disk.sizeBytes(),
+                disk == null ? 0 : disk.sizeInUseBytes(),
+                settings.limits().quotaBytes());
+        return new MemberStatus(
+                settings.clusterId(),
+                settings.memberId(),
+                view.leader(),
+                view.learner(),
+                positions,
+                store,
+                machine == null
+                        ? MemberStatus.Version.UNKNOWN
+                        : new MemberStatus.Version(machine.clusterVersion(), machine.downgrade()),
+                machine == null ? List.of() : machine.alarms());
+    }
+}

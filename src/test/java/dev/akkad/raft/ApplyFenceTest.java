@@ -1,0 +1,63 @@
+package dev.akkad.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** What a restarted member can tell, from its journal alone, about the entries that it had applied. */
+final class ApplyFenceTest {
+    private static final long A = 2;
+    private static final long B = 3;
+
+    /** The index of "a" is {@link #A}, after the leader's no-op. */
+    private final Cluster cluster = Cluster.of(3).elect(1).propose(1, "a").settle();
+
+    @Test
+    void withoutAFenceAnyEntryMayHaveBeenApplied() {
+        cluster.isolate(1).propose(1, "b").crash(1).restart(1);
+
+        assertThat(cluster.raft(1).recoveryIndex()).isEqualTo(B);
+    }
+
+    @Test
+    void aFencedMemberRecoversWithoutALeader() {
+        cluster.isolate(1).propose(1, "b").step(1, Input.Fence.INSTANCE);
+        cluster.crash(1).restart(1);
+
+        assertThat(cluster.raft(1).recoveryIndex()).isEqualTo(A);
+        assertThat(cluster.raft(1).committed()).isEqualTo(A);
+    }
+
+    @Test
+    void entriesThatALeaderReplacesWereNeverApplied() {
+        cluster.isolate(1)
+                .propose(1, "b", "c", "d")
+                .crash(1)
+                .settle()
+                .run(60)
+                .heal()
+                .restart(1)
+                .run(5);
+
+        assertThat(cluster.raft(1).recoveryIndex()).isEqualTo(A);
+    }
+
+    @Test
+    void aMemberThatHasNotRecoveredWritesNoFence() {
+        cluster.isolate(2).crash(2).restart(2);
+
+        assertThat(cluster.step(2, Input.Fence.INSTANCE).events()).isEmpty();
+    }
+
+    @Test
+    void nothingBeyondAFenceIsAppliedUntilItIsDurablyLifted() {
+        cluster.propose(1, "b").deliverOnce().step(2, Input.Fence.INSTANCE);
+
+        cluster.holdWrites(2).settle();
+        assertThat(cluster.raft(2).committed()).isEqualTo(B);
+        assertThat(cluster.applied(2)).containsExactly("a");
+
+        cluster.releaseWrites(2);
+        assertThat(cluster.applied(2)).containsExactly("a", "b");
+    }
+}
