@@ -2,6 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.api.ClientPort;
 import dev.akkad.machine.Privilege;
+import dev.akkad.member.Startup;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.tls.TlsContext;
 import io.vertx.core.Context;
@@ -171,13 +172,14 @@ public final class PageServer {
         Exchange exchange = new Exchange(request, loop, () -> logins.of(request));
         String name = request.method() + " " + path;
         Consumer<Exchange> route = routes.get(name);
+        Startup startup = member.member().startup();
         if (route == null) {
             exchange.fail(isGet || path.startsWith("/api/") ? Exchange.NOT_FOUND : METHOD_NOT_ALLOWED, "no such route");
+        } else if (!startup.isWhole()) {
+            StartupAnswer.send(exchange, member.settings().name(), startup);
         } else if (restriction != null && (!name.equals(NOW) || member.member().isAuthEnabled())) {
             // With users even health needs a login, and a login would let anybody try passwords.
             exchange.fail(Exchange.FORBIDDEN, restriction);
-        } else if (member.authRevision() == 0) { // until then it is unknown who may see what
-            exchange.fail(Exchange.UNAVAILABLE, "This member is starting: it is still opening its data.");
         } else {
             route.accept(exchange);
         }

@@ -47,7 +47,7 @@ final class Recorder {
         this.verdict = Verdicts.of(situation);
     }
 
-    /** False until the first sample of a member whose store is open. */
+    /** False until the first sample of a member whose state is whole. */
     boolean hasSample() {
         return !samples.isEmpty();
     }

@@ -4,9 +4,10 @@ import { useEffect, useState } from './preact.js';
 let token = '';
 
 export class Refusal extends Error {
-  constructor({ status, error }) {
+  constructor({ status, error, startup }) {
     super(error);
     this.status = status;
+    this.startup = startup;
   }
 }
 
@@ -21,8 +22,8 @@ async function send(path, parameters, signal, body) {
     body: body && JSON.stringify(body),
   });
   if (response.ok) return response;
-  const { error } = await response.json().catch(() => ({ error: response.statusText }));
-  throw new Refusal({ status: response.status, error });
+  const { error, startup } = await response.json().catch(() => ({ error: response.statusText }));
+  throw new Refusal({ status: response.status, error, startup });
 }
 
 export const ask = async (path, parameters, signal) => (await send(path, parameters, signal)).json();

@@ -9,7 +9,7 @@ import { Now } from './now.js';
 import { Raft } from './raft.js';
 import { link, useRoute } from './route.js';
 import { visible } from './text.js';
-import { Verdict } from './verdict.js';
+import { Starting, Verdict } from './verdict.js';
 
 function Lab(props) {
   const { data } = useWork([], async (set) => set(await import('./lab.js')));
@@ -58,8 +58,8 @@ function App() {
   const Screen = live.restriction && !HEALTH_SCREENS.includes(title) ? Restricted : Chosen;
   const state = live.broken ? 'No news' : now?.verdict.title;
   useEffect(() => {
-    document.title = now ? `${state} · ${now.self} · akkad` : 'akkad';
-  }, [state, now?.self]);
+    document.title = now ? `${state} · ${now.self} · akkad` : live.startup ? 'Starting · akkad' : 'akkad';
+  }, [state, now?.self, Boolean(live.startup)]);
   return html`<header>
       <h1>akkad</h1>
       ${now && html`<nav aria-label="Screens">${screens.map(([name]) =>
@@ -70,6 +70,7 @@ function App() {
     </header>
     <main>
       ${isHelped && html`<${Help} />`}
+      ${live.startup && html`<${Starting} startup=${live.startup} />`}
       ${live.broken?.status === 401
         ? html`<${Login} onDone=${() => setLogins(logins + 1)} />`
         : (now || live.broken) && html`<${Verdict} live=${live} isWhole=${title === 'Now' || title === 'Lab'} />`}

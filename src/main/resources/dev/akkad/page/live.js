@@ -13,6 +13,7 @@ const SEVERITIES = ['good', 'warning', 'failing'];
  * @property {object[]} frames the lines since the page was opened
  * @property {{at: number, leader: string, term: number, revision: number, sync: number, severity: string}[]} samples
  * @property {{at: number, text: string}[]} events
+ * @property {{text: string, applied: number, target: number, advice: string}} [startup] in place of all else
  * @property {string} [restriction] why this address shows no data
  * @property {{text: string, status?: number}} [broken] why nothing arrives
  */
@@ -65,17 +66,22 @@ export function useLive(logins) {
   useEffect(() => document.addEventListener('visibilitychange', () => setHidden(document.hidden)), []);
   const { data } = useWork([logins, isHidden], async (set, signal) => {
     for (let wait = 1; !isHidden && !signal.aborted; wait = Math.min(RETRY_SECONDS_MAX, 2 * wait)) {
-      const { status, message } = await read(signal, (line) => {
+      const { status, message, startup } = await read(signal, (line) => {
         wait = 1;
         remembered = next(remembered, line);
         set(remembered);
       });
-      if (status === 401 || status === 403) remembered = NOTHING;
+      if (status === 401 || status === 403 || startup) remembered = NOTHING;
       if (status === 401) {
         set({ ...NOTHING, broken: { status } });
         return;
       }
-      set({ ...remembered, broken: { status, text: status ? message : '', wait } });
+      if (startup) {
+        wait = 1;
+        set({ ...NOTHING, startup: { ...startup, text: message } });
+      } else {
+        set({ ...remembered, broken: { status, text: status ? message : '', wait } });
+      }
       await pause(wait * 1000);
     }
   });

@@ -28,7 +28,8 @@ function row(member, now) {
       member.fresh ? number(member.behind) : '–',
       member.roundTripMicros ? millis(member.roundTripMicros) : '–',
       known(() => (member.syncMicros ? millis(member.syncMicros) + (member.syncMicros > SLOW_MICROS ? ' ▲' : '') : 'idle')),
-      known(() => `${size(member.size)} / ${member.quota > 0 ? size(member.quota) : 'none'}`),
+      member.role === 'starting' ? '–'
+        : known(() => `${size(member.size)} / ${member.quota > 0 ? size(member.quota) : 'none'}`),
       known(() => number(member.mailbox)),
       isSelf ? 'this one' : member.heard ? 'now' : ago,
     ],

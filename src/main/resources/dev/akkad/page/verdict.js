@@ -1,7 +1,7 @@
 import { html } from './preact.js';
 import { useAnswer } from './api.js';
 import { Key } from './parts.js';
-import { clock, decode, size, span, visible } from './text.js';
+import { clock, decode, number, size, span, visible } from './text.js';
 
 const SHAPES = { good: '✓', warning: '▲', failing: '✕' };
 const sentences = (texts) => texts.map((text) => html`<p>${visible(text)}</p>`);
@@ -31,6 +31,17 @@ function Broken({ live: { now, broken } }) {
       ${now && `What you see below is of ${clock(now.at)}. `}${broken.wait > 0 && `Trying again in ${broken.wait} s.`}
     </p>
     ${now && html`<dl><${OtherPages} now=${now} /></dl>`}
+  </section>`;
+}
+
+export function Starting({ startup: { text, applied, target, advice } }) {
+  return html`<section class="verdict warning" aria-label="Verdict">
+    <h2><span aria-hidden="true">… </span>Starting</h2>
+    <p class="headline" aria-live="polite">${visible(text)}</p>
+    ${applied < target && html`<p>
+      <progress aria-label="Applied" value=${applied} max=${target} /> entry ${number(applied)} of ${number(target)}
+    </p>`}
+    <p>It answers no client and shows no data until it has caught up. ${advice}</p>
   </section>`;
 }
 

@@ -122,15 +122,28 @@ final class PageIT {
         browser.audit("now-no-space");
     }
 
+    /** The first of two founders has an empty store, and cannot know what the cluster holds. */
+    private void showsOnlyProgressWithoutTheClustersState(ProcessCluster cluster, Browser browser) throws IOException {
+        cluster.launch(0);
+        Eventually.holds("the page listens", () -> cluster.member(0).log().contains("serving the page"));
+
+        browser.open(page(0)).shows("Starting", "m1 is waiting for a leader", "Start the other members");
+        assertThat(browser.audit("starting").text()).doesNotContain("revision", "Healthy", "Keys", "Log in");
+        assertThat(List.of("folders", "value", "history", "size", "largest", "follow", "watches", "leases"))
+                .allMatch(route ->
+                        HttpPage.get(page(0) + "api/" + route + "?key=YQ").status() == 503);
+    }
+
     @Test
     void showsAMemberOfAnOlderReleaseAsSuchAndDoesNotAskIt() throws IOException {
         try (ProcessCluster cluster = ProcessCluster.create(2, "--unsafe-no-fsync");
                 Browser browser = new Browser()) {
             cluster.member(0).flags("--listen-page-url=http://127.0.0.1:" + ports.get(0));
             cluster.member(1).program(Release.FIRST.executable());
+            showsOnlyProgressWithoutTheClustersState(cluster, browser);
             cluster.startAll();
 
-            browser.open(page(0)).shows("older release");
+            browser.shows("older release");
             Eventually.pass(Duration.ofSeconds(2));
 
             assertThat(cluster.member(1).log()).doesNotContain("damaged");

@@ -49,7 +49,7 @@ public final class Inspection {
         return member.peerState().connections.lastHeardMillis(peer);
     }
 
-    /** Rises with every change of users, roles or passwords; 0 until the store is open. */
+    /** Rises with every change of users, roles or passwords; 0 until the state is whole. */
     public long authRevision() {
         Machine machine = node.machine();
         return machine == null ? 0 : machine.accounts().revision();

@@ -57,13 +57,14 @@ public final class Pictures {
 
     public Picture take() {
         MemberEnvironment env = member.env();
+        boolean isWhole = member.opening().isOpen();
         MachineState machine = member.machineState();
         RaftView view = member.raftState().view;
         LogTail tail = member.raftState().tail;
         CheckpointStore store = machine.store();
         long now = env.clock().monotonicNanos();
         return new Picture(
-                machine.machine == null ? Picture.STARTING : tail.roleText(view.learner()),
+                isWhole ? tail.roleText(view.learner()) : Picture.STARTING,
                 view.term(),
                 view.leader(),
                 view.committed(),
@@ -71,7 +72,7 @@ public final class Pictures {
                 tail.durable(),
                 tail.lastIndex(),
                 tail.lastTerms(),
-                machine.revision(),
+                isWhole ? machine.revision() : 0,
                 store == null ? 0 : store.sizeBytes(),
                 env.settings().limits().quotaBytes(),
                 machine.spaceLow(),

@@ -26,7 +26,8 @@ final class SecretsInSettingsTest {
                 "--listen-metrics-urls=ftp://root:x@hunter2@127.0.0.1:1",
                 "---discovery-password=hunter2",
                 "ETCD_ROOT_PASSWORD=hunter2",
-                "--auth-token=jwt,sign-method=RS256,priv-key=-----BEGIN PRIVATE KEY-----\nhunter2\n-----END PRIVATE KEY-----"
+                "--auth-token=jwt,sign-method=RS256,priv-key="
+                        + "-----BEGIN PRIVATE KEY-----\nhunter2\n-----END PRIVATE KEY-----"
             })
     void aRefusalHoldsNone(String argument) {
         assertThatThrownBy(() -> ServerSettings.of(List.of(argument), Map.of()))

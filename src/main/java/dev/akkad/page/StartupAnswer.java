@@ -1,0 +1,32 @@
+package dev.akkad.page;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.member.Startup;
+
+/**
+ * The answer of every route until the member's state is whole. It is still unknown who may see what, so it tells
+ * nothing but the progress.
+ */
+final class StartupAnswer {
+    private StartupAnswer() {}
+
+    static void send(Exchange exchange, String name, Startup startup) {
+        ObjectNode json = Json.object()
+                .put("error", name + " is " + startup.phase().text() + ".")
+                .put("status", Exchange.UNAVAILABLE);
+        json.putObject("startup")
+                .put("applied", startup.applied())
+                .put("target", startup.target())
+                .put("advice", advice(startup.phase()));
+        exchange.answer(Exchange.UNAVAILABLE, json.toString());
+    }
+
+    private static String advice(Startup.Phase phase) {
+        return switch (phase) {
+            case AWAITING_LEADER ->
+                "Start the other members, or mend the network in between: a leader needs a majority.";
+            case AWAITING_SNAPSHOT -> "The leader's log has the progress of the transfer.";
+            default -> "";
+        };
+    }
+}
