@@ -18,7 +18,6 @@ import dev.akkad.raft.RaftEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -235,13 +234,17 @@ enum Script {
         member.crash();
         long started = stage.world.loop().nowNanos();
         member.start();
-        BooleanSupplier isReady = () -> member.node().whenReady().isDone();
-        for (int i = 0; i < 1_000 && !isReady.getAsBoolean(); i++) {
+        for (int i = 0; i < 1_000 && !member.hasAdoptedSince(started); i++) {
             stage.send(leader, new Question.Submit(Stage.put("k", 500, 0)));
             stage.pass(Duration.ofMillis(10));
         }
         stage.expect("the member has needed a snapshot", member.hasAdoptedSince(started));
-        stage.await("the member is ready while the writes go on", Duration.ZERO, isReady);
+        long revision = stage.world.revisions().last();
+        // Another check would wait an election time-out for the dead peer, long enough to need another snapshot.
+        stage.await(
+                "the member applies entries without another check",
+                stage.world.electionTimeout().dividedBy(2),
+                () -> member.node().status().store().revision() >= revision);
     }
 
     /** The leader compacts its log several times while the follower writes a snapshot. */
