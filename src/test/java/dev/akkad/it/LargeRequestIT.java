@@ -49,6 +49,9 @@ final class LargeRequestIT {
         try (ProcessCluster cluster = ProcessCluster.create(
                 3, "--max-request-bytes=" + limit, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
             cluster.members().forEach(member -> fitHeap(member, limit));
+            // Three members copy and sync the put on one machine, within the request timeout that follows from this.
+            int electionMillis = Math.max(1000, limit / MIB * 40);
+            cluster.members().forEach(member -> member.flags("--election-timeout=" + electionMillis));
             cluster.startAll();
             int leader = cluster.leader();
             int follower = cluster.others(leader)[0];

@@ -132,12 +132,17 @@ final class DirectTransport implements PeerTransport {
         return admission == PeerLinks.Admission.ADMITTED;
     }
 
-    void deliver(long from, Bytes payload) {
+    boolean isRemoved(long memberId) {
+        return links.isRemoved(memberId);
+    }
+
+    /** Thread-safe. */
+    void deliver(long from, boolean isRemoved, Bytes payload) {
         Receiver current = receiver;
         try {
             if (current == null) {
                 traffic.dropped(Reason.NOT_STARTED, from, 1);
-            } else if (links.isRemoved(from)) {
+            } else if (isRemoved) {
                 traffic.dropped(Reason.MISADDRESSED, from, 1);
                 current.turnedAway(from);
             } else {
@@ -174,7 +179,7 @@ final class DirectTransport implements PeerTransport {
                     port,
                     links,
                     connection,
-                    payload -> deliver(connection.peer(), payload),
+                    payload -> deliver(connection.peer(), isRemoved(connection.peer()), payload),
                     () -> outgoing.remove(connection));
             outgoing.put(connection, dialled);
             dialled.dial(connectMillis);

@@ -91,10 +91,11 @@ final class FirstBytes extends ByteToMessageDecoder {
         }
     }
 
+    /** Making an engine reads the certificate files, which may be on a mount that hangs. */
     private void secure(ChannelHandlerContext context, TlsContext tls) {
         isAwaitingEngine = true;
         context.channel().config().setAutoRead(false);
-        port.withEngine(context.channel(), port.handshakes(), tls::serverEngine, engine -> {
+        port.offLoop(context.channel(), port.handshakes(), tls::serverEngine, engine -> {
             context.channel().config().setAutoRead(true);
             context.pipeline()
                     .addLast(port.secure(engine), new Incoming(port, transport, limits))

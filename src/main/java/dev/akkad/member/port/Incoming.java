@@ -12,8 +12,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Queue;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class Incoming extends ChannelInboundHandlerAdapter {
     /** A ping may wait behind megabytes; the dialler must hear meanwhile that they arrive. */
     private static final int BYTES_PER_RECEIPT = 64 * 1024;
+
+    /** Allocating and decoding more than this would hold up heartbeats: each takes about a millisecond a megabyte. */
+    static final int ON_LOOP_BYTES_MAX = 16 << 20;
+
+    private static final long PAUSED_RECEIPT_MILLIS = 20;
 
     private enum Stage {
         MARK,
@@ -34,6 +45,11 @@ final class Incoming extends ChannelInboundHandlerAdapter {
     private final PortContext port;
     private final DirectTransport transport;
     private final IncomingLimits limits;
+    /** What had already been read from the socket when reading was paused. */
+    private final Queue<ByteBuf> unread = new ArrayDeque<>();
+    /** Set while reading is paused; the dialler must not take the connection for a silent one. */
+    private @Nullable Future<?> pausedReceipts;
+
     private Stage stage = Stage.MARK;
     private long from;
     /** The mark, introduction or payload that is being read; null while its length is. */
@@ -55,19 +71,23 @@ final class Incoming extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws ProtocolException {
         ByteBuf in = (ByteBuf) message;
-        Channel channel = context.channel();
-        try {
-            sinceReceipt += in.readableBytes();
-            while (in.isReadable() && channel.isOpen()) {
-                if (body == null) {
-                    readLength(channel, in);
-                }
-                if (body != null) {
-                    readBody(channel, in, body);
-                }
+        sinceReceipt += in.readableBytes();
+        unread.add(in);
+        read(context.channel());
+    }
+
+    private void read(Channel channel) throws ProtocolException {
+        while (!unread.isEmpty() && pausedReceipts == null && channel.isOpen()) {
+            ByteBuf in = unread.element();
+            if (body == null) {
+                readLength(channel, in);
             }
-        } finally {
-            in.release();
+            if (body != null) {
+                readBody(channel, in, body);
+            }
+            if (!in.isReadable()) {
+                unread.remove().release();
+            }
         }
         if (stage == Stage.PAYLOADS && sinceReceipt >= BYTES_PER_RECEIPT) {
             sendReceipt(channel);
@@ -97,7 +117,35 @@ final class Incoming extends ChannelInboundHandlerAdapter {
         if (isReserved) {
             limits.reserve(channel, length);
         }
-        body = new byte[length];
+        int size = length;
+        if (size > ON_LOOP_BYTES_MAX) {
+            pauseFor(channel, () -> new byte[size], allocated -> body = allocated);
+        } else {
+            body = new byte[size];
+        }
+    }
+
+    /** Reads nothing until {@code work} is done on another thread, so that the payloads keep their order. */
+    private <T> void pauseFor(Channel channel, Supplier<T> work, Consumer<T> then) {
+        channel.config().setAutoRead(false);
+        Future<?> receipts = port.loop()
+                .scheduleWithFixedDelay(
+                        () -> sendReceipt(channel),
+                        PAUSED_RECEIPT_MILLIS,
+                        PAUSED_RECEIPT_MILLIS,
+                        TimeUnit.MILLISECONDS);
+        pausedReceipts = receipts;
+        port.offLoop(channel, port.payloads(), work, result -> {
+            receipts.cancel(false);
+            pausedReceipts = null;
+            then.accept(result);
+            channel.config().setAutoRead(true);
+            try {
+                read(channel);
+            } catch (ProtocolException e) {
+                port.fail(channel, e);
+            }
+        });
     }
 
     private void readBody(Channel channel, ByteBuf in, byte[] target) throws ProtocolException {
@@ -115,8 +163,21 @@ final class Incoming extends ChannelInboundHandlerAdapter {
         switch (stage) {
             case MARK -> onMark(channel, target);
             case CHECK, INTRODUCTION -> onIntroduction(channel, Format.introduction(target));
-            case PAYLOADS -> transport.deliver(from, Bytes.wrap(target));
+            case PAYLOADS -> onPayload(channel, Bytes.wrap(target));
         }
+    }
+
+    private void onPayload(Channel channel, Bytes payload) {
+        boolean isRemoved = transport.isRemoved(from);
+        if (payload.length() <= ON_LOOP_BYTES_MAX) {
+            transport.deliver(from, isRemoved, payload);
+            return;
+        }
+        Supplier<Bytes> delivery = () -> {
+            transport.deliver(from, isRemoved, payload);
+            return payload;
+        };
+        pauseFor(channel, delivery, delivered -> {});
     }
 
     private void onMark(Channel channel, byte[] mark) throws ProtocolException {
@@ -182,10 +243,15 @@ final class Incoming extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        if (stage == Stage.PAYLOADS && body != null) {
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (stage == Stage.PAYLOADS && (body != null || !unread.isEmpty())) {
             port.traffic().dropped(Reason.INCOMPLETE, from, 1);
         }
+        if (pausedReceipts != null) {
+            pausedReceipts.cancel(false);
+        }
+        unread.forEach(ByteBuf::release);
+        unread.clear();
     }
 
     @Override

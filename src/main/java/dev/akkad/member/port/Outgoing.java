@@ -124,7 +124,8 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
             ending = Connection.Ending.NO_GREETING;
             sendMark(opened);
         } else {
-            port.withEngine(
+            // Making an engine reads the certificate files.
+            port.offLoop(
                     opened,
                     port.lookups(),
                     () -> engine(tls),

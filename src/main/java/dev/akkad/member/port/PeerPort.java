@@ -42,11 +42,16 @@ public final class PeerPort implements AutoCloseable {
     private static final long TASKS_MILLIS_MAX = 1;
 
     private static final int LOOKUP_THREADS = 16;
+    private static final int PAYLOAD_THREADS = 2;
     private static final int WAITING_MAX = 256;
     private static final long CLOSE_SECONDS_MAX = 2;
+    private static final long HANDSHAKE_MILLIS_MAX = 1000;
+    /** Shorter, because a name server that does not answer is common. */
+    private static final long LOOKUP_MILLIS_MAX = 100;
 
     private final ExecutorService lookups = SpareThreads.of("akkad-lookup", LOOKUP_THREADS, WAITING_MAX);
     private final ExecutorService handshakes = SpareThreads.of("akkad-handshake", 1, WAITING_MAX);
+    private final ExecutorService payloads = SpareThreads.of("akkad-payload", PAYLOAD_THREADS, WAITING_MAX);
 
     private final List<Channel> listeners = new CopyOnWriteArrayList<>();
     private final PortContext context;
@@ -79,6 +84,7 @@ public final class PeerPort implements AutoCloseable {
                 new DefaultChannelGroup(loop, true),
                 lookups,
                 handshakes,
+                payloads,
                 clock,
                 rejections,
                 new RelayedOrigins(settings.addressCheck(), lookups, rejections),
@@ -183,10 +189,21 @@ public final class PeerPort implements AutoCloseable {
     @Override
     public void close() {
         var unused = context.channels().close();
+        // Before the loop: a step of a TLS handshake that ends after it makes Netty log two warnings.
+        end(handshakes, HANDSHAKE_MILLIS_MAX);
+        end(lookups, LOOKUP_MILLIS_MAX);
+        payloads.shutdownNow();
         context.loop()
                 .shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
-        lookups.shutdownNow();
-        handshakes.shutdownNow();
+    }
+
+    private static void end(ExecutorService threads, long millisMax) {
+        threads.shutdownNow();
+        try {
+            threads.awaitTermination(millisMax, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

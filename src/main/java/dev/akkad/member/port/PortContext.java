@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param channels every open socket, to close them with the port
  * @param lookups for lookups of names, and our own handshakes; rejects a task when too many wait
  * @param handshakes the same for the handshakes of others, which must not delay ours
+ * @param payloads allocates and delivers large payloads
  * @param broken called with an {@link Error} on the event loop, after which the member must not go on
  */
 record PortContext(
@@ -40,6 +41,7 @@ record PortContext(
         ChannelGroup channels,
         Executor lookups,
         Executor handshakes,
+        Executor payloads,
         Clock clock,
         PeerRejections rejections,
         RelayedOrigins origins,
@@ -56,17 +58,21 @@ record PortContext(
     }
 
     /**
-     * Makes an engine on {@code executor}, because that reads the certificate files, and passes it to {@code then} on
-     * the loop. Closes the channel if there is none.
+     * Runs work that would hold up the loop on {@code executor}, and passes its result to {@code then} on the loop,
+     * unless the channel has closed meanwhile. A failure of either closes the channel.
      */
-    void withEngine(Channel channel, Executor executor, Supplier<SSLEngine> maker, Consumer<SSLEngine> then) {
+    <T> void offLoop(Channel channel, Executor executor, Supplier<T> work, Consumer<T> then) {
         try {
-            var unused = CompletableFuture.supplyAsync(maker, executor)
-                    .whenComplete((engine, failure) -> PeerPort.unlessClosed(loop, () -> {
+            var unused = CompletableFuture.supplyAsync(work, executor)
+                    .whenComplete((result, failure) -> PeerPort.unlessClosed(loop, () -> {
                         if (failure != null) {
                             fail(channel, Objects.requireNonNullElse(failure.getCause(), failure));
                         } else if (channel.isActive()) {
-                            then.accept(engine);
+                            try {
+                                then.accept(result);
+                            } catch (RuntimeException | Error e) {
+                                fail(channel, e);
+                            }
                         }
                     }));
         } catch (RejectedExecutionException e) {

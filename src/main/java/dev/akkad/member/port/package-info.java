@@ -12,7 +12,8 @@
  *
  * <p>Start with {@link dev.akkad.member.port.PeerPort}. Everything runs on one event loop, and so does {@code
  * RaftMember}: a message goes from the socket through the core and its answer back to the socket without waking another
- * thread. Nothing may block that loop; name lookups and the computation of TLS handshakes have threads of their own.
+ * thread. Nothing may block that loop; name lookups, certificate files, the computation of TLS handshakes and the
+ * copying of large payloads have threads of their own.
  */
 @NullMarked
 package dev.akkad.member.port;

@@ -50,6 +50,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -133,7 +134,16 @@ final class PeerPortTest {
         Peer two = peer(2);
         Random random = new Random(1);
         List<Bytes> payloads = Stream.of(
-                        0, 1, 3, 65_535, 65_536, 65_537, 0, 5_000_000, 2, tls ? 4 : Peer.SIZES.payloadBytesMax())
+                        0,
+                        1,
+                        3,
+                        65_535,
+                        65_536,
+                        65_537,
+                        0,
+                        5_000_000,
+                        tls ? Incoming.ON_LOOP_BYTES_MAX + 1 : Peer.SIZES.payloadBytesMax(),
+                        2)
                 .map(length -> {
                     byte[] bytes = new byte[length];
                     random.nextBytes(bytes);
@@ -185,6 +195,29 @@ final class PeerPortTest {
         one.transport.send(2, RAFT, HELLO);
 
         assertThat(next(two.received)).isEqualTo(HELLO);
+    }
+
+    @Test
+    void aLargePayloadThatIsBeingDecodedDelaysOnlyItsLane() throws Exception {
+        Peer one = dialler();
+        Peer two = peer(2);
+        Semaphore decoded = new Semaphore(0);
+        opened.push(decoded::release);
+        two.transport.receiver((from, payload) -> {
+            two.received.add(payload);
+            if (payload.length() > Incoming.ON_LOOP_BYTES_MAX) {
+                decoded.acquireUninterruptibly();
+            }
+        });
+        one.transport.send(2, ENTRIES, Bytes.wrap(new byte[Incoming.ON_LOOP_BYTES_MAX + 1]));
+        one.transport.send(2, ENTRIES, Bytes.utf8("next"));
+        assertThat(next(two.received).length()).isGreaterThan(Incoming.ON_LOOP_BYTES_MAX);
+
+        one.transport.send(2, RAFT, HELLO);
+        assertThat(next(two.received)).isEqualTo(HELLO);
+
+        decoded.release();
+        assertThat(next(two.received)).isEqualTo(Bytes.utf8("next"));
     }
 
     @Test
