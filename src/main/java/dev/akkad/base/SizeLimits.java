@@ -56,6 +56,11 @@ public record SizeLimits(int entryBytesMax) {
         return new SizeLimits((int) Math.max(ENTRY_BYTES_MIN, Math.min(REQUEST_BYTES_MAX, entryBytesMax)));
     }
 
+    /** For the large requests of a member's clients together; a follower can queue them all for its leader. */
+    public long requestsBytesMax() {
+        return 2L * (entryBytesMax + MESSAGE_OVERHEAD_BYTES);
+    }
+
     /** The largest payload that the member receives. Never below that of former releases, which send without asking. */
     public int payloadBytesMax() {
         return Math.max(entryBytesMax, FORMER.entryBytesMax) + PAYLOAD_OVERHEAD_BYTES;

@@ -23,6 +23,11 @@ public final class Deframer {
         void onMessage(byte[] message);
 
         void onMalformed(GrpcError error);
+
+        /** Whether a message may take this much memory. If not, the sink has ended the call. */
+        default boolean hasRoomFor(int bytes) {
+            return true;
+        }
     }
 
     private final Sink sink;
@@ -77,7 +82,13 @@ public final class Deframer {
         int size = (int) announced;
         int taken = Math.min(end - at, size - bodyFilled);
         if (bodyFilled + taken > body.length) {
-            body = Arrays.copyOf(body, capacity(bodyFilled + taken, size));
+            int capacity = capacity(bodyFilled + taken, size);
+            if (!sink.hasRoomFor(capacity)) {
+                failed = true;
+                body = new byte[0];
+                return end - at;
+            }
+            body = Arrays.copyOf(body, capacity);
         }
         chunk.getBytes(at, body, bodyFilled, taken);
         bodyFilled += taken;
@@ -125,8 +136,10 @@ public final class Deframer {
         }
         if (isTooLarge) {
             fail(GrpcErrors.decompressedTooLarge(bytesMax));
-        } else {
+        } else if (sink.hasRoomFor(message.length)) {
             sink.onMessage(message);
+        } else {
+            failed = true;
         }
     }
 

@@ -35,6 +35,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private final Loop loop;
     private final GrpcMethod method;
     private final Transport transport;
+    private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
     private @Nullable Runnable onEnd;
@@ -180,6 +181,14 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     @Override
+    public boolean hasRoomFor(int bytes) {
+        if (!ended && !requestMemory.growTo(bytes)) {
+            refuse(EtcdError.TOO_MANY_REQUESTS);
+        }
+        return !ended;
+    }
+
+    @Override
     public void onMessage(byte[] received) {
         if (ended) {
             return;
@@ -195,6 +204,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             message = received;
             return;
         }
+        requestMemory.giveBack(); // a stream may stay open for good
         try {
             open.onMessage(received);
         } catch (InvalidProtocolBufferException malformed) {
@@ -509,6 +519,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private void finish(GrpcCode code) {
         ended = true;
+        requestMemory.giveBack();
         if (isAwaitedByDrain) {
             isAwaitedByDrain = false;
             loop.drain().onCallEnded();

@@ -8,7 +8,9 @@ import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.RangeSender;
+import dev.akkad.api.call.RequestMemory;
 import dev.akkad.api.call.Transport;
+import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Response;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -40,6 +42,10 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private final GatewayChannel channel;
     private final JsonObjects objects;
     private final int messageBytesMax;
+    private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
+    /** Since the last object of a stream. */
+    private long textBytes;
+
     private @Nullable Receiver receiver;
     private byte @Nullable [] onlyPiece;
     private boolean isWriting;
@@ -67,7 +73,15 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     @Override
     public void onText(byte[] text) {
-        objects.feed(text);
+        if (isOver) {
+            return;
+        }
+        textBytes += text.length;
+        if (requestMemory.growTo(textBytes)) {
+            objects.feed(text);
+        } else {
+            refuse(GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS));
+        }
     }
 
     @Override
@@ -106,7 +120,10 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
             return;
         }
         target.onMessage(message.toByteArray());
-        if (!route.takesMany()) {
+        if (route.takesMany()) {
+            textBytes = 0;
+            requestMemory.giveBack();
+        } else {
             objects.stop();
             target.onRequestEnd();
         }
@@ -278,6 +295,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     }
 
     private void over() {
+        requestMemory.giveBack();
         isOver = true;
         objects.stop();
     }
