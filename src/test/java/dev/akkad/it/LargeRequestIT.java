@@ -93,35 +93,38 @@ final class LargeRequestIT {
     }
 
     @Test
-    void theSmallestHeapSetsTheLimitAndASmallerFlagDoesNot() {
+    void theSmallestHeapSetsTheLimitOnceItIsKnownAndASmallerFlagDoesNot() {
         ByteString value = random(33 * MIB);
         try (ProcessCluster cluster = ProcessCluster.create(3)) {
             fitHeap(cluster.member(0).flags("--max-request-bytes=" + 256 * MIB), 40 * MIB);
             fitHeap(cluster.member(1), 40 * MIB);
-            fitHeap(cluster.member(2), 8 * MIB);
-            cluster.startAll();
+            fitHeap(cluster.member(2), 24 * MIB);
+            cluster.launch(0);
+            cluster.start(1);
+            cluster.member(0).awaitReady();
             assertThat(cluster.member(0).log()).contains("needs a heap of more than 4096 MiB");
-            awaitPeers(cluster.member(0));
+            awaitPeers(cluster.member(0), 1);
+            put(cluster, 0, "a", value);
 
-            assertThatThrownBy(() -> put(cluster, 0, "a", value))
+            cluster.start(2);
+            IntStream.range(0, 3).forEach(index -> assertHolds(cluster, index, "a", value));
+            assertThat(MetricsPage.of(cluster.member(2)).sum("etcd_network_snapshot_receive_success"))
+                    .as("a snapshot in place of the entry")
+                    .isPositive();
+
+            awaitPeers(cluster.member(0), 2);
+            assertThatThrownBy(() -> put(cluster, 0, "b", value))
                     .hasMessageContaining("etcdserver: request is too large");
             assertThat(cluster.member(0).log()).contains("give it a larger heap");
-
-            cluster.member(2).kill();
-            fitHeap(cluster.member(2), 40 * MIB);
-            cluster.start(2);
-            awaitPeers(cluster.member(2));
-            put(cluster, 0, "a", value);
-            IntStream.range(0, 3).forEach(index -> assertHolds(cluster, index, "a", value));
             cluster.passed();
         }
     }
 
-    /** The echo that makes a peer active follows the ping in which each has announced its limit. */
-    private static void awaitPeers(MemberProcess member) {
+    /** The echo that makes a peer active also announces its limit. */
+    private static void awaitPeers(MemberProcess member, int count) {
         Eventually.holds(
-                member.name() + " hears both peers",
-                () -> MetricsPage.of(member).sum("etcd_network_active_peers") == 2);
+                member.name() + " hears " + count + " peers",
+                () -> MetricsPage.of(member).sum("etcd_network_active_peers") == count);
     }
 
     /** The least heap for requests of this size; the collector keeps a part of it from the program. */

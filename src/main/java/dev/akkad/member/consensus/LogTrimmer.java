@@ -25,6 +25,7 @@ final class LogTrimmer {
     private long durable;
     private long asked;
     private long awaited;
+    private long undeliverable;
 
     LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing) {
         this.limits = limits;
@@ -38,6 +39,11 @@ final class LogTrimmer {
 
     void durable(long durableIndex) {
         durable = Math.max(durable, durableIndex);
+    }
+
+    /** A follower cannot take the entry at {@code index}. Once that is compacted, it is sent a snapshot instead. */
+    void undeliverable(long index) {
+        undeliverable = index;
     }
 
     /**
@@ -82,7 +88,7 @@ final class LogTrimmer {
                 upTo = Math.max(upTo, Math.min(allowed, beforeReserve(raft)));
             }
         }
-        return upTo;
+        return undeliverable <= applied ? Math.max(upTo, undeliverable) : upTo;
     }
 
     private static long unlessHeldBack(long upTo, long pinned, long base) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ final class Outbox {
     private final Drops drops;
     private final Clock clock;
     private final SortedMap<Long, Peer> peers = new TreeMap<>();
+    private long undeliverable;
 
     private static final class Peer {
         private final List<Message> due = new ArrayList<>();
@@ -56,6 +58,7 @@ final class Outbox {
         private boolean isClose;
         private long askedNanos;
         private boolean hasAsked;
+        private long undeliverable;
 
         boolean mayWait(long nowNanos) {
             boolean asksToo = hasAsked && nowNanos - askedNanos < RECENT_NANOS;
@@ -175,6 +178,21 @@ final class Outbox {
             return;
         }
         drops.add(Drops.Reason.TOO_LARGE, to, messages.size(), clock.monotonicMillis());
+        if (messages.get(0) instanceof AppendRequest append) {
+            Objects.requireNonNull(peers.get(to)).undeliverable = append.prevIndex() + 1;
+            undeliverable = Math.max(undeliverable, append.prevIndex() + 1);
+        }
+    }
+
+    /** The index of the last entry that was too large for {@code to}, 0 = none. Only a snapshot gets it past that. */
+    long undeliverable(long to) {
+        Peer peer = peers.get(to);
+        return peer == null ? 0 : peer.undeliverable;
+    }
+
+    /** The highest such index of all peers. */
+    long undeliverable() {
+        return undeliverable;
     }
 
     /** A message that is larger than {@link #PAYLOAD_ENTRY_BYTES} goes alone. */

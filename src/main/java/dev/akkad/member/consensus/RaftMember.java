@@ -543,6 +543,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private void compactLog() {
         senders.review();
+        trimmer.undeliverable(outbox.undeliverable());
         long neededAfter = senders.neededAfter();
         long upTo = trimmer.compactTo(raft, neededAfter);
         if (upTo > 0) {

@@ -308,6 +308,9 @@ final class SnapshotSenders {
         if (raft.leader() == raft.id() && !raft.progress().containsKey(transfer.to)) {
             return "it was removed";
         }
+        if (transfer.match >= transfer.index && outbox.undeliverable(transfer.to) == transfer.match + 1) {
+            return "it cannot take entry " + (transfer.match + 1);
+        }
         long silentMillis = millis(raft.silentTicks(transfer.to));
         boolean pauses =
                 Defect.PIN_ENDS_IN_PAUSE.isOn() && transfer.sender == null && !raft.recentlyActive(transfer.to);

@@ -145,6 +145,7 @@ final class OutboxTest {
         outbox.flush();
         assertThat(sentIndexes()).containsExactly(List.of(1L));
         assertThat(drops.count(Drops.Reason.TOO_LARGE)).isOne();
+        assertThat(outbox.undeliverable(PEER)).isEqualTo(2);
 
         sizes.told(PEER, SizeLimits.FORMER.payloadBytesMax());
         send(large);
