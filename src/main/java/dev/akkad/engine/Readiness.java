@@ -55,8 +55,7 @@ final class Readiness {
             }
             List<Awake> side = sideOf(member);
             if (running.node().whenReady().isDone() || !isMajority(side, running)) {
-                Startup.Phase phase = running.node().startup().phase();
-                return phase == Startup.Phase.WHOLE || phase == Startup.Phase.AWAITING_LEADER;
+                return servesOrNeedsMajority(running.node().startup());
             }
             if (System.nanoTime() - campaignNanos[0] > CAMPAIGN_NANOS) {
                 campaignNanos[0] = System.nanoTime();
@@ -64,6 +63,11 @@ final class Readiness {
             }
             return false;
         });
+    }
+
+    private static boolean servesOrNeedsMajority(Startup startup) {
+        return startup.isWhole()
+                || (startup.phase() == Startup.Phase.AWAITING_LEADER && startup.applied() < startup.target());
     }
 
     /** Spares the wait for an election time-out when nobody knows a leader. In turn, for some may be unable to win. */

@@ -385,6 +385,21 @@ public final class Machine {
         return rules.renew(accounts(), principal, leaseId);
     }
 
+    /** Whether a member's own publication of its name and client URLs is applied here. */
+    public boolean isPublished(long memberId) {
+        return members().stream()
+                .anyMatch(member ->
+                        member.id() == memberId && !member.clientUrls().isEmpty());
+    }
+
+    /**
+     * The caller of a request that a member forwards. A former release names none, and is trusted to have authorized
+     * it. Not so before it has published itself: until then it serves from an empty store, with authentication off.
+     */
+    public Principal forwardedBy(long memberId, Principal named) {
+        return named.isSelf() && !isPublished(memberId) ? Principal.NOBODY : named;
+    }
+
     /** The principal to record in the log entry for a request of {@code principal}. */
     public Principal proposer(Principal principal, Request request) {
         return rules.proposer(accounts(), principal, request);

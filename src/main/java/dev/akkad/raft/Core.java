@@ -4,6 +4,7 @@ import static dev.akkad.base.Checks.check;
 import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.base.Defect;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** State shared by all roles: the log, the durable and commit indexes, the step being built, and the current role. */
@@ -37,9 +38,21 @@ final class Core {
         this.log = log;
         this.durability = new Durability(log.lastIndex());
         this.released = Math.max(log.baseIndex(), appliedIndex);
-        this.commit = Math.max(released, Math.min(log.committedIndex(), log.lastIndex()));
+        long recorded = Math.max(released, Math.min(log.committedIndex(), log.lastIndex()));
+        this.commit = hasLedAlone(recorded) ? log.lastIndex() : recorded;
         this.fence = new ApplyFence(log, commit);
         this.role = new Follower(this, NOBODY);
+    }
+
+    /**
+     * Whether this member wrote its last entry as the only voter, whose own disk is a quorum. Its whole log is then
+     * committed, and is applied without an election, which a full disk would prevent.
+     */
+    private boolean hasLedAlone(long recordedCommit) {
+        return log.membership().voters().equals(Set.of(id()))
+                && log.changeOfVoters() <= recordedCommit
+                && log.hardState().equals(new HardState(log.lastTerm(), id()))
+                && log.fence() == ApplyFence.NONE;
     }
 
     long id() {
@@ -191,9 +204,9 @@ final class Core {
         release();
     }
 
-    /** A fence below what an earlier incarnation may have applied would be false. */
+    /** A fence below a recorded commit, or below what an earlier incarnation may have applied, would be false. */
     boolean mayFence() {
-        return log.fence() == ApplyFence.NONE && commit >= recoveryIndex();
+        return log.fence() == ApplyFence.NONE && commit >= Math.max(recoveryIndex(), log.committedIndex());
     }
 
     void fence() {

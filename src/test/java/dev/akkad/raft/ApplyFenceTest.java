@@ -20,6 +20,25 @@ final class ApplyFenceTest {
     }
 
     @Test
+    void theOnlyVoterRecoversWithoutAWrite() {
+        Cluster alone = Cluster.of(1).elect(1).propose(1, "a").crash(1).restart(1);
+
+        assertThat(alone.raft(1).committed()).isEqualTo(A);
+    }
+
+    @Test
+    void aVoterThatWasAboutToAddAnotherDoesNotCommitAlone() {
+        Cluster alone = Cluster.of(1)
+                .elect(1)
+                .isolate(1)
+                .change(1, ConfigChange.Type.ADD_VOTER, 2)
+                .isolate(2);
+        alone.propose(1, "b").crash(1).restart(1);
+
+        assertThat(alone.raft(1).committed()).isLessThan(alone.raft(1).lastIndex());
+    }
+
+    @Test
     void aFencedMemberRecoversWithoutALeader() {
         cluster.isolate(1).propose(1, "b").step(1, Input.Fence.INSTANCE);
         cluster.crash(1).restart(1);

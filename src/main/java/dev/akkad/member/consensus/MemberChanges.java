@@ -104,18 +104,10 @@ final class MemberChanges {
         return machine.appliedTerm() == raft.term() && machine.appliedIndex() >= request.committed();
     }
 
-    /**
-     * A former release names no caller, and is trusted to have authorized it. Not so before it has published itself:
-     * until then it serves from an empty store, with authentication off.
-     */
     private static Principal caller(Machine machine, Waiting request) {
-        if (Defect.FORWARDED_CALLS_TRUSTED.isOn()) {
-            return Principal.SELF;
-        }
-        boolean hasStarted = machine.members().stream()
-                .anyMatch(member ->
-                        member.id() == request.from() && !member.clientUrls().isEmpty());
-        return hasStarted ? request.asked().caller() : Principal.NOBODY;
+        return Defect.FORWARDED_CALLS_TRUSTED.isOn()
+                ? Principal.SELF
+                : machine.forwardedBy(request.from(), request.asked().caller());
     }
 
     private static @Nullable EtcdError refusal(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {

@@ -31,20 +31,29 @@ final class LeaseCallers {
         return new PeerMessage.TimeToLiveRequest(call.id(), call.leaseId(), call.keys(), call.caller());
     }
 
-    /** Why the caller is refused, or null. Without a machine the leader has no leases either, and answers nothing. */
-    static @Nullable EtcdError refusal(@Nullable Machine machine, LeaseCommand command) {
+    /**
+     * Why the caller is refused, or null. Without a machine the leader has no leases either, and answers nothing.
+     *
+     * @param from the forwarding member, 0 = a local client
+     */
+    static @Nullable EtcdError refusal(@Nullable Machine machine, long from, LeaseCommand command) {
         if (machine == null || Defect.FORWARDED_CALLS_TRUSTED.isOn()) {
             return null;
         }
-        long revision = machine.accounts().revision();
+
         if (command instanceof KeepAlive call) {
-            return machine.keepAliveRefusal(call.caller().at(revision), call.leaseId());
+            return machine.keepAliveRefusal(caller(machine, from, call.caller()), call.leaseId());
         }
         TimeToLive call = (TimeToLive) command;
-        Principal caller = call.caller().at(revision);
+        Principal caller = caller(machine, from, call.caller());
         EtcdError unnamed = machine.refusal(caller, Privilege.AUTHENTICATED);
         return unnamed != null
                 ? unnamed
                 : machine.hearRefusal(caller, call.keys() ? machine.leaseKeys(call.leaseId()) : List.of());
+    }
+
+    private static Principal caller(Machine machine, long from, Principal named) {
+        return (from == 0 ? named : machine.forwardedBy(from, named))
+                .at(machine.accounts().revision());
     }
 }

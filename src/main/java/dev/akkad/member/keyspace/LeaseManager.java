@@ -17,6 +17,7 @@ import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
+import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Reply;
@@ -309,7 +310,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
         // A refusal, like an unknown lease, may be outdated: it waits until all that is committed is applied.
         boolean isKnown = clock.find(renewed) != null
-                && LeaseCallers.refusal(machineState.machine, command) == null
+                && LeaseCallers.refusal(machineState.machine, from, command) == null
                 && !Defect.RENEWAL_AWAITS_APPLY.isOn()
                 && !Defect.RENEWAL_AWAITS_DEAD_READER.isOn();
         boolean inTime = isKnown && isAlive(renewed);
@@ -340,18 +341,26 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (confirmed.inTime() && confirmed.command() instanceof KeepAlive keepAlive) {
             renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
         }
-        EtcdError refusal = canRespond ? LeaseCallers.refusal(machineState.machine, confirmed.command()) : null;
-        if (refusal != null && confirmed.from() == 0) {
-            inFlight.refuse(LeaseWork.idOf(confirmed.command()), refusal);
-        } else if (refusal != null) {
-            messages.send(
-                    confirmed.from(), new PeerMessage.LeaseCallRefused(LeaseWork.idOf(confirmed.command()), refusal));
+        EtcdError refusal =
+                canRespond ? LeaseCallers.refusal(machineState.machine, confirmed.from(), confirmed.command()) : null;
+        if (refusal != null) {
+            refuse(confirmed.from(), confirmed.command(), refusal);
         } else if (confirmed.command() instanceof KeepAlive keepAlive) {
             renew(confirmed.from(), keepAlive, confirmed.inTime(), canRespond);
         } else if (confirmed.command() instanceof TimeToLive query) {
             answerTimeToLive(confirmed.from(), query, canRespond);
         }
         return this;
+    }
+
+    private void refuse(long from, LeaseCommand command, EtcdError refusal) {
+        if (from == 0) {
+            inFlight.refuse(LeaseWork.idOf(command), refusal);
+        } else if (peerState.protocols.predates(from, Protocol.FIFTH)) {
+            notLeading(from, command); // the only refusal that it can read
+        } else {
+            messages.send(from, new PeerMessage.LeaseCallRefused(LeaseWork.idOf(command), refusal));
+        }
     }
 
     /** Also checks Raft's own view, which may be in a later term than this actor knows. */

@@ -463,9 +463,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         }
         PeerMessage answer = machine.removedMembers().contains(asker) // its member record is gone
                 ? new PeerMessage.YouAreRemoved()
-                : new PeerMessage.YouAreKnown(machine.members().stream()
-                        .anyMatch(record ->
-                                record.id() == asker && !record.clientUrls().isEmpty()));
+                : new PeerMessage.YouAreKnown(machine.isPublished(asker));
         peerState.transport().send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(answer));
         if (answer instanceof PeerMessage.YouAreKnown known && known.started()) {
             // The asker may be a second process, while its peer URL leads to the first.

@@ -127,11 +127,7 @@ public final class StartupGate {
     }
 
     private boolean isPublished(Machine machine) {
-        return Defect.SERVES_BEFORE_PUBLICATION.isOn()
-                || machine.members().stream()
-                        .anyMatch(member -> member.id() == env.settings().memberId()
-                                && (!member.clientUrls().isEmpty()
-                                        || env.settings().clientUrls().isEmpty()));
+        return machine.isPublished(env.settings().memberId()) || Defect.SERVES_BEFORE_PUBLICATION.isOn();
     }
 
     private void open() {

@@ -20,6 +20,8 @@ import java.util.TreeMap;
 
 /** Every flag of etcd 3.4 to 3.7 and akkad's own, in the order of the help text. */
 final class Flags {
+    static final String CLIENT_URL_DEFAULT = "http://localhost:2379";
+
     static final String CONFIG_FILE = "config-file";
 
     /** Flags that belong together, under the title the help text gives them. */
@@ -78,7 +80,7 @@ final class Flags {
                         "true",
                         "Shorten the wait for the first election after a start."),
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
-                honoured("listen-client-urls", URLS, "http://localhost:2379", "Where to listen for clients."),
+                honoured("listen-client-urls", URLS, CLIENT_URL_DEFAULT, "Where to listen for clients."),
                 honoured(
                         "listen-client-http-urls",
                         URLS,
@@ -129,7 +131,7 @@ final class Flags {
                         TEXT,
                         "etcd-cluster",
                         "Distinguishes clusters; hashed into their ids."),
-                honoured("advertise-client-urls", URLS, "http://localhost:2379", "Where clients reach this member."),
+                honoured("advertise-client-urls", URLS, CLIENT_URL_DEFAULT, "Where clients reach this member."),
                 honoured("discovery-srv", TEXT, "", "Domain whose SRV records name the founding members."),
                 honoured("discovery-srv-name", TEXT, "", "Suffix of the names of those records."),
                 honoured("discovery-token", TEXT, "", "Name of the new cluster at a discovery service."),

@@ -91,7 +91,7 @@ public final class SettingsReader {
         List<EtcdUrl> listenPeer = bindable("listen-peer-urls");
         List<EtcdUrl> listenClient = bindable("listen-client-urls");
         List<EtcdUrl> advertisePeer = withHosts("initial-advertise-peer-urls");
-        List<EtcdUrl> advertiseClient = withHosts("advertise-client-urls");
+        List<EtcdUrl> advertiseClient = advertisedClientUrls();
         if (!isFile && values.isSet("listen-client-urls") && !values.isSet("advertise-client-urls")) {
             throw StartupException.settings(
                     "--advertise-client-urls is required when --listen-client-urls is set explicitly");
@@ -212,6 +212,12 @@ public final class SettingsReader {
             }
         }
         return urls;
+    }
+
+    /** As in etcd, an empty list means the default. A member's client URLs are what tells that it has started. */
+    private List<EtcdUrl> advertisedClientUrls() {
+        List<EtcdUrl> urls = withHosts("advertise-client-urls");
+        return urls.isEmpty() ? EtcdUrl.parseList(Flags.CLIENT_URL_DEFAULT) : urls;
     }
 
     private List<EtcdUrl> withHosts(String name) {

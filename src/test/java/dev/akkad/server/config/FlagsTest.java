@@ -250,6 +250,12 @@ class FlagsTest {
     }
 
     @Test
+    void anEmptyListOfAdvertisedClientUrlsMeansTheDefault() {
+        assertThat(EtcdUrl.texts(of("--advertise-client-urls=").client().advertiseUrls()))
+                .containsExactly("http://localhost:2379");
+    }
+
+    @Test
     void aMemberWithSeveralUrlsMustHaveAllInTheInitialCluster() {
         String flags = "--name n1 --initial-advertise-peer-urls http://10.0.0.1:2380,http://10.1.0.1:2380";
 
