@@ -61,7 +61,7 @@ final class Incarnation {
     Incarnation(EngineThreads threads, Volume.Opened volume, LocalNetwork network) {
         this.threads = threads;
         this.volume = volume;
-        this.link = network.connect(node().status().memberId(), threads, pause);
+        this.link = network.connect(node().status().memberId(), node().meters().peers().drops, threads, pause);
     }
 
     /**

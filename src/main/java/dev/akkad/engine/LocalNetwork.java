@@ -1,8 +1,12 @@
 package dev.akkad.engine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.ctl.bench.Lane;
+import dev.akkad.member.Clock;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.system.SystemClock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Carries payloads between the members of one JVM, in order, and only within a side of a partition. Thread-safe. */
 final class LocalNetwork {
     /** What may wait for one member, as on a real connection; more is dropped, and Raft resends. */
-    private static final long QUEUED_BYTES_MAX = 64L << 20;
+    private static final long QUEUED_BYTES_MAX =
+            SizeLimits.ofHeap(Runtime.getRuntime().maxMemory()).queuedBytesMax();
 
+    private final Clock clock = new SystemClock();
     private final Map<Long, Link> links = new ConcurrentHashMap<>();
     /** The side of each isolated member; all others are on side 0. */
     private volatile Map<Long, Integer> sides = Map.of();
@@ -28,8 +34,8 @@ final class LocalNetwork {
     private int partitions;
 
     /** Connects one incarnation of a member. Its payloads wait until it has set its receiver. */
-    Link connect(long memberId, EngineThreads threads, Pause pause) {
-        Link link = new Link(memberId, threads, pause);
+    Link connect(long memberId, Drops drops, EngineThreads threads, Pause pause) {
+        Link link = new Link(memberId, drops, threads, pause);
         links.put(memberId, link);
         return link;
     }
@@ -53,6 +59,7 @@ final class LocalNetwork {
     /** One incarnation's end of the network. */
     final class Link implements PeerTransport {
         private final long self;
+        private final Drops drops;
         private final Pause pause;
         private final ExecutorService inbox;
         private final AtomicLong queuedBytes = new AtomicLong();
@@ -60,8 +67,9 @@ final class LocalNetwork {
         private final CountDownLatch listening = new CountDownLatch(1);
         private volatile @Nullable Receiver receiver;
 
-        private Link(long self, EngineThreads threads, Pause pause) {
+        private Link(long self, Drops drops, EngineThreads threads, Pause pause) {
             this.self = self;
+            this.drops = drops;
             this.pause = pause;
             this.inbox = Executors.newSingleThreadExecutor(threads.factory("peers"));
         }
@@ -76,6 +84,7 @@ final class LocalNetwork {
 
         private void offer(long from, Bytes payload) {
             if (queuedBytes.get() > QUEUED_BYTES_MAX) {
+                drops.add(Drops.Reason.QUEUE_FULL, from, 1, clock.monotonicMillis());
                 return;
             }
             queuedBytes.addAndGet(payload.length());

@@ -83,6 +83,24 @@ final class LeadershipLogTest {
     }
 
     @Test
+    void aLeaderWhoseEntryNoMajorityTakesIsStalledAndSaysSoOnce() {
+        long timeout = member.env().settings().timing().requestTimeout().toMillis();
+        winElection();
+        log.observe(raft);
+
+        log.ticked(raft, timeout);
+        log.ticked(raft, timeout + 1);
+        assertThat(member.raftState().stall.isOwn(timeout)).isTrue();
+        assertThat(lines.all())
+                .filteredOn(line -> line.contains("committed nothing"))
+                .hasSize(1);
+
+        step(new Input.Receive(new Message.AppendResponse(raft.term(), PEER, SELF, true, raft.lastIndex(), 0, 0)));
+        log.observe(raft);
+        assertThat(member.raftState().stall.isOwn(2 * timeout)).isFalse();
+    }
+
+    @Test
     void aFollowerDoesNotWarnOfALateTick() {
         log.ticked(raft, 1000);
         log.ticked(raft, 9000);
