@@ -206,7 +206,7 @@ public final class MemberNode implements Member {
     /** Identifies the caller and passes the principal to {@code then}; refuses an invalid token. */
     void identified(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
         if (machine() == null) {
-            whenOpen(caller, reply, () -> identified(caller, reply, then));
+            whenOpen(caller, 0, reply, () -> identified(caller, reply, then));
         } else if (isAhead(caller)) {
             linearize(outcome -> {
                 if (outcome instanceof Outcome.Done) {
@@ -223,11 +223,11 @@ public final class MemberNode implements Member {
     /**
      * Holds a call until the state is whole. Internal calls fail at once: they retry, and health checks must not wait.
      */
-    private void whenOpen(Credentials caller, Reply<Outcome> reply, Runnable then) {
+    private void whenOpen(Credentials caller, int bytes, Reply<Outcome> reply, Runnable then) {
         if (caller == Credentials.SELF) {
             refuse(reply, EtcdError.STOPPED);
         } else {
-            member.opening().hold(reply, then);
+            member.opening().hold(bytes, reply, then);
         }
     }
 
@@ -277,7 +277,7 @@ public final class MemberNode implements Member {
     void submit(Credentials caller, Request request, Reply<Outcome> reply) {
         Machine machine = machine();
         if (machine == null) {
-            whenOpen(caller, reply, () -> submit(caller, request, reply));
+            whenOpen(caller, Math.toIntExact(Machine.cost(request)), reply, () -> submit(caller, request, reply));
             return;
         }
         if (inFlight.stopping) {

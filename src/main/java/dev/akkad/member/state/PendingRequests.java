@@ -32,7 +32,7 @@ public final class PendingRequests {
     private static final Reply<Outcome> ANSWERED = outcome -> {};
 
     /**
-     * The route of a request: waiting for the state machine to open, through the log, a local read, to the leader's
+     * The route of a request: waiting for a whole state, through the log, a local read, to the leader's
      * leases, or a leadership transfer.
      */
     public enum Kind {
@@ -58,7 +58,7 @@ public final class PendingRequests {
             this(id, kind, startedMillis, 0, reply);
         }
 
-        /** @param bytes size of its log entry */
+        /** @param bytes size of its log entry, or of the write that it holds */
         public Waiting(long id, Kind kind, long startedMillis, int bytes, Reply<Outcome> reply) {
             this.bytes = bytes;
             this.id = id;
@@ -129,7 +129,10 @@ public final class PendingRequests {
         if (waiting.kind() == Kind.LEASE) {
             return leaseRequests.get() < LEASE_REQUESTS_MAX;
         }
-        return size() - leaseRequests() < limits.requests() && (waiting.bytes == 0 || bytes() < limits.proposalBytes());
+        // Calls that wait for a whole state leave room for the publication that completes it.
+        int share = waiting.kind() == Kind.OPENING ? 2 : 1;
+        return size() - leaseRequests() < limits.requests() / share
+                && (waiting.bytes == 0 || bytes() < limits.proposalBytes() / share);
     }
 
     private void count(Waiting waiting, int change) {

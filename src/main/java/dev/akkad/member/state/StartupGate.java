@@ -73,6 +73,11 @@ public final class StartupGate {
 
     /** Runs {@code then} once the gate is open; a call that waits too long is refused. */
     public void hold(Reply<Outcome> reply, Runnable then) {
+        hold(0, reply, then);
+    }
+
+    /** @param bytes of the write that {@code then} keeps in memory */
+    public void hold(int bytes, Reply<Outcome> reply, Runnable then) {
         if (inFlight.stopping) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
             return;
@@ -94,7 +99,7 @@ public final class StartupGate {
             }
         };
         PendingRequests.Waiting waiting = new PendingRequests.Waiting(
-                id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), held);
+                id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), bytes, held);
         if (inFlight.pending.register(waiting) && isOpen) {
             inFlight.pending.complete(id, OPEN); // it opened in the meantime
         }

@@ -21,6 +21,7 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.HubStarted;
@@ -99,6 +100,31 @@ final class OpeningTest {
                         new Outcome.Refused(EtcdError.STOPPED),
                         new Outcome.Refused(EtcdError.STOPPED));
         assertThat(member.inFlight().reads.isEmpty()).isTrue();
+    }
+
+    @Test
+    void waitingCallsLeaveRoomForTheMembersPublication() {
+        while (answers.isEmpty()) {
+            node.submit(GET, answers::add);
+        }
+
+        assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
+        assertThat(member.inFlight()
+                        .pending
+                        .register(new PendingRequests.Waiting(-1, PendingRequests.Kind.PROPOSAL, 0, 100, answers::add)))
+                .isTrue();
+    }
+
+    @Test
+    void waitingWritesAreBoundedByTheirSize() {
+        Bytes value = Bytes.wrap(new byte[1 << 20]);
+        long fitting = member.env().settings().limits().queues().proposalBytes() / value.length();
+
+        for (long i = 0; i < fitting; i++) {
+            node.submit(new Request.Put(KEY.key(), value, 0, false, false, false), answers::add);
+        }
+
+        assertThat(answers).isNotEmpty().containsOnly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
     }
 
     @Test
