@@ -9,7 +9,9 @@ public final class Secrets {
     /** As Go redacts a URL. */
     private static final String REDACTED = "xxxxx";
 
-    private static final Pattern USER_INFO = Pattern.compile("(?<=://)[^\\s/]+(?=@)");
+    /** A password may hold a comma or a slash; both together may be the start of the next URL of a list. */
+    private static final Pattern USER_INFO = Pattern.compile("(?<=://)([^\\s,]+|[^\\s/]+)(?=@)");
+
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|\\z)");
     /** A user may be given as {@code name:password}. */

@@ -268,6 +268,8 @@ public enum Scenario {
     SLOW_OVERFLOW(
             Script.SLOW_OVERFLOW.setting() + CatchUps.SLOW_LINK,
             EnumSet.of(Defect.OVERFLOW_REPEATED, Defect.OVERFLOW_WITHOUT_WINDOW)),
+    /** The actor that keeps those entries on disk dies meanwhile. */
+    LOST_OVERFLOW(Script.LOST_OVERFLOW.setting() + " queues=1 election-ticks=50", EnumSet.noneOf(Defect.class)),
     /** A follower is asked for a read while it opens the store of a snapshot. */
     READ_IN_ADOPTION(
             Script.READ_IN_ADOPTION.setting() + " snapshot-entries=10 catch-up-entries=5",

@@ -61,7 +61,8 @@ enum Script {
     CROWDED_STREAM(Script::watchOneKeyManyTimes),
     REPLACED_WRITE(Script::replaceEntriesBeingWritten),
     LONE_RESTART(StartupScripts::restartWithoutAMajority),
-    LAGGING_GUARDS(StartupScripts::callAMemberThatLags);
+    LAGGING_GUARDS(StartupScripts::callAMemberThatLags),
+    LOST_OVERFLOW(Script::loseTheOverflowFile);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -249,24 +250,40 @@ enum Script {
 
     /** The leader compacts its log several times while the follower writes a snapshot. */
     private static void catchUpBehindABusyLeader(Stage stage) {
-        SimMember leader = stage.leader();
         SimMember member = stage.followers().get(0);
-        Runnable write = () -> IntStream.range(0, 100).forEach(i -> stage.ask(leader, Stage.put("k", 500, 0)));
-        stage.isolate(member);
-        write.run();
-        stage.world.network().mend();
-        member.host()
-                .holdUp(
-                        "akkad.blocking-dispatcher",
-                        stage.world.loop().nowNanos(),
-                        SECOND.multipliedBy(5).toNanos());
-        stage.pass(SECOND);
-        write.run();
+        beginASlowTransfer(stage, member, SECOND.multipliedBy(5));
+        overfillTheLog(stage);
         stage.await(
                 "the follower catches up",
                 () -> member.node().status().store().revision()
                         == stage.world.revisions().last());
-        stage.await("one snapshot is enough", SECOND, () -> stage.world.tally().of("snapshots received") == 1);
+        stage.await("one transfer is enough", SECOND, () -> transfers(stage) == 1);
+    }
+
+    /** A transfer whose later entries are lost is of no use, and would keep other followers from the overflow file. */
+    private static void loseTheOverflowFile(Stage stage) {
+        SimMember leader = stage.leader();
+        beginASlowTransfer(stage, stage.followers().get(0), SECOND.multipliedBy(30));
+        Objects.requireNonNull(leader.process()).strikes().after(1, "overflow", false, false);
+        overfillTheLog(stage);
+        stage.await("another transfer replaces it", SECOND.multipliedBy(5), () -> transfers(stage) > 1);
+    }
+
+    private static void beginASlowTransfer(Stage stage, SimMember member, Duration duration) {
+        stage.isolate(member);
+        overfillTheLog(stage);
+        stage.world.network().mend();
+        member.host().holdUp("akkad.blocking-dispatcher", stage.world.loop().nowNanos(), duration.toNanos());
+        stage.pass(SECOND);
+    }
+
+    private static void overfillTheLog(Stage stage) {
+        SimMember leader = stage.leader();
+        IntStream.range(0, 100).forEach(i -> stage.ask(leader, Stage.put("k", 500, 0)));
+    }
+
+    private static long transfers(Stage stage) {
+        return stage.world.tally().of(Coverage.SPAWNED + "snapshot-sender");
     }
 
     private static void readWhileAdopting(Stage stage) {

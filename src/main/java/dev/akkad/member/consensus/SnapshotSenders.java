@@ -311,6 +311,9 @@ final class SnapshotSenders {
         if (transfer.match >= transfer.index && outbox.undeliverable(transfer.to) == transfer.match + 1) {
             return "it cannot take entry " + (transfer.match + 1);
         }
+        if (!overflows.isWholeAfter(Math.max(transfer.index, transfer.match), raft)) {
+            return "the entries after it are gone";
+        }
         long silentMillis = millis(raft.silentTicks(transfer.to));
         boolean pauses =
                 Defect.PIN_ENDS_IN_PAUSE.isOn() && transfer.sender == null && !raft.recentlyActive(transfer.to);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -97,9 +98,17 @@ public record EtcdUrl(String scheme, String host, int port) implements Comparabl
 
     /** Whether only this machine can reach a listener here. Asks no name server. */
     public boolean isLoopback() {
+        return host.equals("localhost") || isAddress(InetAddress::isLoopbackAddress);
+    }
+
+    /** Whether a listener here is on every address of this machine. */
+    public boolean isWildcard() {
+        return isAddress(InetAddress::isAnyLocalAddress);
+    }
+
+    private boolean isAddress(Predicate<InetAddress> kind) {
         try {
-            return host.equals("localhost")
-                    || !isUnix() && isBindable() && InetAddress.getByName(host).isLoopbackAddress();
+            return !host.equals("localhost") && !isUnix() && isBindable() && kind.test(InetAddress.getByName(host));
         } catch (UnknownHostException malformed) {
             return false;
         }

@@ -11,6 +11,7 @@ public final class PageAccess {
     private enum Demand {
         SOCKET("is a unix socket", "serve clients on a TCP address too"),
         LOOPBACK("listens on loopback only", "put --listen-page-url on loopback and reach it through a tunnel"),
+        ADDRESS("listens on one address only", "put --listen-page-url on that address or on loopback"),
         CERTIFICATE(
                 "demands a certificate", "set an https --listen-page-url and give the browser a client certificate");
 
@@ -34,13 +35,11 @@ public final class PageAccess {
         }
         TransportSecurity.Side tls = settings.security().client();
         boolean asksForCertificate = tls != null && tls.settings().asksForCertificate();
-        List<Demand> met = demands(page, asksForCertificate);
+
         List<Demand> unmet = Stream.concat(
                         client.listenUrls().stream(),
                         client.jsonGateway() ? client.httpUrls().stream() : Stream.empty())
-                .map(url -> demands(url, asksForCertificate).stream()
-                        .filter(demand -> !met.contains(demand))
-                        .toList())
+                .map(url -> unmet(url, page, asksForCertificate))
                 // The advice is for the URL that is easiest to match, and a page cannot be a socket.
                 .min(Comparator.<List<Demand>, Boolean>comparing(each -> each.contains(Demand.SOCKET))
                         .thenComparing(List::size))
@@ -48,14 +47,20 @@ public final class PageAccess {
         return unmet.isEmpty() ? Optional.empty() : Optional.of(text(unmet));
     }
 
-    private static List<Demand> demands(EtcdUrl url, boolean asksForCertificate) {
+    private static List<Demand> unmet(EtcdUrl url, EtcdUrl page, boolean asksForCertificate) {
         return Stream.of(Demand.values())
                 .filter(demand -> switch (demand) {
                     case SOCKET -> url.isUnix();
-                    case LOOPBACK -> url.isLoopback();
-                    case CERTIFICATE -> url.isTls() && asksForCertificate;
+                    case LOOPBACK -> url.isLoopback() && !page.isLoopback();
+                    case ADDRESS ->
+                        isOneAddress(url) && !page.isLoopback() && !page.host().equals(url.host());
+                    case CERTIFICATE -> url.isTls() && asksForCertificate && !page.isTls();
                 })
                 .toList();
+    }
+
+    private static boolean isOneAddress(EtcdUrl url) {
+        return !url.isUnix() && !url.isLoopback() && !url.isWildcard();
     }
 
     private static String text(List<Demand> unmet) {

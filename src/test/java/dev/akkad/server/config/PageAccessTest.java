@@ -34,6 +34,11 @@ final class PageAccessTest {
             https://0.0.0.0:1,http://127.0.0.1:3 | http://0.0.0.0:2 | CERTS | listens on loopback only
             http://[0:0:0:0:0:0:0:1]:1 | http://[::]:2 | | listens on loopback only
             https://127.0.0.1:1 | http://0.0.0.0:2 | CERTS | listens on loopback only and demands a certificate
+            http://10.0.0.5:1 | http://10.0.0.5:2 | |
+            http://10.0.0.5:1 | http://127.0.0.1:2 | |
+            http://[::]:1 | http://10.0.0.5:2 | |
+            http://10.0.0.5:1 | http://0.0.0.0:2 | | listens on one address only
+            http://10.0.0.5:1,http://127.0.0.1:1 | http://10.1.0.5:2 | | listens on one address only
             unix://s | http://127.0.0.1:2 | | is a unix socket
             unixs://s | https://127.0.0.1:2 | CERTS | is a unix socket
             """)

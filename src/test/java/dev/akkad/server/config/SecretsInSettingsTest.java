@@ -24,6 +24,7 @@ final class SecretsInSettingsTest {
                 "--advertise-client-urls=https://root:hunter2@127.0.0.1:2379",
                 "--initial-cluster=default=http://root:hunter2@127.0.0.1:2380",
                 "--listen-metrics-urls=ftp://root:x@hunter2@127.0.0.1:1",
+                "--advertise-client-urls=http://root:ab/hunter2@127.0.0.1:2379",
                 "---discovery-password=hunter2",
                 "ETCD_ROOT_PASSWORD=hunter2",
                 "--auth-token=jwt,sign-method=RS256,priv-key="
