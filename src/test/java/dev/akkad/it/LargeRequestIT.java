@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dakkad.it.requests=32,256} names other limits.
  */
 final class LargeRequestIT {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MIB = 1 << 20;
 
     /** What a log entry holds beside the value of a put with a key of one byte, at most. */
@@ -50,7 +50,7 @@ final class LargeRequestIT {
                 3, "--max-request-bytes=" + limit, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
             cluster.members().forEach(member -> fitHeap(member, limit));
             // Three members copy and sync the put on one machine, within the request timeout that follows from this.
-            int electionMillis = Math.max(1000, limit / MIB * 40);
+            int electionMillis = limit > 64 * MIB ? 45_000 : 2000;
             cluster.members().forEach(member -> member.flags("--election-timeout=" + electionMillis));
             cluster.startAll();
             int leader = cluster.leader();
@@ -152,6 +152,12 @@ final class LargeRequestIT {
     }
 
     private static void assertHolds(ProcessCluster cluster, int index, String key, ByteString value) {
+        // A read would time out while the member is still receiving or applying the value.
+        long applied = cluster.client(cluster.leader()).applied();
+        Eventually.holds(
+                cluster.name(index) + " has caught up",
+                LIMIT,
+                () -> cluster.client(index).applied() >= applied);
         ByteString found = kv(cluster, index)
                 .range(RangeRequest.newBuilder().setKey(EtcdClient.bytes(key)).build())
                 .getKvs(0)
