@@ -249,9 +249,12 @@ public final class Machine {
         return settings.quotaBytes() > 0 && cost > 0 && store.sizeBytes() + cost >= settings.quotaBytes();
     }
 
-    /** Whether the store has reached this member's own quota. It differs between members, so it decides no outcome. */
+    /**
+     * Whether the data in use have reached this member's own quota. It differs between members, so it decides no
+     * outcome. Compacted data do not count: they are reclaimed in the background, also where nobody defragments.
+     */
     public boolean isAtQuota() {
-        return settings.quotaBytes() > 0 && store.sizeBytes() >= settings.quotaBytes();
+        return settings.quotaBytes() > 0 && store.sizeInUseBytes() >= settings.quotaBytes();
     }
 
     // Any thread: reads.

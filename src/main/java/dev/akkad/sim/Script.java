@@ -257,7 +257,10 @@ enum Script {
                 "the follower catches up",
                 () -> member.node().status().store().revision()
                         == stage.world.revisions().last());
-        stage.await("one transfer is enough", SECOND, () -> transfers(stage) == 1);
+        stage.await(
+                "one transfer is enough",
+                SECOND,
+                () -> stage.world.tally().of("snapshots received") == 1 && !hasATransferFailed(stage));
     }
 
     /** A transfer whose later entries are lost is of no use, and would keep other followers from the overflow file. */
@@ -266,7 +269,7 @@ enum Script {
         beginASlowTransfer(stage, stage.followers().get(0), SECOND.multipliedBy(30));
         Objects.requireNonNull(leader.process()).strikes().after(1, "overflow", false, false);
         overfillTheLog(stage);
-        stage.await("another transfer replaces it", SECOND.multipliedBy(5), () -> transfers(stage) > 1);
+        stage.await("the transfer is given up", SECOND.multipliedBy(5), () -> hasATransferFailed(stage));
     }
 
     private static void beginASlowTransfer(Stage stage, SimMember member, Duration duration) {
@@ -282,8 +285,9 @@ enum Script {
         IntStream.range(0, 100).forEach(i -> stage.ask(leader, Stage.put("k", 500, 0)));
     }
 
-    private static long transfers(Stage stage) {
-        return stage.world.tally().of(Coverage.SPAWNED + "snapshot-sender");
+    private static boolean hasATransferFailed(Stage stage) {
+        return stage.leader().node().meters().peers().sentSnapshots.failures.all().values().stream()
+                .anyMatch(count -> count > 0);
     }
 
     private static void readWhileAdopting(Stage stage) {

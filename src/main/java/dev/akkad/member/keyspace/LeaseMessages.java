@@ -7,13 +7,13 @@ import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Sends the messages about leases. The keys of a lease can be megabytes, so they keep off the lane of heartbeats. A
- * follower repeats its request while they are under way; a large response is sent only once, or its copies would hold
- * up the entries.
+ * follower repeats its request while they are under way; a large response is repeated only after half a request
+ * timeout, or its copies would hold up the entries.
  */
 final class LeaseMessages {
     static final int REPEATED_BYTES_MAX = 64 * 1024;
@@ -24,8 +24,8 @@ final class LeaseMessages {
 
     private final MemberEnvironment env;
     private final PeerState peers;
-    /** The requests that got a large response, oldest first. */
-    private final Set<Asked> answered = new LinkedHashSet<>();
+    /** When each request got a large response, oldest first. */
+    private final Map<Asked, Long> answeredMillis = new LinkedHashMap<>();
 
     LeaseMessages(MemberEnvironment env, PeerState peers) {
         this.env = env;
@@ -43,12 +43,18 @@ final class LeaseMessages {
 
     private void sendKeys(long to, PeerMessage.TimeToLiveResponse response) {
         Asked asked = new Asked(to, response.correlation());
-        if (answered.contains(asked)) {
+        long now = env.clock().monotonicMillis();
+        Long last = answeredMillis.get(asked);
+        if (last != null
+                && now - last < env.settings().timing().requestTimeout().toMillis() / 2) {
             return;
         }
         Bytes payload = PeerCodec.encode(response);
-        if (payload.length() > REPEATED_BYTES_MAX && answered.add(asked) && answered.size() > REMEMBERED_MAX) {
-            answered.remove(answered.iterator().next());
+        if (payload.length() > REPEATED_BYTES_MAX) {
+            answeredMillis.put(asked, now);
+        }
+        if (answeredMillis.size() > REMEMBERED_MAX) {
+            answeredMillis.remove(answeredMillis.keySet().iterator().next());
         }
         if (peers.sizes.mayTake(to, payload.length())) {
             peers.transport().send(to, Lane.ENTRIES, payload);

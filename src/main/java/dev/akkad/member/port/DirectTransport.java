@@ -29,6 +29,7 @@ final class DirectTransport implements PeerTransport {
     private final PeerTraffic traffic;
     private final Runnable whenReceiving;
     private final PeerLinks links;
+    private final Lookups lookups;
     private final int connectMillis;
     private final Map<Connection, Outgoing> outgoing = new HashMap<>();
     private volatile @Nullable PeerTransport artery;
@@ -38,6 +39,7 @@ final class DirectTransport implements PeerTransport {
     DirectTransport(PortContext port, PeerLinks.Timing timing, Runnable whenReceiving) {
         this.port = port;
         this.traffic = port.traffic();
+        this.lookups = new Lookups(port);
         this.whenReceiving = whenReceiving;
         this.links = new PeerLinks(port.self(), timing, port.sizes(), new NettyWire());
         this.connectMillis = Math.toIntExact(CONNECT_MILLIS + timing.electionMillis());
@@ -182,7 +184,7 @@ final class DirectTransport implements PeerTransport {
                     payload -> deliver(connection.peer(), isRemoved(connection.peer()), payload),
                     () -> outgoing.remove(connection));
             outgoing.put(connection, dialled);
-            dialled.dial(connectMillis);
+            dialled.dial(lookups, connectMillis);
         }
 
         private Outgoing of(Connection connection) {

@@ -19,13 +19,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.SocketAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.file.InvalidPathException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -78,23 +75,8 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     }
 
     /** @param connectMillis how long each of the name's addresses is tried */
-    void dial(int connectMillis) {
-        try {
-            port.lookups().execute(() -> {
-                List<SocketAddress> targets = lookUp();
-                PeerPort.unlessClosed(port.loop(), () -> connect(targets, connectMillis));
-            });
-        } catch (RejectedExecutionException e) {
-            port.loop().execute(this::end);
-        }
-    }
-
-    private List<SocketAddress> lookUp() {
-        try {
-            return Sockets.lookUp(connection.url());
-        } catch (UnknownHostException | InvalidPathException e) {
-            return List.of();
-        }
+    void dial(Lookups lookups, int connectMillis) {
+        lookups.lookUp(connection.url(), targets -> connect(targets, connectMillis));
     }
 
     private void connect(List<SocketAddress> targets, int connectMillis) {
@@ -164,6 +146,12 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf in = (ByteBuf) message;
         try {
+            if (port.settings().tls() != null && context.pipeline().get(SslHandler.class) == null) {
+                // Anybody may have sent these bytes: a TLS server never speaks first.
+                ending = Connection.Ending.REFUSED;
+                var unused = context.close();
+                return;
+            }
             if (greeting.isWritable() && in.isReadable()) {
                 ending = Connection.Ending.REFUSED;
                 greeting.writeBytes(in, Math.min(in.readableBytes(), greeting.writableBytes()));

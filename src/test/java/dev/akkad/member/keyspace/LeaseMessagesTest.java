@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.member.ManualClock;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class LeaseMessagesTest {
-    private final MemberContext member = MemberContexts.of(1, new ArrayList<>());
+    private final ManualClock clock = new ManualClock();
+    private final MemberContext member = MemberContexts.of(1, new ArrayList<>(), clock);
     private final LeaseMessages messages = new LeaseMessages(member.env(), member.peerState());
     private final List<Lane> lanes = new ArrayList<>();
 
@@ -59,6 +61,16 @@ final class LeaseMessagesTest {
         messages.send(2, keys(2, LeaseMessages.REPEATED_BYTES_MAX));
         messages.send(3, keys(2, LeaseMessages.REPEATED_BYTES_MAX));
         assertThat(lanes).hasSize(4);
+    }
+
+    @Test
+    void aLargeResponseThatMayBeLostIsRepeatedBeforeTheRequestTimesOut() {
+        messages.send(2, keys(1, LeaseMessages.REPEATED_BYTES_MAX));
+
+        clock.pass(member.env().settings().timing().requestTimeout().toMillis() / 2);
+        messages.send(2, keys(1, LeaseMessages.REPEATED_BYTES_MAX));
+
+        assertThat(lanes).hasSize(2);
     }
 
     @Test

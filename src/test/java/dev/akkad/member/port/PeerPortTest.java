@@ -304,17 +304,12 @@ final class PeerPortTest {
         Eventually.holds("it is counted", () -> one.port.traffic().drops().count(Reason.CONNECTION_LOST) == 1);
     }
 
-    /** The files may be on a mount that hangs. */
-    @Test
-    void certificatesAreNotReadOnRaftsThread() throws Exception {
-        useTls(true);
-        Peer one = dialler();
-        Peer two = peer(2);
-        List<String> readers = new CopyOnWriteArrayList<>();
+    /** Has the next connection read the certificates again, and runs {@code reader} in the thread that does. */
+    private void onReload(Runnable reader) throws IOException {
         AppenderBase<ILoggingEvent> reloads = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent line) {
-                readers.add(line.getThreadName());
+                reader.run();
             }
         };
         Logger logger = (Logger) LoggerFactory.getLogger(TlsContext.class);
@@ -326,11 +321,39 @@ final class PeerPortTest {
             logger.setLevel(null);
         });
         Files.setLastModifiedTime(authority.certificate(), FileTime.fromMillis(0));
+    }
+
+    /** The files may be on a mount that hangs. */
+    @Test
+    void certificatesAreNotReadOnRaftsThread() throws Exception {
+        useTls(true);
+        Peer one = dialler();
+        Peer two = peer(2);
+        List<String> readers = new CopyOnWriteArrayList<>();
+        onReload(() -> readers.add(Thread.currentThread().getName()));
 
         one.transport.send(2, RAFT, HELLO);
 
         assertThat(next(two.received)).isEqualTo(HELLO);
         assertThat(readers).hasSize(2).noneMatch(thread -> thread.startsWith("akkad-raft"));
+    }
+
+    @Test
+    void aGreetingInPlainTextIsRefusedWhileTheCertificatesAreRead() throws Exception {
+        useTls(true);
+        ServerSocket listener = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));
+        Peer one = dialler();
+        Semaphore mount = new Semaphore(0);
+        opened.push(mount::release);
+        onReload(mount::acquireUninterruptibly);
+
+        one.transport.send(2, RAFT, HELLO);
+        Socket accepted = keep(listener.accept());
+        accepted.getOutputStream().write(ByteBufUtil.getBytes(Format.encode(new Greeting(CLUSTER, 2))));
+
+        assertThat(accepted.getInputStream().read())
+                .as("closed, with nothing sent")
+                .isEqualTo(-1);
     }
 
     @Test
