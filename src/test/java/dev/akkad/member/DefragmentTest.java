@@ -68,7 +68,7 @@ final class DefragmentTest {
                 CLUSTER,
                 MEMBER,
                 List.of(new MemberInfo(MEMBER, "m1", List.of(url), List.of(), false)),
-                List.of(),
+                List.of("http://127.0.0.1:2379"),
                 new MemberSettings.Timing(Duration.ofMillis(20), 5, 50, Duration.ofMinutes(10), Duration.ofMillis(100)),
                 new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 16 << 20),
                 MemberSettings.AutoCompaction.OFF,

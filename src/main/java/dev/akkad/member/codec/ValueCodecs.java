@@ -84,7 +84,10 @@ final class ValueCodecs {
         }
     }
 
-    /** The name goes as bytes, because Jackson cuts a long text into pieces. */
+    /**
+     * For a last field, which is left out for {@link Principal#SELF} as former releases do. The name goes as bytes,
+     * because Jackson cuts a long text into pieces.
+     */
     static final class PrincipalWriter extends StdSerializer<Principal> {
         private static final long serialVersionUID = 1L;
 
@@ -94,6 +97,9 @@ final class ValueCodecs {
 
         @Override
         public void serialize(Principal principal, JsonGenerator out, SerializerProvider provider) throws IOException {
+            if (principal.equals(Principal.SELF)) {
+                return;
+            }
             out.writeStartArray(principal, 2);
             out.writeBinary(Bytes.utf8(principal.user()).unsafeArray());
             out.writeNumber(principal.authRevision());
