@@ -5,10 +5,11 @@ package dev.akkad.member;
  *
  * @param applied the index that the state machine has applied; 0 while the store opens
  * @param target the index that it must reach, as far as that is known; never below {@code applied}
+ * @param snapshotBytes what has arrived of a snapshot that is under way
  */
-public record Startup(Phase phase, long applied, long target) {
+public record Startup(Phase phase, long applied, long target, long snapshotBytes) {
     /** A member that serves. */
-    public static final Startup WHOLE = new Startup(Phase.WHOLE, 0, 0);
+    public static final Startup WHOLE = new Startup(Phase.WHOLE, 0, 0, 0);
 
     /** What the member does or waits for. A start goes through only some of these. */
     public enum Phase {

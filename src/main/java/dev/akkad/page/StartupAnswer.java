@@ -17,15 +17,15 @@ final class StartupAnswer {
         json.putObject("startup")
                 .put("applied", startup.applied())
                 .put("target", startup.target())
-                .put("advice", advice(startup.phase()));
+                .put("advice", advice(startup));
         exchange.answer(Exchange.UNAVAILABLE, json.toString());
     }
 
-    private static String advice(Startup.Phase phase) {
-        return switch (phase) {
+    private static String advice(Startup startup) {
+        return switch (startup.phase()) {
             case AWAITING_LEADER ->
                 "Start the other members, or mend the network in between: a leader needs a majority.";
-            case AWAITING_SNAPSHOT -> "The leader's log has the progress of the transfer.";
+            case AWAITING_SNAPSHOT -> "Received so far: " + Words.bytes(startup.snapshotBytes()) + ".";
             default -> "";
         };
     }

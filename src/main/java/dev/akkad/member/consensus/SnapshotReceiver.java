@@ -241,6 +241,7 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         }
         current.nextOffset++;
         current.bytes += chunk.data().length();
+        env.meters().peers().incomingSnapshotBytes.set(current.bytes);
         long now = env.clock().monotonicNanos();
         if (chunk.last()) {
             current.target.complete(chunk.index(), chunk.term());
@@ -288,6 +289,7 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
     /** @param pieces 0 = it failed */
     private void end(Transfer over, long pieces) {
         transfer = null;
+        env.meters().peers().incomingSnapshotBytes.set(0);
         meters().inFlight.of(over.key.peer()).decrement();
         (pieces > 0 ? meters().successes : meters().failures)
                 .of(over.key.peer())

@@ -3,6 +3,7 @@ package dev.akkad.member.meter;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -26,6 +27,9 @@ public final class PeerMeters {
 
     public final SnapshotMeters sentSnapshots = new SnapshotMeters();
     public final SnapshotMeters receivedSnapshots = new SnapshotMeters();
+
+    /** What has arrived of the snapshot that is being received; 0 = none is. */
+    public final AtomicLong incomingSnapshotBytes = new AtomicLong();
 
     private final Map<String, Boolean> active = new ConcurrentHashMap<>();
     private volatile Supplier<Map<Long, Long>> sentBytes = Map::of;

@@ -54,7 +54,9 @@ public final class StartupGate {
         long recoveryIndex = raftState.recoveryIndex();
         RaftView view = raftState.view;
         long target = Math.max(view.committed(), recoveryIndex == Long.MAX_VALUE ? 0 : recoveryIndex);
-        return new Startup(phase(view, applied), applied, Math.max(applied, target));
+        long snapshotBytes = env.meters().peers().incomingSnapshotBytes.get();
+        Startup.Phase phase = snapshotBytes > 0 ? Startup.Phase.AWAITING_SNAPSHOT : phase(view, applied);
+        return new Startup(phase, applied, Math.max(applied, target), snapshotBytes);
     }
 
     private Startup.Phase phase(RaftView view, long applied) {

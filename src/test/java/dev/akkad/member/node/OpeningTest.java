@@ -17,6 +17,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.Reply;
+import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
@@ -125,6 +126,17 @@ final class OpeningTest {
         }
 
         assertThat(answers).isNotEmpty().containsOnly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
+    }
+
+    @Test
+    void theProgressOfAJoinerFollowsItsSnapshot() {
+        assertThat(node.startup()).isEqualTo(new Startup(Startup.Phase.OPENING_STORE, 0, 0, 0));
+
+        member.env().meters().peers().incomingSnapshotBytes.set(500);
+        assertThat(node.startup()).isEqualTo(new Startup(Startup.Phase.AWAITING_SNAPSHOT, 0, 0, 500));
+
+        open(false);
+        assertThat(node.startup().isWhole()).isTrue();
     }
 
     @Test
