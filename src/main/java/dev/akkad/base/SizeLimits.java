@@ -25,7 +25,10 @@ public record SizeLimits(int entryBytesMax) {
     public static final int RECORD_BYTES_MAX = REQUEST_BYTES_MAX + MESSAGE_OVERHEAD_BYTES;
 
     /** The heap is this many times the largest entry, which is copied on its way to the journal and the store. */
-    public static final int HEAP_SHARE = 16;
+    public static final int HEAP_SHARE = 7;
+
+    /** With a heap of this many times the largest request, all members can take such requests at the same time. */
+    public static final int CONCURRENT_HEAP_SHARE = 16;
 
     /** Every member takes entries of this size, however small its heap; above the default request limit. */
     public static final int ENTRY_BYTES_MIN = 2 << 20;
@@ -58,7 +61,9 @@ public record SizeLimits(int entryBytesMax) {
 
     /** For the large requests of a member's clients together; a follower can queue them all for its leader. */
     public long requestsBytesMax() {
-        return 2L * (entryBytesMax + MESSAGE_OVERHEAD_BYTES);
+        return 2L
+                * (Math.max(ENTRY_BYTES_MIN, (long) entryBytesMax * HEAP_SHARE / CONCURRENT_HEAP_SHARE)
+                        + MESSAGE_OVERHEAD_BYTES);
     }
 
     /** The largest payload that the member receives. Never below that of former releases, which send without asking. */
@@ -68,11 +73,11 @@ public record SizeLimits(int entryBytesMax) {
 
     /** What may wait in one lane to a peer that answers. */
     public long queuedBytesMax() {
-        return 2L * payloadBytesMax();
+        return Math.max(2L * FORMER.payloadBytesMax(), payloadBytesMax());
     }
 
     /** For payloads that have arrived in part, from all peers together. */
     public long partialBytesMax() {
-        return 3L * payloadBytesMax();
+        return queuedBytesMax() * 3 / 2;
     }
 }

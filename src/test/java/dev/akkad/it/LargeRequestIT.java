@@ -102,7 +102,7 @@ final class LargeRequestIT {
             cluster.launch(0);
             cluster.start(1);
             cluster.member(0).awaitReady();
-            assertThat(cluster.member(0).log()).contains("needs a heap of more than 4096 MiB");
+            assertThat(cluster.member(0).log()).contains("needs a heap of more than 1792 MiB");
             awaitPeers(cluster.member(0), 1);
             put(cluster, 0, "a", value);
 
@@ -129,7 +129,7 @@ final class LargeRequestIT {
 
     /** The least heap for requests of this size; the collector keeps a part of it from the program. */
     private static void fitHeap(MemberProcess member, int limit) {
-        long mebibytes = (long) limit * SizeLimits.HEAP_SHARE / MIB + 64;
+        long mebibytes = (long) limit * SizeLimits.HEAP_SHARE / MIB * 9 / 8 + 64;
         member.environment("AKKAD_JAVA_OPTS", "-Xmx" + mebibytes + "m -XX:TieredStopAtLevel=1");
     }
 

@@ -374,7 +374,7 @@ public final class SettingsReader {
         SizeLimits sizes = SizeLimits.ofHeap(heapBytes);
         return new MemberSettings.Limits(
                 quota == 0 ? QUOTA_BYTES_DEFAULT : Math.max(0, quota),
-                requestBytesMax(sizes),
+                requestBytesMax(sizes, heapBytes),
                 (int) inRange("max-txn-ops", 1, Integer.MAX_VALUE),
                 inRange("snapshot-count", 1, Long.MAX_VALUE),
                 inRange("snapshot-catchup-entries", 0, Long.MAX_VALUE),
@@ -384,12 +384,15 @@ public final class SettingsReader {
     }
 
     /** A generous flag is common and seldom used up, so it is lowered to what the heap allows, not refused. */
-    private int requestBytesMax(SizeLimits sizes) {
+    private int requestBytesMax(SizeLimits sizes, long heapBytes) {
         long asked = inRange("max-request-bytes", 1, SizeLimits.REQUEST_BYTES_MAX);
         if (asked > sizes.entryBytesMax()) {
             warnings.add("--max-request-bytes=" + asked + " needs a heap of more than "
                     + (asked * SizeLimits.HEAP_SHARE >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS); requests above "
                     + sizes.entryBytesMax() + " bytes are refused");
+        } else if (asked > Math.max(SizeLimits.ENTRY_BYTES_MIN, heapBytes / SizeLimits.CONCURRENT_HEAP_SHARE)) {
+            warnings.add("requests of --max-request-bytes=" + asked + " at several members at once need a heap of "
+                    + (asked * SizeLimits.CONCURRENT_HEAP_SHARE >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS)");
         }
         return (int) Math.min(asked, sizes.entryBytesMax());
     }
