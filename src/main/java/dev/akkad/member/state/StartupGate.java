@@ -7,8 +7,10 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.Startup;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +28,8 @@ public final class StartupGate {
     private final RaftState raftState;
     private final MachineState machineState;
     private final InFlight inFlight;
-    private final Set<Runnable> streams = ConcurrentHashMap.newKeySet();
+    /** In the order of their arrival, which a simulated run depends on. */
+    private final Set<Runnable> streams = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private volatile boolean isOpen;
 
@@ -140,7 +143,7 @@ public final class StartupGate {
     private void open() {
         isOpen = true;
         inFlight.pending.completeAll(PendingRequests.Kind.OPENING, OPEN);
-        streams.forEach(this::release);
+        List.copyOf(streams).forEach(this::release);
     }
 
     private void release(Runnable onOpen) {
