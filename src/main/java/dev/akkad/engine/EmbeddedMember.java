@@ -142,6 +142,9 @@ final class EmbeddedMember {
             LOG.info("killed");
             running = null;
             port.refuse();
+            if (exitReason == null) {
+                last.fence();
+            }
             last.kill();
         }
     }

@@ -38,6 +38,7 @@ final class Incarnation {
     private static final Logger LOG = LoggerFactory.getLogger(Incarnation.class);
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration FENCE_LIMIT = Duration.ofSeconds(2);
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private static final MemberPorts.ClusterView NO_GOSSIP = new MemberPorts.ClusterView() {
@@ -144,12 +145,29 @@ final class Incarnation {
         pause.end();
     }
 
-    /** The clients' connections must be broken first. Nothing is handed over, and nothing more is said to anybody. */
-    void kill() {
+    /**
+     * Call before the {@link #kill} of a member that has not failed. Unlike a process, it can record what it has
+     * applied, so that its restart serves without a majority.
+     */
+    void fence() {
+        silence();
+        CompletableFuture<Void> fenced = node().fenceBeforeStop();
+        long deadline = System.nanoTime() + FENCE_LIMIT.toNanos();
+        while (!fenced.isDone() && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private void silence() {
         isKilled = true;
         link.close();
         volume.hosted().stopServing();
         pause.end();
+    }
+
+    /** The clients' connections must be broken first. Nothing is handed over, and nothing more is said to anybody. */
+    void kill() {
+        silence();
         CompletionStage<?> portClosed = vertx == null
                 ? CompletableFuture.completedStage(null)
                 : vertx.close().toCompletionStage();

@@ -91,14 +91,14 @@ final class EmbeddedFaultsIT {
     @Test
     void afterAllWereKilledTheFirstServesWhatItHasAndTheSecondBringsALeader() {
         try (AkkadCluster etcd = AkkadCluster.start(3)) {
-            try (Jetcd client = Jetcd.of(etcd)) {
+            try (Jetcd client = Jetcd.of(etcd.members().get(2))) {
                 client.put("k", "v");
             }
             etcd.members().forEach(AkkadMember::kill);
 
             etcd.members().get(2).restart();
             try (Jetcd client = Jetcd.of(etcd.members().get(2))) {
-                assertThat(client.all(true)).isSubsetOf("k=v");
+                assertThat(client.all(true)).containsExactly("k=v");
                 etcd.members().get(1).restart();
                 assertThat(client.all()).containsExactly("k=v");
             }

@@ -151,7 +151,7 @@ public final class MemberNode implements Member {
     }
 
     /** For a member that stops: completes when its journal tells the next start what is applied. */
-    CompletableFuture<Void> fenceBeforeStop() {
+    public CompletableFuture<Void> fenceBeforeStop() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         ActorRef<RaftCommand> target = raft;
         if (target == null || machine() == null) {
