@@ -10,7 +10,7 @@ public final class Secrets {
     private static final String REDACTED = "xxxxx";
 
     /** A password may hold a comma or a slash; both together may be the start of the next URL of a list. */
-    private static final Pattern USER_INFO = Pattern.compile("(?<=://)([^\\s,]+|[^\\s/]+)(?=@)");
+    private static final Pattern USER_INFO = Pattern.compile("(?<=://)([^\\s,/:]+:[^\\s,]+|[^\\s/]+)(?=@)");
 
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|\\z)");

@@ -98,7 +98,7 @@ final class LargeRequestIT {
         try (ProcessCluster cluster = ProcessCluster.create(3)) {
             fitHeap(cluster.member(0).flags("--max-request-bytes=" + 256 * MIB), 40 * MIB);
             fitHeap(cluster.member(1), 40 * MIB);
-            fitHeap(cluster.member(2), 24 * MIB);
+            fitHeap(cluster.member(2), 18 * MIB);
             cluster.launch(0);
             cluster.start(1);
             cluster.member(0).awaitReady();
