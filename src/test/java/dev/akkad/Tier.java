@@ -1,0 +1,55 @@
+package dev.akkad;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * The tiers of {@code bin/check}. A test without any of these annotations is in {@link #CHECK}. A test with several,
+ * on its class and its method together, runs once in each of those tiers and may ask {@link #current} for its size.
+ */
+public enum Tier {
+    /** {@code bin/check}: ten minutes on two cores. */
+    CHECK,
+    /** {@code bin/check --long faults}: member processes under faults, and all mutants. */
+    FAULTS,
+    /** {@code bin/check --long packaging}: packages, upgrades, the manual's walks, the browser. */
+    PACKAGING,
+    /** {@code bin/check --long judges}: other clients, and the tests themselves against etcd. */
+    JUDGES,
+    /** Tests selected by name, or Maven called directly: each test once, at its full size. */
+    ANY;
+
+    public static Tier current() {
+        return valueOf(System.getProperty("akkad.tier", "any").toUpperCase(Locale.ROOT));
+    }
+
+    /** The first size in {@link #CHECK}, the second in every other tier. */
+    public static int size(int inCheck, int full) {
+        return current() == CHECK ? inCheck : full;
+    }
+
+    /** Keeps a test in {@link #CHECK} although it is in a long tier too. */
+    @Tag("check")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Check {}
+
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Faults {}
+
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Packaging {}
+
+    @Tag("judges")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Judges {}
+}
