@@ -61,11 +61,17 @@
     <jacoco.version>0.8.15</jacoco.version>
 
     <skipITs>false</skipITs>
+    <!-- bin/check sets these four for each tier; see Tier. -->
+    <akkad.tier>any</akkad.tier>
+    <akkad.tags>any() | none()</akkad.tags>
+    <akkad.reports>${project.build.directory}/reports/${akkad.tier}</akkad.reports>
+    <akkad.packages.skip>false</akkad.packages.skip>
     <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
     <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <!-- Short tests end before the optimizing compiler pays off. -->
+    <akkad.test.jvm>-XX:TieredStopAtLevel=1</akkad.test.jvm>
     <akkad.archive.skip>true</akkad.archive.skip>
-    <!-- Where bin/akkad looks for the jar and its libraries, whichever build made them. -->
-    <program.directory>${project.basedir}/target</program.directory>
+    <program.directory>${project.build.directory}</program.directory>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
     <!-- Under which name and address akkad-embed is published; see docs/EMBEDDING.md. -->
     <akkad.embed.group>dev.akkad</akkad.embed.group>
@@ -373,12 +379,6 @@
       <version>${akka.version}</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-persistence-testkit_${scala.binary.version}</artifactId>
-      <version>${akka.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -410,34 +410,6 @@
 
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
-        <executions>
-          <execution>
-            <id>versions</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion>
-                  <version>[3.9.6,)</version>
-                </requireMavenVersion>
-                <requireJavaVersion>
-                  <version>[17,)</version>
-                </requireJavaVersion>
-                <banDuplicatePomDependencyVersions />
-                <!-- Nothing on the class path may be older, or other, than what some library asks for. -->
-                <requireUpperBoundDeps />
-                <dependencyConvergence />
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
@@ -459,16 +431,6 @@
           </upToDateChecking>
           <lineEndings>UNIX</lineEndings>
         </configuration>
-        <executions>
-          <execution>
-            <id>format-check</id>
-            <!-- Last: a red test should not hide behind a misplaced brace. -->
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
 
       <plugin>
@@ -542,6 +504,9 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>2</forkCount>
+          <groups>${akkad.tags}</groups>
+          <reportsDirectory>${akkad.reports}</reportsDirectory>
+          <argLine>@{argLine} ${akkad.test.jvm}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -552,6 +517,8 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- Leaves the processors to the members under test. -->
           <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
+          <reportsDirectory>${akkad.reports}</reportsDirectory>
+          <summaryFile>${akkad.reports}/failsafe-summary.xml</summaryFile>
           <additionalClasspathElements>
             <additionalClasspathElement>${embed.files}.jar</additionalClasspathElement>
           </additionalClasspathElements>
@@ -563,7 +530,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <excludedGroups>shares-the-machine</excludedGroups>
+              <groups>(${akkad.tags}) &amp; !shares-the-machine</groups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
           </execution>
@@ -573,7 +540,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <groups>shares-the-machine</groups>
+              <groups>(${akkad.tags}) &amp; shares-the-machine</groups>
               <forkCount>2</forkCount>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
@@ -644,6 +611,7 @@
               <goal>javadoc-no-fork</goal>
             </goals>
             <configuration>
+              <skip>${akkad.packages.skip}</skip>
               <sourceFileIncludes>
                 <sourceFileInclude>dev/akkad/embed/*.java</sourceFileInclude>
                 <sourceFileInclude>dev/akkad/embed/junit/*.java</sourceFileInclude>
@@ -671,6 +639,7 @@
               <goal>makeBom</goal>
             </goals>
             <configuration>
+              <skip>${akkad.packages.skip}</skip>
               <schemaVersion>1.6</schemaVersion>
               <outputFormat>xml</outputFormat>
               <includeProvidedScope>false</includeProvidedScope>
@@ -716,6 +685,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${akkad.packages.skip}</skip>
               <target>
                 <ant antfile="deploy/maven/build.xml" />
               </target>
@@ -729,8 +699,8 @@
             </goals>
             <configuration>
               <skip>${skipITs}</skip>
-              <target>
-                <ant antfile="deploy/dist.xml" />
+              <target xmlns:unless="ant:unless">
+                <ant antfile="deploy/dist.xml" unless:true="${akkad.packages.skip}" />
               </target>
             </configuration>
           </execution>
@@ -813,15 +783,52 @@
       </build>
     </profile>
     <profile>
-      <!-- Every build but the quick one: javac's warnings, Error Prone and NullAway, all as errors. -->
+      <!-- ./mvnw -Plint test-compile: javac's warnings, Error Prone, NullAway and the format, all as errors. -->
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!akkad.quick</name>
-        </property>
-      </activation>
       <build>
+        <!-- Apart, so that it can run beside the tests and no class compiled without linters counts as up to date. -->
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.3</version>
+            <executions>
+              <execution>
+                <id>versions</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion>
+                      <version>[3.9.6,)</version>
+                    </requireMavenVersion>
+                    <requireJavaVersion>
+                      <version>[17,)</version>
+                    </requireJavaVersion>
+                    <banDuplicatePomDependencyVersions />
+                    <!-- Nothing on the class path may be older, or other, than what some library asks for. -->
+                    <requireUpperBoundDeps />
+                    <dependencyConvergence />
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format-check</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -872,32 +879,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- For the first start from a clone and for quick tests. Its classes lie apart, so that none escapes the linters. -->
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>akkad.quick</name>
-        </property>
-      </activation>
-      <properties>
-        <enforcer.skip>true</enforcer.skip>
-        <maven.compiler.proc>none</maven.compiler.proc>
-      </properties>
-      <build>
-        <directory>${project.basedir}/target/quick</directory>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <!-- Short tests end before the optimizing compiler pays off. -->
-              <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
-            </configuration>
           </plugin>
         </plugins>
       </build>
