@@ -1,7 +1,7 @@
 package dev.akkad.differ;
 
 import dev.akkad.Judges;
-import dev.akkad.it.SingleMember;
+import dev.akkad.it.cluster.SingleMember;
 
 /** The reference etcd. */
 enum Judge {

@@ -3,7 +3,7 @@ package dev.akkad.differ;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.akkad.Judges;
-import dev.akkad.it.SingleMember;
+import dev.akkad.it.cluster.SingleMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.akkad.it.SingleMember;
+import dev.akkad.it.cluster.SingleMember;
 import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetResponse;

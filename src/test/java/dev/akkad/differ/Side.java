@@ -1,7 +1,7 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.Message;
-import dev.akkad.it.SingleMember;
+import dev.akkad.it.cluster.SingleMember;
 import dev.akkad.wire.pb.etcdserverpb.HashRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;

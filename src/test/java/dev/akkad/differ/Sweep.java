@@ -3,7 +3,7 @@ package dev.akkad.differ;
 import static java.util.stream.Collectors.joining;
 
 import dev.akkad.Judges;
-import dev.akkad.it.SingleMember;
+import dev.akkad.it.cluster.SingleMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

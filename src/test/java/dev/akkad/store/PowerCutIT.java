@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.it.SystemCalls;
+import dev.akkad.it.cluster.SystemCalls;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;

@@ -2,7 +2,7 @@ package dev.akkad.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.it.SystemCalls;
+import dev.akkad.it.cluster.SystemCalls;
 import dev.akkad.store.level.LogScan;
 import java.io.IOException;
 import java.io.InputStream;

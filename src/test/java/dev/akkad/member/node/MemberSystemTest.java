@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.it.SingleMember;
+import dev.akkad.it.cluster.SingleMember;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.server.config.ExitCode;

@@ -6,7 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
-import dev.akkad.it.Deaths;
+import dev.akkad.it.cluster.Deaths;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
 import dev.akkad.member.supervision.Supervision;

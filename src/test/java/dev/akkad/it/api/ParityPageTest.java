@@ -1,0 +1,25 @@
+package dev.akkad.it.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The page for users lists exactly the differences that the comparison of the tools tolerates. */
+final class ParityPageTest {
+    private static final Path PAGE = Path.of("docs/COMPATIBILITY.md");
+
+    @Test
+    void thePageListsTheDifferencesOfTheTools() throws IOException {
+        assertThat(Files.readAllLines(PAGE).stream()
+                        .dropWhile(line -> !line.equals("## Command line"))
+                        .skip(1)
+                        .takeWhile(line -> !line.startsWith("## "))
+                        .filter(line -> line.startsWith("| `")))
+                .containsExactlyElementsOf(ParityRule.of37().stream()
+                        .map(rule -> "| `" + rule + "` | " + rule.meaning() + " |")
+                        .toList());
+    }
+}

@@ -1,0 +1,94 @@
+package dev.akkad.it.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Eventually;
+import dev.akkad.LoggedLines;
+import dev.akkad.check.Action;
+import dev.akkad.it.cluster.MortalCluster;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.member.node.MemberSystem;
+import dev.akkad.sim.Requests;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A follower whose peer URL changes replaces its actor system, and with it the connection that forwards writes. */
+final class PeerUrlChangeIT {
+    private static final int CHANGES = 2;
+    /** So that a write times out because it is lost, not because the machine is busy. */
+    private static final int CLOCK_SLOWDOWN = 5;
+
+    /** Longer than a member waits for peers at an address where it does not listen. */
+    private static final Duration SLOW_OPENING = Duration.ofSeconds(4);
+
+    @RegisterExtension
+    final LoggedLines lines = new LoggedLines(MemberSystem.class);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void noWriteIsLostOrDuplicated() {
+        try (MortalCluster cluster = new MortalCluster(directory, 16 << 20, CLOCK_SLOWDOWN)) {
+            int leader = Eventually.find("a leader", MortalCluster.LIMIT, cluster::leader);
+            int follower = (leader + 1) % cluster.size();
+            // Longer than Artery waits for its queues when it shuts down.
+            cluster.delaySends(follower, Duration.ofMillis(600));
+            List<CompletableFuture<Outcome>> puts = new ArrayList<>();
+            for (int change = 0; change < CHANGES; change++) {
+                int systems = cluster.actorSystems(follower);
+                List<String> urls = List.of(cluster.peerUrl(follower, change % 2 == 0 ? "localhost" : "127.0.0.1"));
+                var updated = cluster.ask(
+                        leader,
+                        "update",
+                        (member, reply) -> member.changeMembers(
+                                MemberChange.Kind.UPDATE, MortalCluster.id(follower), urls, reply));
+                putUntil(cluster, follower, puts, () -> updated.isDone() && cluster.actorSystems(follower) > systems);
+                putUntil(cluster, follower, puts, puts.get(puts.size() - 1)::isDone);
+            }
+
+            assertThat(cluster.awaitAnswers()).containsOnlyKeys("put done", "update done");
+            assertThat(cluster.member(follower).status().store().revision()).isEqualTo(1L + puts.size());
+        }
+    }
+
+    /** No peer confirms the address in its flags, so it tries the stored one first, where it does not listen. */
+    @Test
+    void aMemberTriesItsOtherAddressOnlyAfterItsStoreIsOpen() {
+        try (MortalCluster cluster = new MortalCluster(directory, 16 << 20, 1)) {
+            CompletableFuture<List<String>> loggedUntilOpen = new CompletableFuture<>();
+
+            cluster.restartElsewhere(2, () -> {
+                if (!loggedUntilOpen.isDone()) {
+                    Eventually.pass(SLOW_OPENING);
+                    loggedUntilOpen.complete(lines.all());
+                }
+            });
+
+            assertThat(MortalCluster.await("the store is open", loggedUntilOpen))
+                    .noneMatch(line -> line.contains("no peer has connected"));
+            Eventually.holds("it tries the other address", MortalCluster.LIMIT, () -> cluster.actorSystems(2) > 1);
+        }
+    }
+
+    /** At a steady pace, without waiting for answers. */
+    private static void putUntil(
+            MortalCluster cluster, int index, List<CompletableFuture<Outcome>> puts, BooleanSupplier isOver) {
+        Request put = Requests.of(Action.Write.put("k", "v".repeat(MortalCluster.DELAYED_BYTES)));
+        long deadline = System.nanoTime() + MortalCluster.LIMIT.toNanos();
+        do {
+            assertThat(System.nanoTime()).as("the follower moves and serves").isLessThan(deadline);
+            puts.add(cluster.ask(index, "put", (member, reply) -> member.submit(put, reply)));
+            Eventually.pass(Duration.ofMillis(10));
+        } while (!isOver.getAsBoolean());
+    }
+}

@@ -1,0 +1,125 @@
+package dev.akkad.it.packaging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Jdks;
+import dev.akkad.embed.HarmProbe;
+import dev.akkad.embed.StartTimes;
+import dev.akkad.it.cluster.Shell;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What {@code akkad-embed} holds, and what it does to a JVM. */
+final class EmbedArtifactIT {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Path JAR = Samples.PACKED.resolve("akkad-embed.jar");
+    private static final String TESTS =
+            Path.of("target/test-classes").toAbsolutePath().toString();
+
+    @TempDir
+    Path directory;
+
+    private Shell.Result java(Path jdk, String... arguments) throws IOException {
+        Path temporary = Files.createDirectories(directory.resolve("tmp"));
+        List<String> command = new ArrayList<>(List.of(
+                jdk.resolve("bin/java").toString(),
+                "-Djava.io.tmpdir=" + temporary,
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(List.of(arguments));
+        return Shell.run(
+                LIMIT, Map.of("AKKAD_CACHE_DIR", directory.resolve("cache").toString(), "ETCD_NAME", "other"), command);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.akkad.Jdks#all")
+    void nothingIsChangedPrintedOrLeftBehind(Path jdk) throws IOException {
+        Shell.Result probe = java(
+                jdk,
+                "-XX:TieredStopAtLevel=1",
+                "-XX:SoftRefLRUPolicyMSPerMB=0",
+                "-Dakka.library-extensions.0=no.such.Extension",
+                "-cp",
+                TESTS,
+                HarmProbe.class.getName(),
+                JAR.toString(),
+                directory.resolve("data").toString());
+
+        assertThat(probe.lines()).containsExactly("HTTP/1.0 200 OK", "HTTP/1.0 200 OK", "unloaded");
+        assertThat(probe.stderr()).isEmpty();
+        assertThat(directory.resolve("tmp")).isEmptyDirectory();
+    }
+
+    @Test
+    void itStartsWithoutACacheAndPrintsHowFast() throws IOException {
+        Files.createFile(directory.resolve("cache"));
+
+        Shell.Result times = java(Jdks.newest(), "-cp", TESTS + File.pathSeparator + JAR, StartTimes.class.getName());
+
+        System.out.println(times.ok());
+        assertThat(times.stdout()).contains("start of 3, warm");
+        assertThat(directory.resolve("tmp")).isEmptyDirectory();
+    }
+
+    @Test
+    void everyJarInsideIsListedWithItsLicenceAndNoneHoldsNativeCode() throws IOException {
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            List<String> names = jar.stream().map(ZipEntry::getName).toList();
+            List<String> libraries = names.stream()
+                    .filter(name -> name.matches("META-INF/akkad/.*-\\d.*\\.jar"))
+                    .map(name -> name.substring("META-INF/akkad/".length()))
+                    .toList();
+            List<String> listed = new String(
+                            jar.getInputStream(jar.getEntry("META-INF/akkad/THIRD-PARTY.txt"))
+                                    .readAllBytes(),
+                            UTF_8)
+                    .lines()
+                    .filter(line -> line.matches("\\S+:\\S+:\\S+  \\S.*"))
+                    .map(line -> line.replaceFirst("\\S+:(\\S+):(\\S+) .*", "$1-$2.jar"))
+                    .toList();
+
+            assertThat(listed).containsExactlyInAnyOrderElementsOf(libraries).hasSizeGreaterThan(20);
+            assertThat(names).contains("META-INF/LICENSE", "META-INF/NOTICE", "META-INF/akkad/bom.cdx.xml");
+            assertThat(names)
+                    .filteredOn(name -> name.endsWith(".class"))
+                    .allMatch(name -> name.startsWith("dev/akkad/embed/"));
+            for (String library : libraries) {
+                try (ZipFile inner = new ZipFile("target/lib/" + library)) {
+                    assertThat(inner.stream().map(ZipEntry::getName))
+                            .noneMatch(name -> name.matches(".*\\.(so|dll|dylib|jnilib)"));
+                }
+            }
+        }
+        assertThat(Files.size(JAR)).isLessThanOrEqualTo(35L << 20);
+    }
+
+    @Test
+    void theServersJarLeavesAnApplicationItsLogging() throws IOException {
+        Files.copy(Path.of("src/test/resources/embed/parallel/logback.xml"), directory.resolve("logback.xml"));
+        Path program = Files.writeString(directory.resolve("Application.java"), """
+                class Application {
+                    public static void main(String[] arguments) {
+                        org.slf4j.LoggerFactory.getLogger("application").info("starts");
+                    }
+                }
+                """);
+
+        Shell.Result run =
+                java(Jdks.all().get(0), "-cp", "target/akkad.jar" + File.pathSeparator + directory, program.toString());
+
+        assertThat(run.ok()).isEqualTo("own log: starts");
+    }
+}

@@ -1,0 +1,20 @@
+package dev.akkad.it.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Run by {@code bin/check --samples} alone, because the frameworks are hundreds of megabytes to fetch. */
+final class FrameworkSamples {
+    @ParameterizedTest
+    @ValueSource(strings = {"spring", "quarkus"})
+    void theSamplePasses(String name, @TempDir Path directory) throws IOException {
+        Samples samples = new Samples(directory);
+
+        assertThat(samples.build(samples.copy(name), "test")).contains("Tests run: 1, Failures: 0, Errors: 0");
+    }
+}

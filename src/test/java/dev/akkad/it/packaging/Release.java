@@ -1,0 +1,123 @@
+package dev.akkad.it.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.it.cluster.FileTree;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.Shell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * An earlier release of akkad, to run beside this one: built from the history of this repository, once, and kept in the
+ * user's cache directory, where later checkouts find it too.
+ */
+enum Release {
+    /** The first one. */
+    FIRST("31d0aa7", """
+            sed -i.as-it-was -e '/-Xplugin:ErrorProne/d' -e '/-Werror/d' pom.xml
+            ./mvnw -q -Dmaven.test.skip=true pre-integration-test
+            mv target/akkad.deb done/target
+            """),
+    /** The last one of the fourth protocol; without its packages, which take longer than its classes. */
+    SECOND("5741763", """
+            ./mvnw -q -Dakkad.quick -Dmaven.test.skip=true package
+            """);
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    private static final String BUILD = """
+            cd "$PART"
+            git -C "$CHECKOUT" archive --output="$PART/sources.tar" "$COMMIT" pom.xml mvnw .mvn bin deploy src/main \\
+              LICENSE NOTICE CHANGELOG.md
+            tar xf sources.tar
+            mkdir -p done/target
+            sh -e -c "$STEPS"
+            mv bin done
+            mv target/akkad.jar target/lib done/target
+            """;
+
+    private final String commit;
+    private final String steps;
+
+    /** @param steps skip the linters and the tests, which the release has passed: it only has to run */
+    Release(String commit, String steps) {
+        this.commit = commit;
+        this.steps = steps;
+    }
+
+    /** Its {@code bin/akkad}. */
+    Path executable() {
+        return home().resolve("bin/akkad");
+    }
+
+    /** Its Debian package, if that is built. */
+    Path deb() {
+        return home().resolve("target/akkad.deb");
+    }
+
+    private Path home() {
+        buildMissing();
+        return directory();
+    }
+
+    private Path directory() {
+        return userCache().resolve("akkad/packaged-releases").resolve(commit);
+    }
+
+    /** Side by side, because a compiler uses one processor. */
+    private static synchronized void buildMissing() {
+        Stream.of(values())
+                .parallel()
+                .filter(release -> !Files.exists(release.directory()))
+                .forEach(release -> {
+                    release.assertHistoryIsThere();
+                    try {
+                        release.build(release.directory());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+    }
+
+    private static Path userCache() {
+        String named = System.getenv("XDG_CACHE_HOME");
+        return named == null || named.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(named);
+    }
+
+    private void assertHistoryIsThere() {
+        Shell.Result found = Shell.run(
+                LIMIT,
+                Map.of(),
+                List.of("git", "-C", Program.CHECKOUT.toString(), "cat-file", "-e", commit + "^{commit}"));
+        assertThat(found.exit())
+                .as(
+                        "commit %s, the release to build, is not in the history of %s: this test needs a full clone"
+                                + " (git fetch --unshallow)%n%s",
+                        commit, Program.CHECKOUT, found)
+                .isZero();
+    }
+
+    /** Builds in a separate directory, so that a partial build is never visible. */
+    private void build(Path home) throws IOException {
+        Path part = Files.createTempDirectory(Files.createDirectories(home.getParent()), commit + "-");
+        try {
+            Map<String, String> environment = Map.of(
+                    "PART", part.toString(),
+                    "CHECKOUT", Program.CHECKOUT.toString(),
+                    "COMMIT", commit,
+                    "STEPS", steps,
+                    "JAVA_HOME", System.getProperty("java.home"));
+            Shell.run(LIMIT, environment, List.of("sh", "-e", "-c", BUILD)).ok();
+            Files.move(part.resolve("done"), home);
+        } finally {
+            FileTree.delete(part);
+        }
+    }
+}

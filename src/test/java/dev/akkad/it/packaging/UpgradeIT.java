@@ -1,0 +1,139 @@
+package dev.akkad.it.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.akkad.Eventually;
+import dev.akkad.check.Op;
+import dev.akkad.it.cluster.Evidence;
+import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.Load;
+import dev.akkad.it.cluster.MemberProcess;
+import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.Watchers;
+import dev.akkad.member.Build;
+import dev.akkad.server.config.ExitCode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong.
+ */
+@Timeout(value = 900, unit = TimeUnit.SECONDS)
+final class UpgradeIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int WRITES = 50;
+
+    @TempDir
+    Path hosts;
+
+    @BeforeEach
+    void onlyAkkadHasEarlierReleases() {
+        assumeTrue(Program.underTest() == Program.AKKAD);
+    }
+
+    @Test
+    void rollsFromTheFirstReleasesPackageToThisOneAndBack() {
+        Path first = Release.FIRST.deb();
+        rollThereAndBack(
+                member -> {
+                    root(member).install(first);
+                    root(member).editSettings();
+                    member.program(root(member).launcher())
+                            .environment(
+                                    "AKKAD_CACHE_DIR",
+                                    root(member).resolve("var/cache/akkad").toString());
+                },
+                member -> assertThat(root(member).install(Dist.PACKAGE)).doesNotContain("downgrading"),
+                member -> assertThat(root(member).install(first))
+                        .contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT"));
+    }
+
+    @Test
+    void rollsFromTheSecondReleaseToThisOneAndBack() {
+        Path second = Release.SECOND.executable();
+        rollThereAndBack(
+                member -> member.program(second),
+                member -> member.program(Program.AKKAD.executable()),
+                member -> member.program(second));
+    }
+
+    private PackageRoot root(MemberProcess member) {
+        return new PackageRoot(hosts.resolve(member.name()));
+    }
+
+    /**
+     * The log is compacted so early that a restarted member needs a snapshot, mostly from a leader of the other
+     * release.
+     */
+    private static void rollThereAndBack(
+            Consumer<MemberProcess> install, Consumer<MemberProcess> upgrade, Consumer<MemberProcess> downgrade) {
+        try (ProcessCluster cluster = ProcessCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
+            cluster.members().forEach(install);
+            cluster.startAll();
+            try (Watchers watchers = Watchers.start(cluster);
+                    Load load = Load.start(cluster)) {
+                load.awaitProgress(WRITES, LIMIT);
+                roll(cluster, load, upgrade);
+                load.throttled(() -> awaitProtocolOfAll(cluster));
+                load.awaitProgress(WRITES, LIMIT);
+                roll(cluster, load, downgrade);
+                List<Op> ops = load.stop();
+
+                cluster.awaitSameHash(LIMIT);
+                Evidence.judge(cluster, ops, watchers);
+                cluster.passed();
+            }
+        }
+    }
+
+    /** Stops and starts each member as systemd would for the package's scripts. */
+    private static void roll(ProcessCluster cluster, Load load, Consumer<MemberProcess> replace) {
+        for (MemberProcess member : cluster.members()) {
+            assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
+            load.awaitProgress(WRITES, LIMIT);
+            load.throttled(() -> {
+                replace.accept(member);
+                member.start(cluster.initialCluster());
+                member.awaitReady();
+            });
+            load.spread();
+            load.awaitProgress(WRITES, LIMIT);
+        }
+    }
+
+    /** From here on members may send and write what only this release reads. */
+    private static void awaitProtocolOfAll(ProcessCluster cluster) {
+        List<Map<String, String>> before =
+                cluster.members().stream().map(UpgradeIT::roundTrips).toList();
+        for (int i = 0; i < cluster.size(); i++) {
+            MemberProcess member = cluster.member(i);
+            Map<String, String> earlier = before.get(i);
+            Eventually.holds(member.name() + " hears that all speak this release's protocol", LIMIT, () -> {
+                // The log records the second protocol; later ones are only announced, in each round trip.
+                Map<String, String> renewed = roundTrips(member);
+                renewed.entrySet().removeAll(earlier.entrySet());
+                return renewed.size() == cluster.size() - 1 && member.log().contains("\"protocol\":\"SECOND\"");
+            });
+        }
+    }
+
+    /** The count for each peer. */
+    private static Map<String, String> roundTrips(MemberProcess member) {
+        return HttpPage.get(member.clientUrl() + "/metrics")
+                .lines("etcd_network_peer_round_trip_time_seconds_count")
+                .stream()
+                .map(line -> line.split(" ", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
+    }
+}

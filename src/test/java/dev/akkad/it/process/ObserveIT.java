@@ -1,0 +1,319 @@
+package dev.akkad.it.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import dev.akkad.Eventually;
+import dev.akkad.Judges;
+import dev.akkad.it.cluster.Bulk;
+import dev.akkad.it.cluster.Curl;
+import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.FileTree;
+import dev.akkad.it.cluster.MemberProcess;
+import dev.akkad.it.cluster.MetricsPage;
+import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.SleepingClient;
+import dev.akkad.server.config.ExitCode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator sees of running members: metrics that move, and logs that say what is slow and why. */
+@Timeout(value = 180, unit = TimeUnit.SECONDS)
+final class ObserveIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String MAILBOXES = "akkad_actor_mailbox_messages";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir
+    private Path directory;
+
+    /** The metrics that were ever non-zero on any member. */
+    private final Set<String> moved = new TreeSet<>();
+
+    private final Set<String> seen = new TreeSet<>();
+    private final SeenLabels labels = new SeenLabels();
+
+    private void look(ProcessCluster cluster) {
+        for (MemberProcess member : cluster.members()) {
+            if (member.isAlive()) {
+                for (MetricsPage.Sample sample : MetricsPage.of(member).samples()) {
+                    seen.add(sample.name());
+                    labels.add(sample);
+                    if (sample.value() != 0) {
+                        moved.add(sample.name());
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void everyMetricOfTheDashboardAndTheRulesIsThereAndMoves() {
+        try (ProcessCluster cluster = ProcessCluster.of(
+                3, "--metrics=extensive", "--election-timeout=2000", "--warning-apply-duration=1ns")) {
+            look(cluster);
+            writeAndRead(cluster);
+            fillMailboxes(cluster);
+            look(cluster);
+            raiseAnAlarm(cluster);
+            holdTheLeaderUp(cluster);
+            leaveTheLeaderAlone(cluster);
+            assertThat(seen).containsAll(MonitoringFiles.metrics());
+            Eventually.holds("everything moves, but not " + still(), LIMIT, () -> {
+                look(cluster);
+                return still().isEmpty();
+            });
+            assertThat(MonitoringFiles.labels()).hasSizeGreaterThan(60).allMatch(labels::has);
+            cluster.passed();
+        }
+    }
+
+    private Set<String> still() {
+        Set<String> still = new TreeSet<>(MonitoringFiles.metrics());
+        still.removeAll(moved);
+        return still;
+    }
+
+    private void writeAndRead(ProcessCluster cluster) {
+        MemberProcess leader = cluster.member(cluster.leader());
+        Etcdctl etcdctl = new Etcdctl(leader.endpoint());
+        try (SleepingClient sleeper = new SleepingClient(leader.endpoint());
+                Etcdctl.Running watch = etcdctl.start("watch", "big/", "--prefix")) {
+            Eventually.holds(
+                    "a watcher", LIMIT, () -> MetricsPage.of(leader).sum("etcd_debugging_mvcc_watcher_total") > 0);
+            sleeper.watch("big/");
+            Eventually.holds(
+                    "two watchers", LIMIT, () -> MetricsPage.of(leader).sum("etcd_debugging_mvcc_watcher_total") > 1);
+            puts(leader, 60, 100_000);
+            sleeper.range("big/");
+            Eventually.holds("answers and events that nobody takes", LIMIT, () -> {
+                look(cluster);
+                return moved.containsAll(List.of(
+                        "etcd_debugging_mvcc_slow_watcher_total",
+                        "etcd_debugging_mvcc_pending_events_total",
+                        "akkad_answer_memory_bytes"));
+            });
+            etcdctl.run("get", "big/1").ok();
+            etcdctl.run("del", "big/1").ok();
+            etcdctl.runWithInput("\nput a 1\nput b 2\n\n\n", "txn").ok();
+            etcdctl.run("lease", "grant", "1").ok();
+            String lease = etcdctl.run("lease", "grant", "100").ok().split(" ", -1)[1];
+            etcdctl.run("lease", "keep-alive", "--once", lease).ok();
+            etcdctl.run("lease", "revoke", lease).ok();
+            etcdctl.run("compact", "30").ok();
+            try (Etcdctl.Running keepAlive = etcdctl.start("lease", "keep-alive", grant(etcdctl))) {
+                Eventually.holds("a lease that runs out", LIMIT, () -> {
+                    look(cluster);
+                    return moved.contains("etcd_debugging_server_lease_expired_total");
+                });
+                assertThat(keepAlive.output()).isNotNull();
+            }
+            assertThat(watch.output()).isNotNull();
+        }
+    }
+
+    /** A mailbox holds messages only while there is load, so the metrics are read during one. */
+    private void fillMailboxes(ProcessCluster cluster) {
+        MemberProcess leader = cluster.member(cluster.leader());
+        Eventually.holds("a message waits in a mailbox", LIMIT, () -> {
+            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> puts(leader, 2_000, 100));
+            while (!load.isDone() && !moved.contains(MAILBOXES)) {
+                look(cluster);
+            }
+            load.join();
+            return moved.contains(MAILBOXES);
+        });
+    }
+
+    private static void puts(MemberProcess member, int count, int bytes) {
+        try (Bulk bulk = new Bulk(member.endpoint())) {
+            ByteString value = ByteString.copyFrom(new byte[bytes]);
+            for (int i = 0; i < count; i++) {
+                bulk.put("big/" + i, value);
+            }
+            bulk.await();
+        }
+    }
+
+    private static String grant(Etcdctl etcdctl) {
+        return etcdctl.run("lease", "grant", "60").ok().split(" ", -1)[1];
+    }
+
+    private static void raiseAnAlarm(ProcessCluster cluster) {
+        MemberProcess member = cluster.member(0);
+        assertThat(new Curl(member.clientUrl())
+                        .post("/v3/maintenance/alarm", "{\"action\":\"ACTIVATE\",\"memberID\":7,\"alarm\":\"NOSPACE\"}")
+                        .status())
+                .isEqualTo(200);
+        Eventually.holds(
+                "the alarm is seen", LIMIT, () -> MetricsPage.of(member).sum("etcd_debugging_server_alarms") == 1);
+    }
+
+    /** Pauses the leader's process while a follower sends it a read. */
+    private void holdTheLeaderUp(ProcessCluster cluster) {
+        Eventually.holds("heartbeats are late", LIMIT, () -> {
+            MemberProcess leader = cluster.member(cluster.leader());
+            leader.pause();
+            try (Etcdctl.Running read = cluster.etcdctl(
+                            cluster.others(cluster.members().indexOf(leader))[0])
+                    .start("get", "a")) {
+                Eventually.pass(Duration.ofMillis(1_200));
+                leader.resume();
+                assertThat(read.output()).isNotNull();
+            }
+            look(cluster);
+            return moved.contains("etcd_server_heartbeat_send_failures_total");
+        });
+    }
+
+    private void leaveTheLeaderAlone(ProcessCluster cluster) {
+        int leader = cluster.leader();
+        for (int other : cluster.others(leader)) {
+            cluster.member(other).kill();
+        }
+        Etcdctl etcdctl = new Etcdctl(cluster.member(leader).endpoint());
+        try (Etcdctl.Running put = etcdctl.start("put", "alone", "x", "--command-timeout=60s")) {
+            Eventually.holds("a proposal waits", LIMIT, () -> {
+                look(cluster);
+                return moved.contains("etcd_server_proposals_pending");
+            });
+            assertThat(put.output()).isNotNull();
+        }
+        Curl curl = new Curl(cluster.member(leader).clientUrl());
+        Eventually.holds("proposals fail, and nodes are missed", LIMIT, () -> {
+            try (Etcdctl.Running read = etcdctl.start("get", "a", "--command-timeout=60s")) {
+                curl.post("/v3/lease/grant", "{\"TTL\":\"10\"}"); // times out after 9 s, as the read does
+                assertThat(read.output()).doesNotContain("a\n1");
+            }
+            look(cluster);
+            return moved.containsAll(List.of(
+                    "etcd_server_proposals_failed_total",
+                    "etcd_server_slow_read_indexes_total",
+                    "etcd_network_peer_sent_failures_total",
+                    "akkad_cluster_unreachable_members"));
+        });
+    }
+
+    @Test
+    void slowRequestsAreLoggedWithEtcdsFieldsAndTheirCause() {
+        String[] ours = {"--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns"};
+        String[] theirs = Judges.isEtcd35() ? new String[] {"--experimental-warning-apply-duration=1ns"} : ours;
+        try (ProcessCluster akkad = ProcessCluster.of(Program.AKKAD, 1, ours);
+                ProcessCluster etcd = ProcessCluster.of(Program.ETCD, 1, theirs)) {
+            for (ProcessCluster cluster : List.of(akkad, etcd)) {
+                cluster.etcdctl().run("put", "foo", "secret").ok();
+                cluster.etcdctl().run("get", "foo").ok();
+            }
+            for (String marker : List.of("value_size:6", "read-only range ")) {
+                JsonNode line = line(akkad, "apply request took too long", marker);
+                JsonNode judge = line(etcd, "apply request took too long", marker);
+                assertThat(names(line)).isEqualTo(with(names(judge), "cause"));
+                for (String field : List.of("level", "expected-duration", "prefix")) {
+                    assertThat(line.get(field)).isEqualTo(judge.get(field));
+                }
+            }
+            JsonNode stats = line(akkad, "request stats", "/etcdserverpb.KV/Put");
+            if (!Judges.isEtcd35()) { // which logs calls from 300 ms on, and has no flag to lower that
+                assertThat(names(stats))
+                        .isEqualTo(with(names(line(etcd, "request stats", "/etcdserverpb.KV/Put")), "cause"));
+            }
+            assertThat(names(stats))
+                    .contains("level", "msg", "start time", "time spent", "remote", "response type", "request count")
+                    .contains("request size", "response count", "response size", "request content", "cause");
+            assertThat(stats.get("request content").asText()).isEqualTo("key:\"foo\" value_size:6 ");
+            assertThat(akkad.member(0).log()).doesNotContain("secret");
+            akkad.passed();
+            etcd.passed();
+        }
+    }
+
+    private static JsonNode line(ProcessCluster cluster, String message, String marker) {
+        return Eventually.find(
+                message + " with " + marker,
+                LIMIT,
+                () -> lines(cluster.member(0).log().lines())
+                        .filter(line -> line.get("msg").asText().equals(message)
+                                && line.toString().contains(marker))
+                        .findFirst());
+    }
+
+    private static Stream<JsonNode> lines(Stream<String> log) {
+        return log.filter(line -> line.startsWith("{\"level\"") && line.endsWith("}"))
+                .map(line -> {
+                    try {
+                        return JSON.readTree(line);
+                    } catch (JsonProcessingException e) {
+                        throw new IllegalStateException(line, e);
+                    }
+                });
+    }
+
+    private static Set<String> names(JsonNode line) {
+        return line.properties().stream().map(Map.Entry::getKey).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Set<String> with(Set<String> names, String another) {
+        Set<String> all = new TreeSet<>(names);
+        all.add(another);
+        return all;
+    }
+
+    @Test
+    void aLongLogFileIsRotated() throws IOException {
+        Path log = directory.resolve("akkad.log");
+        try (ProcessCluster cluster = ProcessCluster.of(
+                1,
+                "--log-outputs=stderr," + log,
+                "--enable-log-rotation",
+                "--log-rotation-config-json={\"maxsize\":1,\"maxbackups\":1,\"compress\":true}",
+                "--log-level=debug")) { // above that, repeated lines are sampled
+            Eventually.holds("a file is put aside and compressed", LIMIT, () -> {
+                puts(cluster.member(0), 2000, 10);
+                return files().stream().anyMatch(name -> name.matches("akkad-[0-9T.-]{23}\\.log\\.gz"));
+            });
+            assertThat(lines(Files.readAllLines(log).stream()))
+                    .allSatisfy(line -> assertThat(names(line)).contains("level", "ts", "caller", "msg"));
+            assertThat(cluster.member(0).log()).contains("ready to serve client requests");
+            cluster.passed();
+        }
+    }
+
+    private List<String> files() {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void aMemberWhoseDirectoryIsRemovedLogsItAndExits() {
+        try (ProcessCluster cluster = ProcessCluster.of(1)) {
+            MemberProcess member = cluster.member(0);
+            FileTree.delete(member.dataDirectory());
+            cluster.etcdctl().run(Duration.ofSeconds(30), "put", "a", "b", "--command-timeout=15s");
+
+            assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.DISK);
+            assertThat(member.log()).contains("is gone").doesNotContain("NOSPACE");
+            cluster.passed();
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package dev.akkad.it.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.Curl;
+import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.MemberProcess;
+import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.Shell;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a member answers between opening its client port and having a whole state. */
+@Timeout(value = 240, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+final class WholeStateIT {
+    private static final String FAILPOINTS = "GOFAIL_FAILPOINTS";
+    private static final String HANG = "=sleep(600000)";
+    private static final String ROOT = "--user=root:r";
+    private static final String ANONYMOUS = "etcdserver: user name is empty";
+
+    @Test
+    void aJoiningMemberAnswersProbesAndNoClient() {
+        try (ProcessCluster cluster = ProcessCluster.of(1, "--bcrypt-cost=4")) {
+            putAndEnableAuthentication(cluster);
+            MemberProcess joiner =
+                    cluster.enlarge().flags("--lab").environment(FAILPOINTS, "raftBeforeSaveSnap" + HANG);
+            cluster.etcdctl(0)
+                    .run(ROOT, "member", "add", joiner.name(), "--learner", "--peer-urls=" + joiner.peerUrl())
+                    .ok();
+            String founder = cluster.etcdctl(0)
+                    .run(ROOT, "member", "list")
+                    .ok()
+                    .lines()
+                    .filter(line -> line.contains(", m1, "))
+                    .findFirst()
+                    .orElseThrow()
+                    .split(",", -1)[0];
+            cluster.launch(1);
+            Eventually.holds("the joiner follows", () -> joiner.log().contains("elected leader"));
+            awaitPort(joiner);
+
+            assertThat(page(joiner, "/livez").status()).isEqualTo(200);
+            assertThat(page(joiner, "/metrics").status()).isEqualTo(200);
+            assertThat(page(joiner, "/health?serializable=true").status()).isEqualTo(503);
+            Eventually.holds(
+                    "/readyz says what it waits for",
+                    () -> page(joiner, "/readyz").body().contains("waiting for the leader's snapshot"));
+            assertUnanswered(cluster.etcdctl(1), "get", "k", "--consistency=s");
+            assertUnanswered(cluster.etcdctl(1), "endpoint", "status");
+            assertUnanswered(cluster.etcdctl(1), "member", "update", founder, "--peer-urls=http://127.0.0.1:1");
+
+            joiner.kill();
+            joiner.environment(FAILPOINTS, "");
+            cluster.launch(1);
+            assertThat(firstAnswer(joiner)).contains(ANONYMOUS);
+            assertThat(cluster.etcdctl(0).run(ROOT, "member", "list").ok()).doesNotContain("127.0.0.1:1,");
+            cluster.passed();
+        }
+    }
+
+    @Test
+    void aCrashDoesNotBringBackTheGuardsOfTheStore() {
+        try (ProcessCluster cluster = ProcessCluster.create(1, "--bcrypt-cost=4", "--lab")) {
+            MemberProcess member = cluster.member(0).environment(FAILPOINTS, "beforeCommit" + HANG);
+            cluster.start(0);
+            putAndEnableAuthentication(cluster);
+
+            member.kill();
+            member.environment(FAILPOINTS, "raftBeforeSave=1*sleep(2000)"); // delays the election, and so the replay
+            cluster.launch(0);
+
+            assertThat(firstAnswer(member)).contains(ANONYMOUS);
+            cluster.passed();
+        }
+    }
+
+    /** The election time-out is so long that the stop writes the fence, not the loss of the leader. */
+    @Test
+    void aMemberThatStoppedWithAnUncommittedWriteServesWithoutAMajority() {
+        try (ProcessCluster cluster = ProcessCluster.of(2, "--election-timeout=2000")) {
+            int leader = cluster.leader();
+            cluster.etcdctl(leader).run("put", "k", "acknowledged").ok();
+            cluster.member(1 - leader).kill();
+            assertUnanswered(cluster.etcdctl(leader), "put", "k", "uncommitted");
+
+            cluster.member(leader).terminate(Duration.ofSeconds(30));
+            cluster.launch(leader);
+
+            assertThat(firstAnswer(cluster.member(leader))).contains("\"value\":\"YWNrbm93bGVkZ2Vk\"");
+            cluster.passed();
+        }
+    }
+
+    private static void putAndEnableAuthentication(ProcessCluster cluster) {
+        Etcdctl etcdctl = cluster.etcdctl(0);
+        etcdctl.run("put", "k", "secret").ok();
+        etcdctl.run("user", "add", "root:r").ok();
+        etcdctl.run("user", "grant-role", "root", "root").ok();
+        etcdctl.run("auth", "enable").ok();
+    }
+
+    private static void assertUnanswered(Etcdctl etcdctl, String... command) {
+        Shell.Result result = etcdctl.run(Stream.concat(Stream.of("--command-timeout=300ms"), Stream.of(command))
+                .toArray(String[]::new));
+        assertThat(result.exit()).as("%s", result).isNotZero();
+        assertThat(result.stderr()).containsIgnoringCase("deadline exceeded");
+    }
+
+    /** The first answer to an anonymous serializable read of "k", which is sent as soon as the port is open. */
+    private static String firstAnswer(MemberProcess member) {
+        awaitPort(member);
+        Curl curl = new Curl(member.clientUrl());
+        return Eventually.find(
+                "an answer that is no time-out",
+                Duration.ofMinutes(1),
+                () -> Optional.of(curl.post("/v3/kv/range", "{\"key\":\"aw==\",\"serializable\":true}")
+                                .body())
+                        .filter(body -> !body.contains("request timed out")));
+    }
+
+    private static void awaitPort(MemberProcess member) {
+        Eventually.holds("the client port is open", () -> {
+            try {
+                return page(member, "/version").status() == 200;
+            } catch (UncheckedIOException notYet) {
+                return false;
+            }
+        });
+    }
+
+    private static HttpPage page(MemberProcess member, String path) {
+        return HttpPage.get(member.clientUrl() + path);
+    }
+}
