@@ -2,9 +2,9 @@ package dev.akkad.page;
 
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
-import dev.akkad.member.codec.Picture;
+import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.node.Inspection;
-import dev.akkad.member.node.Pictures;
+import dev.akkad.member.node.MemberReports;
 import dev.akkad.page.Situation.Sighting;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,16 +42,16 @@ final class Observer {
         // If this process stood still, the others' silence meanwhile says nothing about them.
         long judged = monotonic - lastMillis > ROUND_MILLIS_MAX ? lastMillis : monotonic;
         lastMillis = monotonic;
-        Picture own = member.pictures().take();
+        MemberReport own = member.reports().own();
         MemberStatus status = member.member().status();
         List<MemberInfo> others = member.member().members().stream()
                 .filter(info -> info.id() != status.memberId())
                 .sorted(Comparator.comparing(MemberInfo::name))
                 .toList();
-        // The others' pictures are of the last round, so they are compared with what was committed then.
+        // The others' reports are of the last round, so they are compared with what was committed then.
         long committed = others.stream()
-                .map(info -> member.pictures().of(info.id()))
-                .mapToLong(told -> told == null ? 0 : told.picture().committed())
+                .map(info -> member.reports().of(info.id()))
+                .mapToLong(received -> received == null ? 0 : received.report().committed())
                 .reduce(committedBefore, Math::max);
         committedBefore = own.committed();
         stuck.keySet().removeIf(id -> id != status.memberId() && others.stream().noneMatch(info -> info.id() == id));
@@ -82,9 +82,11 @@ final class Observer {
 
     private Sighting sighting(MemberInfo peer, long now, long judged, long committed) {
         OptionalLong heard = member.lastHeardMillis(peer.id());
-        boolean isHeard = heard.isPresent() && judged - heard.getAsLong() <= Pictures.HEARD_MILLIS;
-        Pictures.Told told = member.pictures().of(peer.id());
-        Picture fresh = told != null && isHeard && lastMillis - told.atMillis() <= FRESH_MILLIS ? told.picture() : null;
+        boolean isHeard = heard.isPresent() && judged - heard.getAsLong() <= MemberReports.HEARD_MILLIS;
+        MemberReports.Received received = member.reports().of(peer.id());
+        MemberReport fresh = received != null && isHeard && lastMillis - received.atMillis() <= FRESH_MILLIS
+                ? received.report()
+                : null;
         Long roundTrip = member.member().meters().peers().lastRoundTrips.get(Long.toHexString(peer.id()));
         return new Sighting(
                 peer.id(),
@@ -92,26 +94,26 @@ final class Observer {
                 !peer.learner(),
                 isHeard,
                 heard.isPresent() ? now - (lastMillis - heard.getAsLong()) : 0,
-                roundTrip != null && !member.pictures().canTell(peer.id()),
+                roundTrip != null && !member.reports().canReport(peer.id()),
                 roundTrip == null ? 0 : TimeUnit.NANOSECONDS.toMicros(roundTrip),
-                told == null ? null : told.picture(),
+                received == null ? null : received.report(),
                 fresh != null,
                 fresh == null ? 0 : Math.max(0, committed - fresh.applied()),
                 stuckSince(peer.id(), fresh, 0, now));
     }
 
     /** @param due an index that it should reach, even if its own log ends earlier */
-    private long stuckSince(long id, @Nullable Picture picture, long due, long now) {
-        if (picture == null || picture.applied() >= Math.max(due, picture.lastIndex())) {
+    private long stuckSince(long id, @Nullable MemberReport report, long due, long now) {
+        if (report == null || report.applied() >= Math.max(due, report.lastIndex())) {
             stuck.remove(id);
             return 0;
         }
         Stuck before = stuck.get(id);
         boolean goesOn = before != null
-                && before.applied() == picture.applied()
-                && (before.durable() == picture.durable() || picture.durable() == picture.lastIndex());
+                && before.applied() == report.applied()
+                && (before.durable() == report.durable() || report.durable() == report.lastIndex());
         long since = before != null && goesOn ? before.since() : now;
-        stuck.put(id, new Stuck(picture.durable(), picture.applied(), since));
+        stuck.put(id, new Stuck(report.durable(), report.applied(), since));
         return since;
     }
 }

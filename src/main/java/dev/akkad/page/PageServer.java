@@ -118,7 +118,7 @@ public final class PageServer {
     }
 
     private void askPeers() {
-        var unused = vertx.executeBlocking(Executors.callable(member.pictures()::askPeers));
+        var unused = vertx.executeBlocking(Executors.callable(member.reports()::askPeers));
     }
 
     private void now(Exchange exchange) {

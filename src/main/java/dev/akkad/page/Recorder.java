@@ -2,7 +2,7 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.member.codec.Picture;
+import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.page.Situation.Sighting;
 import java.util.ArrayDeque;
@@ -54,7 +54,7 @@ final class Recorder {
 
     void sample() {
         situation = observer.look();
-        if (situation.own().role().equals(Picture.STARTING)) {
+        if (situation.own().role().equals(MemberReport.STARTING)) {
             return;
         }
         situation.peers().forEach(this::noteChange);
@@ -67,7 +67,7 @@ final class Recorder {
         if (samples.size() == SAMPLES_MAX) {
             samples.remove();
         }
-        Picture own = situation.own();
+        MemberReport own = situation.own();
         samples.add(new Sample(
                 situation.now(),
                 own.leader() == 0 ? "" : situation.name(own.leader()),
@@ -139,20 +139,20 @@ final class Recorder {
                 .put("roundTripMicros", seen.roundTripMicros())
                 .put("fresh", seen.isFresh())
                 .put("behind", seen.behind());
-        Picture picture = seen.picture();
-        if (picture != null) {
-            to.put("role", picture.role())
-                    .put("term", picture.term())
-                    .put("leader", picture.leader() == 0 ? "" : situation.name(picture.leader()))
-                    .put("commit", picture.committed())
-                    .put("last", picture.lastIndex())
-                    .put("size", picture.sizeBytes())
-                    .put("quota", picture.quotaBytes())
-                    .put("syncMicros", picture.syncMicros())
-                    .put("mailbox", picture.mailbox())
-                    .put("page", picture.pageUrl());
-            picture.lastTerms().forEach(to.putArray("terms")::add);
-            picture.heard().stream().map(situation::name).forEach(to.putArray("hears")::add);
+        MemberReport report = seen.report();
+        if (report != null) {
+            to.put("role", report.role())
+                    .put("term", report.term())
+                    .put("leader", report.leader() == 0 ? "" : situation.name(report.leader()))
+                    .put("commit", report.committed())
+                    .put("last", report.lastIndex())
+                    .put("size", report.sizeBytes())
+                    .put("quota", report.quotaBytes())
+                    .put("syncMicros", report.syncMicros())
+                    .put("mailbox", report.mailbox())
+                    .put("page", report.pageUrl());
+            report.lastTerms().forEach(to.putArray("terms")::add);
+            report.heard().stream().map(situation::name).forEach(to.putArray("hears")::add);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.akkad.page;
 
 import dev.akkad.machine.Response;
-import dev.akkad.member.codec.Picture;
+import dev.akkad.member.codec.MemberReport;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,9 +30,9 @@ record Situation(
      * One member, as this one sees it.
      *
      * @param heardAt its last answer to a ping; 0 = never
-     * @param isOlder whether it answers pings but its release tells no picture
-     * @param picture the last that it told, however old; null = none
-     * @param isFresh whether that picture is of the last two rounds
+     * @param isOlder whether it answers pings but its release sends no report
+     * @param report the last that it sent, however old; null = none
+     * @param isFresh whether that report is of the last two rounds
      * @param behind committed entries that it has not applied
      * @param stuckSince since when it has had work and finished none; 0 = it is not stuck
      */
@@ -44,21 +44,21 @@ record Situation(
             long heardAt,
             boolean isOlder,
             long roundTripMicros,
-            @Nullable Picture picture,
+            @Nullable MemberReport report,
             boolean isFresh,
             long behind,
             long stuckSince) {
 
-        Optional<Picture> current() {
-            return isFresh ? Optional.ofNullable(picture) : Optional.empty();
+        Optional<MemberReport> current() {
+            return isFresh ? Optional.ofNullable(report) : Optional.empty();
         }
     }
 
     /** @param cause what held this member up before it; empty = nothing */
     record Election(long at, long leader, String cause) {}
 
-    Picture own() {
-        return Objects.requireNonNull(self.picture());
+    MemberReport own() {
+        return Objects.requireNonNull(self.report());
     }
 
     Stream<Sighting> all() {

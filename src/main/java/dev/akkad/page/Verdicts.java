@@ -2,7 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.codec.Picture;
+import dev.akkad.member.codec.MemberReport;
 import dev.akkad.page.Situation.Sighting;
 import dev.akkad.page.Verdict.Kind;
 import java.util.ArrayList;
@@ -135,7 +135,7 @@ final class Verdicts {
         seen.silentVoters().forEach(peer -> because.add(lastHeard(peer)));
         Optional<Long> elsewhere = seen.peers().stream()
                 .flatMap(peer -> peer.current().stream())
-                .map(Picture::leader)
+                .map(MemberReport::leader)
                 .filter(leader -> leader != 0 && leader != seen.self().id())
                 .findFirst();
         elsewhere.ifPresent(leader -> because.add("Others follow " + seen.name(leader) + "."));
@@ -157,7 +157,7 @@ final class Verdicts {
     private void stalls(List<String> because) {
         seen.all()
                 .forEach(member -> member.current()
-                        .map(Picture::stalls)
+                        .map(MemberReport::stalls)
                         .filter(stalls -> !stalls.isEmpty())
                         .ifPresent(stalls -> because.add(member.name() + " in the last minute: " + stalls + ".")));
     }
@@ -168,7 +168,7 @@ final class Verdicts {
             return Optional.empty();
         }
         List<Sighting> full = seen.all()
-                .filter(member -> member.current().map(Picture::diskFull).orElse(false))
+                .filter(member -> member.current().map(MemberReport::diskFull).orElse(false))
                 .toList();
         List<String> because = new ArrayList<>();
         if (!alarmed.isEmpty()) {
@@ -176,7 +176,7 @@ final class Verdicts {
         }
         seen.all()
                 .filter(member -> alarmed.contains(member.id()) || full.contains(member))
-                .forEach(member -> member.current().ifPresent(picture -> because.add(usage(member.name(), picture))));
+                .forEach(member -> member.current().ifPresent(report -> because.add(usage(member.name(), report))));
         return verdict(
                 Kind.NO_SPACE,
                 (full.isEmpty()
@@ -189,9 +189,9 @@ final class Verdicts {
                 "Once raised, the alarm stays until you run akkadctl alarm disarm.");
     }
 
-    private static String usage(String name, Picture picture) {
-        return name + " stores " + Words.bytes(picture.sizeBytes()) + " with old revisions"
-                + (picture.quotaBytes() > 0 ? "; the quota is " + Words.bytes(picture.quotaBytes()) + "." : ".");
+    private static String usage(String name, MemberReport report) {
+        return name + " stores " + Words.bytes(report.sizeBytes()) + " with old revisions"
+                + (report.quotaBytes() > 0 ? "; the quota is " + Words.bytes(report.quotaBytes()) + "." : ".");
     }
 
     private Optional<Verdict> stuck() {
@@ -206,32 +206,32 @@ final class Verdicts {
     }
 
     private Optional<Verdict> stuck(Sighting member) {
-        Picture picture = member.current().orElseThrow();
+        MemberReport report = member.current().orElseThrow();
         String name = member.name();
-        if (picture.durable() < picture.lastIndex()) {
+        if (report.durable() < report.lastIndex()) {
             return verdict(
                     Kind.STUCK,
                     "The disk of " + name + " does not finish a write.",
                     member.stuckSince(),
                     List.of("Its log ends at entry %d, and only up to %d is on disk."
-                            .formatted(picture.lastIndex(), picture.durable())),
+                            .formatted(report.lastIndex(), report.durable())),
                     "Look at the disk of " + name + ". Clients can use the other members meanwhile.");
         }
-        if (picture.applied() < picture.committed()) {
+        if (report.applied() < report.committed()) {
             return verdict(
                     Kind.STUCK,
                     name + " does not apply the writes that were agreed.",
                     member.stuckSince(),
                     List.of("Entry %d is committed, and it has applied up to %d."
-                            .formatted(picture.committed(), picture.applied())),
+                            .formatted(report.committed(), report.applied())),
                     "Look at the log of " + name + " for a large request or a slow disk. Restarting it is safe.");
         }
-        if (picture.committed() >= picture.lastIndex()) {
+        if (report.committed() >= report.lastIndex()) {
             return verdict(
                     Kind.STUCK,
                     name + " gets none of the writes that the others agree on.",
                     member.stuckSince(),
-                    List.of("Its log ends at entry " + picture.lastIndex() + ", and the others have committed more."),
+                    List.of("Its log ends at entry " + report.lastIndex() + ", and the others have committed more."),
                     "Unless its log says that it receives a snapshot, restart it. Clients can use the others.");
         }
         return verdict(
@@ -239,7 +239,7 @@ final class Verdicts {
                 "Too few members confirm the leader's writes.",
                 member.stuckSince(),
                 List.of("%s has written up to entry %d, and only up to %d is committed."
-                        .formatted(name, picture.lastIndex(), picture.committed())),
+                        .formatted(name, report.lastIndex(), report.committed())),
                 "Look at the disks of the other members, and at the network to them.");
     }
 
@@ -296,7 +296,7 @@ final class Verdicts {
     }
 
     private static long syncMicros(Sighting member) {
-        return member.current().map(Picture::syncMicros).orElse(0L);
+        return member.current().map(MemberReport::syncMicros).orElse(0L);
     }
 
     private Optional<Verdict> memberGone() {
@@ -326,7 +326,7 @@ final class Verdicts {
     }
 
     private Optional<Verdict> nearQuota() {
-        Picture own = seen.own();
+        MemberReport own = seen.own();
         return own.quotaBytes() == 0 || own.sizeBytes() < NEAR_QUOTA * own.quotaBytes()
                 ? Optional.empty()
                 : verdict(

@@ -54,7 +54,7 @@ final class PageHook {
                         api == null ? null : relay(api)));
         var unused = page.port().whenComplete((port, failure) -> {
             if (failure == null) {
-                member.pictures().pageUrl(reachable(settings, url, port).text());
+                member.reports().pageUrl(reachable(settings, url, port).text());
                 LOG.atInfo()
                         .addKeyValue("url", new EtcdUrl(url.scheme(), url.host(), port))
                         .log("serving the page");

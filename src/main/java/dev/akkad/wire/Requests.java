@@ -76,17 +76,17 @@ public final class Requests {
     }
 
     /** Whether the response may be large, because it can return more than single keys. */
-    public static boolean tellsMuch(TxnRequest txn) {
-        return tellsMuch(txn.getSuccessList()) || tellsMuch(txn.getFailureList());
+    public static boolean mayReturnManyKeys(TxnRequest txn) {
+        return mayReturnManyKeys(txn.getSuccessList()) || mayReturnManyKeys(txn.getFailureList());
     }
 
-    private static boolean tellsMuch(List<RequestOp> ops) {
+    private static boolean mayReturnManyKeys(List<RequestOp> ops) {
         return ops.stream().anyMatch(op -> switch (op.getRequestCase()) {
             case REQUEST_RANGE ->
                 !op.getRequestRange().getRangeEnd().isEmpty()
                         && !op.getRequestRange().getCountOnly();
             case REQUEST_DELETE_RANGE -> op.getRequestDeleteRange().getPrevKv();
-            case REQUEST_TXN -> tellsMuch(op.getRequestTxn());
+            case REQUEST_TXN -> mayReturnManyKeys(op.getRequestTxn());
             default -> false;
         });
     }

@@ -64,7 +64,7 @@ export function ofTrace(text) {
   return { ...film, begin: isStory ? film.notes[0].at : 0, end: events.at(-1).at / 1e6 };
 }
 
-/** A second's messages are not recorded. One dot stands for them, where two members' pictures show that they passed. */
+/** A second's messages are not recorded. One dot stands for them, where two members' reports show that they passed. */
 function addMessages(film, before, frame) {
   for (const { name, fresh, leader, last } of frame.members) {
     if (fresh && leader && leader !== name) {

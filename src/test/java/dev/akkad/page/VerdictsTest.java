@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
-import dev.akkad.member.codec.Picture;
+import dev.akkad.member.codec.MemberReport;
 import dev.akkad.page.Verdict.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +41,7 @@ final class VerdictsTest {
         }
 
         Situation.Sighting sighting() {
-            Picture picture = new Picture(
+            MemberReport report = new MemberReport(
                     "follower",
                     1,
                     leader,
@@ -62,7 +62,7 @@ final class VerdictsTest {
                     "");
             boolean isHeard = heardAt == NOW;
             return new Situation.Sighting(
-                    id, "m" + id, isVoter, isHeard, heardAt, false, 1, picture, isHeard, behind, stuckSince);
+                    id, "m" + id, isVoter, isHeard, heardAt, false, 1, report, isHeard, behind, stuckSince);
         }
     }
 

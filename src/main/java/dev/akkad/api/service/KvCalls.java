@@ -59,7 +59,7 @@ public final class KvCalls {
         EtcdError refusal = Requests.refusal(txn);
         if (refusal != null) {
             call.refuse(refusal);
-        } else if (call.loop().member().answers().isFull() && Requests.tellsMuch(txn)) {
+        } else if (call.loop().member().answers().isFull() && Requests.mayReturnManyKeys(txn)) {
             call.refuse(EtcdError.ANSWERS_TOO_LARGE);
         } else {
             Request request = Requests.of(txn);

@@ -4,7 +4,7 @@ import dev.akkad.engine.threads.Border;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The classes of one world. No static field tells it of another. */
+/** Reloads the test's classes for each world, so worlds share no static state. */
 public final class WorldLoader extends ClassLoader {
     private static final String NAME = "world";
     private static final String REPLACEMENTS = Border.class.getPackageName() + ".";

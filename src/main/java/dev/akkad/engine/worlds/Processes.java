@@ -33,7 +33,7 @@ final class Processes {
     private final int killPermille;
     private final int pausePermille;
 
-    private final Map<Life, Cast.Role> running = new LinkedHashMap<>();
+    private final Map<Life, WorldSetup.Role> running = new LinkedHashMap<>();
     private int unfinished;
 
     Processes(Venue venue, Scheduler scheduler, Calls calls, Story story, BiConsumer<Life, Throwable> failed) {
@@ -48,25 +48,25 @@ final class Processes {
     }
 
     /** For the test method: the threads that it starts last as long as the world. */
-    void startLasting(Cast.Role role) {
+    void startLasting(WorldSetup.Role role) {
         Life life = new Life(scheduler, role.name, new SimClock(venue.loop(), 1), random.nextLong());
         life.makeLasting();
         unfinished++;
         run(life, role, () -> running.remove(life));
     }
 
-    void start(Cast.Role role) {
+    void start(WorldSetup.Role role) {
         unfinished++;
         double drift = (random.nextDouble() * 2 - 1) * venue.options().of(Setting.DRIFT_PERMILLE) / 1000;
         start(role, new SimClock(venue.loop(), 1 + drift));
     }
 
-    private void start(Cast.Role role, SimClock clock) {
+    private void start(WorldSetup.Role role, SimClock clock) {
         Life life = new Life(scheduler, role.name, clock, random.nextLong());
         run(life, role, () -> end(life));
     }
 
-    private void run(Life life, Cast.Role role, Runnable afterwards) {
+    private void run(Life life, WorldSetup.Role role, Runnable afterwards) {
         running.put(life, role);
         life.execute(() -> {
             try {
@@ -97,7 +97,7 @@ final class Processes {
 
     /** A fault may strike here, where the process has just begun to wait. */
     void afterTurn(Life life) {
-        Cast.Role role = running.get(life);
+        WorldSetup.Role role = running.get(life);
         if (role == null || !venue.isInFaultPhase()) {
             return;
         }

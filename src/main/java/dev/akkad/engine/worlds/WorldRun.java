@@ -53,7 +53,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     private final Scheduler scheduler;
     private final Story story;
     private final Processes processes;
-    private final Cast cast = new Cast();
+    private final WorldSetup setup = new WorldSetup();
     private final Set<String> notices = new TreeSet<>();
     private @Nullable Failure failure;
 
@@ -72,7 +72,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     }
 
     Outcome run(WorldEngine.Body test) {
-        processes.startLasting(new Cast.Role("test", me -> setUp(test)));
+        processes.startLasting(new WorldSetup.Role("test", me -> setUp(test)));
         awaitProcesses("the test method does not return");
         venue.start();
         runWithFaults();
@@ -82,9 +82,9 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         if (isSound()) {
             venue.awaitService();
         }
-        for (Program ending : cast.endings()) {
+        for (Program ending : setup.endings()) {
             if (isSound()) {
-                processes.start(new Cast.Role("atEnd", ending));
+                processes.start(new WorldSetup.Role("atEnd", ending));
                 awaitProcesses("atEnd does not end within two minutes");
             }
         }
@@ -97,12 +97,12 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         // What the cluster has done wrong may have caused what the program did.
         venue.findings().stream().findFirst().ifPresent(this::found);
         return new Outcome(
-                failure, venue.loop().digest().value(), nanos, lines, essence, counts, cast.happened(), notices);
+                failure, venue.loop().digest().value(), nanos, lines, essence, counts, setup.happened(), notices);
     }
 
     private void setUp(WorldEngine.Body test) throws Exception {
-        test.run(classes, cast);
-        cast.complete();
+        test.run(classes, setup);
+        setup.complete();
     }
 
     /** The processes start once there has been a leader, or a short program would see only the first election. */
@@ -111,7 +111,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         venue.run(end, () -> failure != null || venue.leaders() > 0);
         long leaders = venue.leaders();
         if (isSound()) {
-            cast.roles().forEach(processes::start);
+            setup.roles().forEach(processes::start);
             venue.run(end, () -> failure != null || processes.areThrough());
         }
         story.counts().put(LEADER_CHANGES, venue.leaders() - leaders);
@@ -184,7 +184,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
 
     @Override
     public void afterTurn(Life life) {
-        for (Cast.Claim claim : cast.claims()) {
+        for (WorldSetup.Claim claim : setup.claims()) {
             try {
                 if (!claim.holds().getAsBoolean()) {
                     fail(new Failure(

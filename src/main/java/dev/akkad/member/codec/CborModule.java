@@ -63,8 +63,8 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.YouAreRemoved.class, "removed"),
             Map.entry(PeerMessage.HashQuestion.class, "hash"),
             Map.entry(PeerMessage.HashAnswer.class, "hashed"),
-            Map.entry(PeerMessage.PictureAsked.class, "picture"),
-            Map.entry(PeerMessage.PictureTold.class, "pictured"),
+            Map.entry(PeerMessage.ReportRequest.class, "picture"),
+            Map.entry(PeerMessage.ReportResponse.class, "pictured"),
             Map.entry(PeerMessage.SnapshotChunk.class, "chunk"),
             Map.entry(PeerMessage.SnapshotAck.class, "chunkAck"));
 
@@ -85,7 +85,7 @@ final class CborModule extends SimpleModule {
                 Membership.class,
                 EventCodec.Envelope.class,
                 AuthChange.TokenIssued.class,
-                Picture.class)) {
+                MemberReport.class)) {
             setMixInAnnotation(plain, Positional.class);
         }
         addSerializer(Bytes.class, new ValueCodecs.BytesWriter());

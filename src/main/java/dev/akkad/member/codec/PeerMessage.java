@@ -167,9 +167,9 @@ public sealed interface PeerMessage {
             implements PeerMessage {}
 
     /** Sent once a second while somebody looks at the sender's page. Needs the fourth protocol. */
-    record PictureAsked() implements PeerMessage {}
+    record ReportRequest() implements PeerMessage {}
 
-    record PictureTold(Picture picture) implements PeerMessage {}
+    record ReportResponse(MemberReport report) implements PeerMessage {}
 
     /**
      * The follower has written the chunks before {@code nextOffset}, or rejects the transfer.

@@ -92,7 +92,7 @@ public final class HostedMember {
                         new JournalMeter(context.env()));
         context.peerState().transport(transport);
         node.attach(system, secrets);
-        node.pictures.mailboxes(() -> Mailboxes.of(system).waiting());
+        node.reports.mailboxes(() -> Mailboxes.of(system).waiting());
         system.tell(new MemberGuardian.Start(context, ports, node, supervision));
     }
 

@@ -32,8 +32,8 @@ public final class Inspection {
         return node;
     }
 
-    public Pictures pictures() {
-        return node.pictures;
+    public MemberReports reports() {
+        return node.reports;
     }
 
     public Clock clock() {

@@ -116,7 +116,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<CheckCommand> checks;
     private final ActorRef<ForwarderCommand> forwarder;
     private final PeerRouter router;
-    private final Pictures pictures;
+    private final MemberReports reports;
     private final Runnable noSpace;
     private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
@@ -145,7 +145,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.inFlight = member.inFlight();
         this.peerState = member.peerState();
         this.ports = ports;
-        this.pictures = node.pictures;
+        this.reports = node.reports;
         this.noSpace = node::raiseNoSpace;
         this.supervision = supervision;
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
@@ -423,10 +423,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             checks.tell(new CheckCommand.Asked(peer.from(), question));
         } else if (peer.message() instanceof PeerMessage.HashAnswer answer) {
             checks.tell(new CheckCommand.Answered(peer.from(), answer));
-        } else if (peer.message() instanceof PeerMessage.PictureAsked) {
-            pictures.onAsked(peer.from());
-        } else if (peer.message() instanceof PeerMessage.PictureTold told) {
-            pictures.onTold(peer.from(), told.picture());
+        } else if (peer.message() instanceof PeerMessage.ReportRequest) {
+            reports.onRequest(peer.from());
+        } else if (peer.message() instanceof PeerMessage.ReportResponse response) {
+            reports.onResponse(peer.from(), response.report());
         } else {
             leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
         }

@@ -70,7 +70,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberNode implements Member {
     private static final Logger LOG = LoggerFactory.getLogger(MemberNode.class);
 
-    final Pictures pictures;
+    final MemberReports reports;
     private final MemberContext member;
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -89,7 +89,7 @@ public final class MemberNode implements Member {
 
     public MemberNode(MemberContext member) {
         this.member = member;
-        this.pictures = new Pictures(member);
+        this.reports = new MemberReports(member);
         this.env = member.env();
         this.raftState = member.raftState();
         this.machineState = member.machineState();

@@ -85,9 +85,9 @@ class PeerCodecTest {
         GOLDEN.put(
                 new PeerMessage.ChangeRefused(7, EtcdError.UNHEALTHY, 12),
                 "9f6d6368616e6765526566757365649f0769554e4845414c5448590cffff");
-        GOLDEN.put(new PeerMessage.PictureAsked(), "9f67706963747572659fffff");
+        GOLDEN.put(new PeerMessage.ReportRequest(), "9f67706963747572659fffff");
         GOLDEN.put(
-                new PeerMessage.PictureTold(new Picture(
+                new PeerMessage.ReportResponse(new MemberReport(
                         "leader", 2, 1, 3, 4, 5, 6, List.of(1L, 2L), 7, 8, 9, false, 10, 11, 12, List.of(3L), "", "u")),
                 "9f6870696374757265649f9f666c6561646572020103040506820102070809f40a0b0c8103606175ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");

@@ -16,7 +16,7 @@ import java.util.List;
  * @param stalls what held it up in the last minute; empty = nothing
  * @param pageUrl empty = it serves no page
  */
-public record Picture(
+public record MemberReport(
         String role,
         long term,
         long leader,

@@ -3,9 +3,9 @@ package dev.akkad.member.node;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Protocol;
+import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.codec.Picture;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MachineState;
@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Takes this member's {@link Picture}, and keeps the last one that each peer has told. Thread-safe. */
-public final class Pictures {
+/** Makes this member's {@link MemberReport}, and keeps the last one from each peer. Thread-safe. */
+public final class MemberReports {
     /** Pings go once a second, so an answer older than this means that one was missed. */
     public static final long HEARD_MILLIS = 1750;
 
@@ -32,17 +32,17 @@ public final class Pictures {
     private static final long COUNT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     /** @param atMillis when it arrived, by the member's monotonic clock */
-    public record Told(Picture picture, long atMillis) {}
+    public record Received(MemberReport report, long atMillis) {}
 
     private record Counted(long longest, long atNanos) {}
 
     private final MemberContext member;
-    private final Map<Long, Told> told = new ConcurrentHashMap<>();
+    private final Map<Long, Received> received = new ConcurrentHashMap<>();
     private volatile Supplier<Map<String, Long>> mailboxes = Map::of;
     private volatile @Nullable Counted counted;
     private volatile String pageUrl = "";
 
-    Pictures(MemberContext member) {
+    MemberReports(MemberContext member) {
         this.member = member;
     }
 
@@ -55,7 +55,7 @@ public final class Pictures {
         pageUrl = url;
     }
 
-    public Picture take() {
+    public MemberReport own() {
         MemberEnvironment env = member.env();
         boolean isWhole = member.opening().isOpen();
         MachineState machine = member.machineState();
@@ -63,8 +63,8 @@ public final class Pictures {
         LogTail tail = member.raftState().tail;
         CheckpointStore store = machine.store();
         long now = env.clock().monotonicNanos();
-        return new Picture(
-                isWhole ? tail.roleText(view.learner()) : Picture.STARTING,
+        return new MemberReport(
+                isWhole ? tail.roleText(view.learner()) : MemberReport.STARTING,
                 view.term(),
                 view.leader(),
                 view.committed(),
@@ -112,32 +112,32 @@ public final class Pictures {
     }
 
     /** Whether a peer's release can be asked. */
-    public boolean canTell(long peer) {
+    public boolean canReport(long peer) {
         return member.peerState().protocols.speaks(peer, Protocol.FOURTH);
     }
 
     /** Asks every peer that can be asked. The first call of a process loads Jackson: not for an event loop. */
     public void askPeers() {
         List<Long> peers = peers().toList();
-        told.keySet().retainAll(peers);
-        peers.stream().filter(this::canTell).forEach(peer -> send(peer, new PeerMessage.PictureAsked()));
+        received.keySet().retainAll(peers);
+        peers.stream().filter(this::canReport).forEach(peer -> send(peer, new PeerMessage.ReportRequest()));
     }
 
-    void onAsked(long from) {
-        send(from, new PeerMessage.PictureTold(take()));
+    void onRequest(long from) {
+        send(from, new PeerMessage.ReportResponse(own()));
     }
 
     private void send(long to, PeerMessage message) {
         member.peerState().transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
     }
 
-    void onTold(long from, Picture picture) {
+    void onResponse(long from, MemberReport report) {
         if (peers().anyMatch(peer -> peer == from)) {
-            told.put(from, new Told(picture, member.env().clock().monotonicMillis()));
+            received.put(from, new Received(report, member.env().clock().monotonicMillis()));
         }
     }
 
-    public @Nullable Told of(long peer) {
-        return told.get(peer);
+    public @Nullable Received of(long peer) {
+        return received.get(peer);
     }
 }

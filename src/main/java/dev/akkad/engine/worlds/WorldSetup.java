@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** What the test method says of its world. */
-final class Cast implements World {
+/** The processes, claims and permitted faults that a test declares. */
+final class WorldSetup implements World {
     /** A process that the test has named. */
     static final class Role {
         final String name;
