@@ -156,6 +156,11 @@ final class Incarnation {
         while (!fenced.isDone() && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL_NANOS);
         }
+        if (!fenced.isDone()) {
+            LOG.warn(
+                    "the journal was not fenced within {} s; after a restart this member may need a majority to serve",
+                    FENCE_LIMIT.toSeconds());
+        }
     }
 
     private void silence() {
