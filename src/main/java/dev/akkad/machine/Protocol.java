@@ -26,9 +26,12 @@ public enum Protocol {
 
     /** Adds permissions of unknown types. */
     THIRD("3.7.0"),
-    /** Adds the pictures that a member's page asks the others for. */
+    /** Adds the reports that a member's page asks the others for. */
     FOURTH("3.7.0"),
-    /** Adds the client's name to the calls that a member forwards to the leader. */
+    /**
+     * Adds the client's name to the calls that a member forwards to the leader. A follower also reports in its
+     * heartbeat responses whether it is loading its store.
+     */
     FIFTH("3.7.0");
 
     /** The protocol of this release. */

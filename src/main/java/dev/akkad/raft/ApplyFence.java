@@ -58,6 +58,9 @@ final class ApplyFence {
 
     /** Last index that may be applied: a crash can leave the journal after any of the pending writes. */
     long limit() {
+        if (pending.isEmpty()) { // as in nearly every step, which then allocates no iterator
+            return durable;
+        }
         long limit = durable;
         for (Change change : pending) {
             limit = Math.min(limit, change.fence());
