@@ -3,6 +3,7 @@ package dev.akkad.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Judges;
+import dev.akkad.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The comparison that fills docs/BENCHMARKS.md, at a small scale. */
+@Tier.Packaging
 class BenchCompareIT {
     private static final String ROWS = "put100,range10,restart1000";
 

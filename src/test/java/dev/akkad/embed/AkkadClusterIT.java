@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import io.etcd.jetcd.Auth;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.PutOption;
@@ -23,13 +24,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The packaged artifact, through jetcd: starting, settings and the changes that a test makes to the data. */
+@ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
+@Tier.Check
+@Tier.Packaging
 final class AkkadClusterIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 7})

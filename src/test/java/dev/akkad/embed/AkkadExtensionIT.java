@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.embed.junit.AkkadExtension;
 import dev.akkad.embed.junit.AkkadTest;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -25,7 +27,10 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs small test classes in a JUnit of their own, and looks at the clusters that they got. */
+@ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
+@Tier.Check
+@Tier.Packaging
 final class AkkadExtensionIT {
     private static final List<AkkadCluster> SEEN = new CopyOnWriteArrayList<>();
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.SystemCalls;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What is on disk must then open, hold everything acknowledged, and accept more writes.
  */
 @SharesTheMachine
+@Tier.Faults
 final class PowerCutIT {
     private static final int WRITES = 24;
     private static final String CALLS =

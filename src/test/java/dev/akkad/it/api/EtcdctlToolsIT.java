@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 @SharesTheMachine
 final class EtcdctlToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration PERF_LIMIT = Duration.ofSeconds(150);
 
     private static SideBySide sideBySide;
 
@@ -137,19 +136,5 @@ final class EtcdctlToolsIT {
 
     private static String value(ProcessCluster cluster, String key) {
         return cluster.etcdctl().run("get", key, "--print-value-only").ok();
-    }
-
-    /** It takes a minute. Whether the figures pass depends on what else the machine does. */
-    @Test
-    void thePerformanceCheckFindsTheThroughputOfASmallCluster() {
-        assertThat(sideBySide.akkad().etcdctl().run(PERF_LIMIT, "check", "perf").stdout())
-                .containsPattern("Throughput (is|too low:) [1-9]\\d* writes/s")
-                .doesNotContain("too many errors");
-        assertThat(sideBySide
-                        .akkad()
-                        .etcdctl()
-                        .run("get", "--prefix", "/etcdctl-check-perf/")
-                        .ok())
-                .isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.base.Bytes;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dakkad.it.kills=1000} makes it a thousand deaths by exception.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
+@SharesTheMachine
 final class ActorKillIT {
     private static final int KILLS = Integer.getInteger("akkad.it.kills", 50);
     private static final int LEASE_MANAGER_KILLS = 20;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
@@ -32,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * heap of 1 GiB, a million puts with continuous compaction, and a snapshot of 1 GiB.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
+@SharesTheMachine
+@Tier.Faults
 final class CapacityIT {
     private static final boolean FULL = "full".equals(System.getProperty("akkad.it.capacity"));
     private static final int KEYS = FULL ? 1_000_000 : 20_000;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import dev.akkad.it.cluster.CallFailedException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A member's real disk fills to the last byte: writes are refused, and nothing else goes wrong. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Faults
 final class DiskFullIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

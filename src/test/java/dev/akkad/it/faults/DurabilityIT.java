@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Judges;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.SystemCalls;
@@ -28,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks by system call traces that no put is answered before a quorum has synced its journal.
@@ -36,24 +38,35 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Each put asks for the previous value, so that both messages can be found on the wire: the request carries its own
  * value, the response that of the previous put.
  */
+@SharesTheMachine
+@Tier.Check
+@Tier.Faults
 final class DurabilityIT {
     private static final int MEMBERS = 3;
     private static final int QUORUM = 2;
-    private static final int PUTS = 200;
+    private static final int PUTS = Tier.size(50, 200);
+
+    /** A put that an election interrupts would fail, and the tracer slows members down. */
+    private static final String PATIENT = "--election-timeout=5000";
+
     private static final Set<String> SYNCS = Set.of("msync", "fdatasync", "fsync");
     private static final Set<String> READS = Set.of("read", "recvfrom", "recvmsg", "readv");
     private static final Set<String> WRITES = Set.of("write", "sendto", "sendmsg", "writev");
 
+    static Stream<String> drivers() {
+        return Stream.of("native", "java").limit(Tier.size(1, 2));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"native", "java"})
+    @MethodSource("drivers")
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void noPutIsAnsweredBeforeAQuorumHasSyncedItsJournal(String driver) throws Exception {
         assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
-        try (ProcessCluster cluster = ProcessCluster.create(MEMBERS)) {
+        try (ProcessCluster cluster = ProcessCluster.create(MEMBERS, PATIENT)) {
             for (int i = 0; i < MEMBERS; i++) {
                 cluster.member(i)
                         .tracedBy(tracer(trace(cluster, i)))
-                        .environment("AKKAD_JAVA_OPTS", "-Xmx256m -Dakkad.leveldb=" + driver);
+                        .environment("AKKAD_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1 -Dakkad.leveldb=" + driver);
             }
             cluster.startAll();
             putAll(cluster.member(0).endpoint());
@@ -70,14 +83,14 @@ final class DurabilityIT {
 
     /** Shows that the test above would notice a missing sync, and that {@code --unsafe-no-fsync} works. */
     @ParameterizedTest
-    @ValueSource(strings = {"native", "java"})
+    @MethodSource("drivers")
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void unsafeNoFsyncAnswersWithoutSyncing(String driver) throws Exception {
         assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
         try (ProcessCluster cluster = ProcessCluster.create(1, "--unsafe-no-fsync")) {
             cluster.member(0)
                     .tracedBy(tracer(trace(cluster, 0)))
-                    .environment("AKKAD_JAVA_OPTS", "-Xmx256m -Dakkad.leveldb=" + driver);
+                    .environment("AKKAD_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1 -Dakkad.leveldb=" + driver);
             cluster.startAll();
             putAll(cluster.member(0).endpoint());
             List<SystemCalls.Call> calls = endAndRead(cluster.member(0), trace(cluster, 0));

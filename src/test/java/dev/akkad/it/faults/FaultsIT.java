@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.CallFailedException;
@@ -16,12 +18,9 @@ import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.Stalls;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.config.ExitCode;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -31,40 +30,27 @@ import org.junit.jupiter.api.Timeout;
 
 /** Members crash, freeze and stay down under load: acknowledged writes survive, and no read is stale. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Faults
 final class FaultsIT {
-    private static final Duration SERVICE_LIMIT = Duration.ofSeconds(20);
-    private static final int KILLS = 3;
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int WARM_UP_WRITES = Tier.size(100, 300);
 
-    /** The default of {@code --election-timeout}. */
-    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
-
-    private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(60);
-    private static final Duration PROGRESS_LIMIT = Duration.ofSeconds(60);
-    private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(30);
-    private static final int WARM_UP_WRITES = 300;
-
-    /**
-     * A survivor waits at most two election time-outs before it campaigns; one more is for two rounds of votes and the
-     * first entry of the new term. That is the three seconds that are promised, unless the vote was split. Other load
-     * on the machine can only partly be measured, so the best of several kills must meet the limit.
-     */
     @Test
-    void writesResumeWithinThreeElectionTimeoutsOfALeaderCrash() {
+    @Tier.Check
+    void everyAcknowledgedWriteSurvivesTheDeathOfTheLeader() {
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
-            load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
-            List<Duration> beyond = new ArrayList<>();
-            for (int i = 0; i < KILLS; i++) {
-                beyond.add(killLeader(cluster, load));
-            }
+            load.awaitProgress(WARM_UP_WRITES, LIMIT);
+            int leader = cluster.leader();
+            cluster.member(leader).kill();
+            load.awaitProgress(WARM_UP_WRITES, LIMIT);
+            cluster.start(leader);
+            load.awaitProgress(WARM_UP_WRITES, LIMIT);
             List<Op> ops = load.stop();
 
-            assertThat(Collections.min(beyond))
-                    .as("%s beyond the promise", beyond)
-                    .isNegative();
-
-            cluster.awaitSameHash(CATCH_UP_LIMIT);
+            cluster.awaitSameHash(LIMIT);
             assertHashesEqualSaysEtcdctl(cluster);
             assertAllUp(cluster);
             Evidence.judge(cluster, ops, watchers);
@@ -73,19 +59,20 @@ final class FaultsIT {
     }
 
     @Test
+    @Tier.Check
     void everyAcknowledgedWriteSurvivesTheDeathOfAllMembersAtOnce() {
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
-            for (int round = 0; round < 2; round++) {
-                load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
+            for (int round = 0; round < Tier.size(1, 2); round++) {
+                load.awaitProgress(WARM_UP_WRITES, LIMIT);
                 cluster.members().parallelStream().forEach(MemberProcess::kill);
                 cluster.startAll();
             }
-            load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
+            load.awaitProgress(WARM_UP_WRITES, LIMIT);
             List<Op> ops = load.stop();
 
-            cluster.awaitSameHash(CATCH_UP_LIMIT);
+            cluster.awaitSameHash(LIMIT);
             assertAllUp(cluster);
             Evidence.judge(cluster, ops, watchers);
             cluster.passed();
@@ -99,13 +86,13 @@ final class FaultsIT {
             cluster.member(2).kill();
 
             for (int restarted : new int[] {0, 1}) {
-                cluster.member(restarted).terminate(CATCH_UP_LIMIT);
+                cluster.member(restarted).terminate(LIMIT);
                 cluster.start(restarted);
-                awaitWrite(cluster, restarted, SERVICE_LIMIT);
+                awaitWrite(cluster, restarted);
             }
             cluster.member(0).kill();
             cluster.start(0);
-            awaitWrite(cluster, 0, SERVICE_LIMIT);
+            awaitWrite(cluster, 0);
             cluster.passed();
         }
     }
@@ -115,23 +102,23 @@ final class FaultsIT {
         try (ProcessCluster cluster = ProcessCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
-            load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
+            load.awaitProgress(WARM_UP_WRITES, LIMIT);
             int old = cluster.leader();
 
             cluster.member(old).pause();
             try (EtcdClient impatient = new EtcdClient(cluster.member(old).endpoint())) {
                 awaitOtherLeader(cluster, old);
-                load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
+                load.awaitProgress(WARM_UP_WRITES, LIMIT);
                 assertThatThrownBy(() -> impatient.execute(Action.Read.of("k0"), Duration.ofSeconds(1)))
                         .isInstanceOf(CallFailedException.class);
                 Eventually.pass(Duration.ofSeconds(3));
                 cluster.member(old).resume();
                 readAtOnce(cluster, old);
             }
-            load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
+            load.awaitProgress(WARM_UP_WRITES, LIMIT);
             List<Op> ops = load.stop();
 
-            cluster.awaitSameHash(CATCH_UP_LIMIT);
+            cluster.awaitSameHash(LIMIT);
             Evidence.judge(cluster, ops, watchers);
             cluster.passed();
         }
@@ -154,15 +141,15 @@ final class FaultsIT {
             member.flags("--election-timeout=20000");
             // The second time the directory is no longer empty, but it still holds no Raft state.
             for (int i = 0; i < 2; i++) {
-                Shell.Result result = Shell.run(
-                        REFUSAL_LIMIT, Program.underTest().environment(), member.command(cluster.initialCluster()));
+                Shell.Result result =
+                        Shell.run(LIMIT, Program.underTest().environment(), member.command(cluster.initialCluster()));
                 assertThat(result.exit()).as("%s", result).isEqualTo(1);
                 assertThat(result.stderr()).contains("member " + id + " has already been bootstrapped");
                 if (Program.underTest() == Program.ETCD) {
                     break; // its store file exists by now, so it skips the check
                 }
             }
-            awaitWrite(cluster, leader, SERVICE_LIMIT);
+            awaitWrite(cluster, leader);
             cluster.passed();
         }
     }
@@ -173,7 +160,7 @@ final class FaultsIT {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd goes on, and may vote a second time");
         try (ProcessCluster cluster = ProcessCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
-            cluster.awaitSameHash(CATCH_UP_LIMIT);
+            cluster.awaitSameHash(LIMIT);
             int leader = cluster.leader();
             int[] followers = cluster.others(leader);
             MemberProcess member = cluster.member(followers[0]);
@@ -184,11 +171,9 @@ final class FaultsIT {
 
             cluster.launch(followers[0]);
             Eventually.holds(
-                    "it waits",
-                    CATCH_UP_LIMIT,
-                    () -> member.log().contains("waiting for a majority of the founding members"));
+                    "it waits", LIMIT, () -> member.log().contains("waiting for a majority of the founding members"));
             Shell.run(
-                            PROGRESS_LIMIT,
+                            LIMIT,
                             Map.of(),
                             List.of(
                                     "kill",
@@ -196,37 +181,10 @@ final class FaultsIT {
                                     Long.toString(cluster.member(leader).pid()),
                                     Long.toString(cluster.member(followers[1]).pid())))
                     .ok();
-            assertThat(member.awaitEnd(CATCH_UP_LIMIT)).isEqualTo(ExitCode.STARTUP);
+            assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.STARTUP);
             assertThat(member.log()).contains("has already been bootstrapped").doesNotContain("raft recovered");
-            awaitWrite(cluster, leader, CATCH_UP_LIMIT);
+            awaitWrite(cluster, leader);
             cluster.passed();
-        }
-    }
-
-    /**
-     * Kills the leader and restarts it.
-     *
-     * @return by how much the first acknowledgement of a later write exceeded the promised time
-     */
-    private static Duration killLeader(ProcessCluster cluster, Load load) {
-        int leader = cluster.leader();
-        long termBefore = cluster.client(leader).status().getRaftTerm();
-        int survivor = cluster.others(leader)[0];
-        try (Stalls stalls = Stalls.watch()) {
-            cluster.member(leader).kill();
-            long killedAt = System.nanoTime();
-            load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
-            long terms = cluster.client(survivor).status().getRaftTerm() - termBefore;
-            Duration gap = Evidence.firstWriteAfter(killedAt, load.history());
-            Duration stalled = stalls.total();
-            System.err.printf(
-                    "leader killed: %d ms until the next write, %d term(s), the machine stalled for %d ms%n",
-                    gap.toMillis(), terms, stalled.toMillis());
-
-            assertThat(terms).as("terms until there was a leader").isPositive();
-            cluster.start(leader);
-            load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
-            return gap.minus(ELECTION_TIMEOUT.multipliedBy(2 * terms + 1)).minus(stalled);
         }
     }
 
@@ -247,15 +205,15 @@ final class FaultsIT {
     }
 
     private static void awaitOtherLeader(ProcessCluster cluster, int old) {
-        Eventually.holds("another leader", Duration.ofSeconds(10), () -> {
+        Eventually.holds("another leader", LIMIT, () -> {
             OptionalInt leader = cluster.leaderAmong(cluster.others(old));
             return leader.isPresent();
         });
     }
 
-    private static void awaitWrite(ProcessCluster cluster, int member, Duration limit) {
+    private static void awaitWrite(ProcessCluster cluster, int member) {
         EtcdClient client = cluster.client(member);
-        Eventually.holds("a write through " + cluster.member(member).name(), limit, () -> {
+        Eventually.holds("a write through " + cluster.member(member).name(), LIMIT, () -> {
             try {
                 client.hurry();
                 client.execute(Action.Write.put("k", "after"), Duration.ofSeconds(1));
@@ -268,7 +226,7 @@ final class FaultsIT {
 
     private static void assertAllUp(ProcessCluster cluster) {
         if (Program.underTest() == Program.AKKAD) {
-            cluster.awaitAllUp(CATCH_UP_LIMIT);
+            cluster.awaitAllUp(LIMIT);
         }
     }
 

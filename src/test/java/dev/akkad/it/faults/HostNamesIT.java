@@ -3,6 +3,7 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.ProcessCluster;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Faults
 final class HostNamesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -3,6 +3,8 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Evidence;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.Timeout;
  * wrote.
  */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Faults
 final class HostileTrafficIT {
     private static final int RANDOM_BYTES = 1_000_000;
     private static final int CONNECTIONS = 200;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Etcdctl;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Faults
 final class LabIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME_WRITES = 60;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.Eventually;
+import dev.akkad.Tier;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.MemberProcess;
@@ -28,7 +29,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The largest request that is accepted reaches every member. CI tries 1.5 and 50 MiB;
  * {@code -Dakkad.it.requests=32,256} names other limits.
+ *
+ * <p>Runs alone: a large put must not delay heartbeats until the election time-out.
  */
+@Tier.Faults
 final class LargeRequestIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MIB = 1 << 20;

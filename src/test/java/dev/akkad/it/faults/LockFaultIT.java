@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The leader is killed while many clients wait for one lock: at most one holds it at any time, in queue order. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Faults
 final class LockFaultIT {
     private static final int LOCKERS = 18;
     private static final int SERVED_BEFORE_THE_KILL = 4;

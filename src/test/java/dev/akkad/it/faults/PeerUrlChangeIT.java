@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.LoggedLines;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.MortalCluster;
 import dev.akkad.machine.MemberChange;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower whose peer URL changes replaces its actor system, and with it the connection that forwards writes. */
+@SharesTheMachine
+@Tier.Faults
 final class PeerUrlChangeIT {
     private static final int CHANGES = 2;
     /** So that a write times out because it is lost, not because the machine is busy. */

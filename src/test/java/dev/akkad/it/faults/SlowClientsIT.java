@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.KubeChunk;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Clients that request a lot and read slowly or never do not affect other clients. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tier.Faults
 final class SlowClientsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String LIST = "/l/";

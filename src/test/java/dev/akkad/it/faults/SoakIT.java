@@ -2,6 +2,8 @@ package dev.akkad.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.Evidence;
@@ -32,6 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The suite runs part of one episode. {@code -Dit.test=SoakIT -Dakkad.it.soak.episodes=N} runs N whole episodes,
  * starting at {@code -Dakkad.it.soak.seed=S}; odd seeds have five members, even seeds three.
  */
+@SharesTheMachine
+@Tier.Faults
 final class SoakIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int SOME_WRITES = 100;

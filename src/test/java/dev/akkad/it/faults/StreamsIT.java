@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.KubeStorage;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Very many watches, very long ones, and very short ones. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@SharesTheMachine
+@Tier.Faults
 final class StreamsIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final ByteString VALUE = ByteString.copyFrom(new byte[64]);

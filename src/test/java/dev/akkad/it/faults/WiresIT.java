@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.CallFailedException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SuppressWarnings("ImmutableEnumChecker") // functions without a state
 @SharesTheMachine
+@Tier.Faults
 final class WiresIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME_WRITES = 100;

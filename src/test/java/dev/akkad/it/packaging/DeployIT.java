@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package, installed into a private root: its contents, that it runs, and what removal leaves behind. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@Tier.Packaging
 final class DeployIT {
     private static final Path PACKAGE = Program.CHECKOUT.resolve("target/akkad.deb");
     private static final Duration LIMIT = Duration.ofSeconds(60);

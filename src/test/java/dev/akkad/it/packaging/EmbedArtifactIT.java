@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Jdks;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.embed.HarmProbe;
 import dev.akkad.embed.StartTimes;
 import dev.akkad.it.cluster.Shell;
@@ -23,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What {@code akkad-embed} holds, and what it does to a JVM. */
+@SharesTheMachine
+@Tier.Packaging
 final class EmbedArtifactIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Path JAR = Samples.PACKED.resolve("akkad-embed.jar");

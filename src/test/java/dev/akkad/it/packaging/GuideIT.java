@@ -1,11 +1,13 @@
 package dev.akkad.it.packaging;
 
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,14 +21,21 @@ final class GuideIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
+    @Test
+    void theCommandsOfTheGuideWork() throws IOException {
+        theCommandsOfThePageWork("docs/GUIDE.md");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"docs/GUIDE.md", "docs/KUBERNETES.md", "docs/SECURITY.md"})
+    @ValueSource(strings = {"docs/KUBERNETES.md", "docs/SECURITY.md"})
+    @Tier.Packaging
     void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"failures", "pod", "security"})
+    @Tier.Packaging
     void theScenarioPasses(String name) throws IOException {
         String file = "src/test/resources/walks/" + name + ".md";
 

@@ -3,6 +3,7 @@ package dev.akkad.it.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the commands of the operators' manual, and longer scenarios in the same format: see {@link Guide}. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Packaging
 final class OperationsIT {
     private static final String PAGE = "docs/OPERATIONS.md";
     private static final String WALKS = "src/test/resources/walks/";

@@ -3,6 +3,7 @@ package dev.akkad.it.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Shell;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the package's scripts ask of systemd, in a namespace where a script stands in for systemctl. */
 @SharesTheMachine
+@Tier.Packaging
 final class PackageScriptsIT {
     private static final String SYSTEMCTL = """
             #!/bin/sh

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Labs;
 import dev.akkad.it.cluster.ProcessCluster;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The page of a cluster in trouble, in a browser. Screenshots land in target/screenshots. */
+@SharesTheMachine
+@Tier.Packaging
 final class PageIT {
     private static final Map<String, String> LAST_WORDS = Map.of(
             "election", "gets the entry that it missed",

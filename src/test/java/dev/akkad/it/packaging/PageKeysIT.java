@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.SingleMember;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** What clients have stored, watched and leased, in a browser. */
 @SharesTheMachine
+@Tier.Packaging
 final class PageKeysIT {
     private static final List<String> PAYLOADS = List.of(
             "<script>alert(1)</script>",

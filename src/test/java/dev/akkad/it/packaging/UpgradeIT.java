@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.HttpPage;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Packaging
 final class UpgradeIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WRITES = 50;

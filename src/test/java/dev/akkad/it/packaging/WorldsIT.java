@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Jdks;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.engine.worlds.Trials;
 import dev.akkad.it.cluster.Shell;
 import java.io.File;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code @EtcdWorlds} from the packaged {@code akkad-embed}, on the newest JDK of the machine. */
 @SharesTheMachine
+@Tier.Packaging
 final class WorldsIT {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final String TRIALS = "dev.akkad.engine.worlds.";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.ProcessCluster;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** akkadctl as a process: long-running commands, commands on files, and commands that etcdctl lacks. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Judges
 final class AkkadctlIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -3,6 +3,7 @@ package dev.akkad.it.process;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What operators do at a shell: the scripts in {@code drop-in}, on the program under test. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Judges
 final class DropInIT {
     private static final Path SCRIPTS = Program.CHECKOUT.resolve("src/test/resources/drop-in");
 

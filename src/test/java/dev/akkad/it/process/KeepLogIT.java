@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.ProcessCluster;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** The whole log of a member that compacts it, by {@code akkadutl log dump}. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 @SharesTheMachine
+@Tier.Faults
 final class KeepLogIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Together more than what is moved out of the journal at a time. */

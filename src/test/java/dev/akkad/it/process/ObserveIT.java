@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Judges;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of running members: metrics that move, and logs that say what is slow and why. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Judges
 final class ObserveIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String MAILBOXES = "akkad_actor_mailbox_messages";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.ProcessCluster;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which certificates of the same authority peers accept, and members that have no certificate. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Faults
 final class PeerNamesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.MemberProcess;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Disaster recovery as an operator performs it. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Judges
 final class RestoreIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -11,6 +11,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Snapshot files go from akkad to the real etcd and back, through etcd's own tools. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Judges
 final class SnapshotFilesIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofSeconds(60);

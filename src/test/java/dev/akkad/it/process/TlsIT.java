@@ -6,6 +6,7 @@ import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.ProcessCluster;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The client port with certificates, for the clients that people have. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Judges
 final class TlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<Path> CLIENTS = List.of(Judges.etcdctl(), Program.CHECKOUT.resolve("bin/akkadctl"));

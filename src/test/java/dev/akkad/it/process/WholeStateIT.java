@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 /** What a member answers between opening its client port and having a whole state. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Faults
 final class WholeStateIT {
     private static final String FAILPOINTS = "GOFAIL_FAILPOINTS";
     private static final String HANG = "=sleep(600000)";
