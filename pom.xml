@@ -61,15 +61,14 @@
     <jacoco.version>0.8.15</jacoco.version>
 
     <skipITs>false</skipITs>
-    <!-- bin/check sets these four for each tier; see Tier. -->
+    <!-- bin/check sets these for each tier; see Tier. -->
     <akkad.tier>any</akkad.tier>
     <akkad.tags>any() | none()</akkad.tags>
-    <akkad.reports>${project.build.directory}/reports/${akkad.tier}</akkad.reports>
+    <akkad.reports>${project.build.directory}/reports/any</akkad.reports>
+    <akkad.test.jvm />
     <akkad.packages.skip>false</akkad.packages.skip>
     <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
     <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-    <!-- Short tests end before the optimizing compiler pays off. -->
-    <akkad.test.jvm>-XX:TieredStopAtLevel=1</akkad.test.jvm>
     <akkad.archive.skip>true</akkad.archive.skip>
     <program.directory>${project.build.directory}</program.directory>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>

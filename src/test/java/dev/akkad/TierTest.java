@@ -1,0 +1,75 @@
+package dev.akkad;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Every test runs in some tier of {@code bin/check}. */
+final class TierTest {
+    private static final Pattern HAS_TESTS =
+            Pattern.compile("(?m)^\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|EtcdWorlds)\\b");
+    private static final Pattern DISABLED = Pattern.compile("(?m)^\\s*@(Disabled|EnabledIf)");
+
+    /** The classes that Maven does not find by their names, and the file that runs each. */
+    private static final Map<String, Path> RUN_BY_NAME = Map.of(
+            "ClientTrials", TestSources.find("WorldsIT").orElseThrow(),
+            "ThreadTrials", TestSources.find("WorldsIT").orElseThrow(),
+            "FrameworkSamples", Path.of("bin/check"));
+
+    /** The source of each class that has tests. */
+    private static final Map<Path, String> SOURCES = new HashMap<>();
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String source = Files.readString(file);
+                if (HAS_TESTS.matcher(source).find()) {
+                    SOURCES.put(file, source);
+                }
+            }
+        }
+        assertThat(SOURCES).isNotEmpty();
+    }
+
+    @Test
+    void everyClassWithTestsIsRun() {
+        assertThat(SOURCES.keySet()).allSatisfy(file -> {
+            String name = file.getFileName().toString().replace(".java", "");
+            if (RUN_BY_NAME.containsKey(name)) {
+                assertThat(RUN_BY_NAME.get(name)).content().contains(name);
+            } else if (!SOURCES.get(file).contains("abstract class " + name)) {
+                assertThat(name).as("a name that Maven runs").matches(".*(Test|IT)");
+            }
+        });
+    }
+
+    @Test
+    void noTestIsDisabled() {
+        assertThat(SOURCES.keySet())
+                .filteredOn(file -> DISABLED.matcher(SOURCES.get(file)).find())
+                .isEmpty();
+    }
+
+    @Test
+    void theScriptsKnowEveryLongTier() throws IOException {
+        String[] known = Files.readAllLines(Path.of("src/test/tools/common.sh")).stream()
+                .filter(line -> line.startsWith("readonly long_tiers=("))
+                .flatMap(line -> Stream.of(line.replaceAll(".*\\(|\\)", "").split(" ", -1)))
+                .toArray(String[]::new);
+
+        assertThat(Tier.class.getDeclaredClasses())
+                .filteredOn(tier -> tier != Tier.Check.class)
+                .extracting(tier -> tier.getAnnotation(Tag.class).value())
+                .containsExactlyInAnyOrder(known);
+    }
+}
