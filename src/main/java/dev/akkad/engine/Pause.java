@@ -4,7 +4,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -42,11 +41,6 @@ final class Pause implements BehaviorDecorator {
                 Thread.currentThread().interrupt();
             }
         }
-    }
-
-    @Override
-    public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-        return behavior;
     }
 
     @Override

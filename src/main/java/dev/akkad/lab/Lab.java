@@ -6,6 +6,7 @@ import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.store.journal.JournalLog;
 import java.io.Closeable;
@@ -37,6 +38,7 @@ public final class Lab implements PortDecorator, Closeable {
     private final Points points = new Points(random, Lab::end);
     private final Links links = new Links();
     private final Pauses pauses = new Pauses(System::nanoTime);
+    private final ActorKiller killer = new ActorKiller(ActorKiller.Plan.NONE);
     private final Map<DiskFile, DiskFault> disks = new EnumMap<>(DiskFile.class);
     private final AtomicLong aheadMillis = new AtomicLong();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Lab::daemon);
@@ -97,7 +99,7 @@ public final class Lab implements PortDecorator, Closeable {
         return servers.get(1).url();
     }
 
-    /** Attaches the started member, which is needed to kill actors and to resolve peers by name. */
+    /** Attaches the started member, which is needed to resolve peers by name. */
     public void attach(MemberNode started) {
         node = started;
     }
@@ -119,7 +121,8 @@ public final class Lab implements PortDecorator, Closeable {
 
     @Override
     public MemberPorts ports(MemberPorts real) {
-        return LabPorts.around(real, points, disk(DiskFile.STORE), pauses, leading -> leads = leading);
+        return LabPorts.around(
+                real, points, disk(DiskFile.STORE), new LabActors(killer, pauses), leading -> leads = leading);
     }
 
     String name() {
@@ -162,13 +165,9 @@ public final class Lab implements PortDecorator, Closeable {
         return member == null ? 0 : member.status().memberId();
     }
 
-    /** @return false before {@link #attach} */
+    /** @return false if the member's actors have not started yet */
     boolean kill(ActorKind victim) {
-        MemberNode member = node;
-        if (member != null) {
-            member.kill(victim);
-        }
-        return member != null;
+        return killer.kill(victim);
     }
 
     /** The journal's actor does nothing but write, so it is paused by blocking its next write. */

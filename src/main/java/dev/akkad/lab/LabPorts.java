@@ -1,22 +1,18 @@
 package dev.akkad.lab;
 
-import akka.actor.typed.Behavior;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.ActorKind;
-import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.store.CheckpointStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** Decorates a member's ports with named points, store faults and actor pauses. */
+/** Decorates a member's ports with named points, store faults and actor faults. */
 final class LabPorts {
     private final MemberPorts real;
     private final Points points;
     private final DiskFault store;
-    private final Pauses pauses;
     private final LeadershipListener leadership;
 
     /** Notified when this member gains or loses leadership. */
@@ -25,24 +21,18 @@ final class LabPorts {
         void leads(boolean leads);
     }
 
-    private LabPorts(MemberPorts real, Points points, DiskFault store, Pauses pauses, LeadershipListener leadership) {
+    private LabPorts(MemberPorts real, Points points, DiskFault store, LeadershipListener leadership) {
         this.real = real;
         this.points = points;
         this.store = store;
-        this.pauses = pauses;
         this.leadership = leadership;
     }
 
     static MemberPorts around(
-            MemberPorts real, Points points, DiskFault store, Pauses pauses, LeadershipListener leadership) {
-        LabPorts ports = new LabPorts(real, points, store, pauses, leadership);
+            MemberPorts real, Points points, DiskFault store, LabActors actors, LeadershipListener leadership) {
+        LabPorts ports = new LabPorts(real, points, store, leadership);
         return new MemberPorts(
-                ports.incoming(),
-                ports.stores(),
-                ports.reclaim(),
-                ports.cluster(),
-                real.fatal(),
-                ports.behaviorDecorator());
+                ports.incoming(), ports.stores(), ports.reclaim(), ports.cluster(), real.fatal(), actors);
     }
 
     private MemberPorts.Incoming incoming() {
@@ -138,21 +128,6 @@ final class LabPorts {
             @Override
             public void membersChanged(List<MemberInfo> members) {
                 real.cluster().membersChanged(members);
-            }
-        };
-    }
-
-    private BehaviorDecorator behaviorDecorator() {
-        return new BehaviorDecorator() {
-            @Override
-            public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-                return PauseInterceptor.around(
-                        real.behaviorDecorator().around(kind, behavior), () -> pauses.leftNanos(kind));
-            }
-
-            @Override
-            public <T> Behavior<T> within(String name, Behavior<T> behavior) {
-                return real.behaviorDecorator().within(name, behavior);
             }
         };
     }

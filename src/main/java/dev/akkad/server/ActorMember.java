@@ -6,6 +6,7 @@ import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.MemberSystem;
+import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.server.config.EtcdUrl;
@@ -68,6 +69,11 @@ public final class ActorMember implements RunningMember {
             lab.close().run();
             throw e;
         }
+    }
+
+    /** For a host that injects faults itself; {@code --lab} has no effect. */
+    public static ActorMember start(ServerSettings settings, PortDecorator portDecorator) {
+        return start(settings, LabHook.withoutLab(portDecorator));
     }
 
     private static ActorMember start(ServerSettings settings, LabHook lab) {

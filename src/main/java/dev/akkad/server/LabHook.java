@@ -32,7 +32,11 @@ record LabHook(
         Map.Entry<Integer, String> answer(String method, String path, String body);
     }
 
-    private static final LabHook NONE = new LabHook(PortDecorator.NONE, List.of(), null, node -> {}, () -> {});
+    private static final LabHook NONE = withoutLab(PortDecorator.NONE);
+
+    static LabHook withoutLab(PortDecorator portDecorator) {
+        return new LabHook(portDecorator, List.of(), null, node -> {}, () -> {});
+    }
 
     /** @throws StartupException when the lab cannot listen, or a failpoint cannot be set */
     static LabHook of(ServerSettings settings) {

@@ -5,6 +5,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.member.supervision.ActorKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** The {@link Script}s about who is elected, and when. */
@@ -125,7 +126,7 @@ final class ElectionScripts {
 
     private static void reopen(Stage stage, SimMember member) {
         member.nextOpeningTakes(loadingTime(stage));
-        stage.on(member, () -> member.node().kill(ActorKind.KEYSPACE));
+        stage.on(member, () -> Objects.requireNonNull(member.process()).kill(ActorKind.KEYSPACE));
         stage.await("the store is opened again", member::isHeldUp);
         stage.pass(Duration.ofMillis(1));
     }

@@ -282,7 +282,7 @@ final class Nemesis {
         if (process != null) {
             world.tell("kill", member.name(), victim::name);
             world.disturbances().disturbed(member.id());
-            world.loop().submit(process.host(), () -> process.node().kill(victim));
+            world.loop().submit(process.host(), () -> process.kill(victim));
         }
     }
 

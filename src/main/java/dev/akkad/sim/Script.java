@@ -447,7 +447,7 @@ enum Script {
         write.accept(1);
         stage.pass(SECOND);
         member.trouble().duringNextRead(() -> {
-            stage.on(member, () -> member.node().kill(ActorKind.KEYSPACE));
+            stage.on(member, () -> Objects.requireNonNull(member.process()).kill(ActorKind.KEYSPACE));
             stage.pass(SECOND);
             write.accept(2);
             stage.ask(member, new Request.Compact(stage.world.revisions().last(), true));

@@ -10,6 +10,7 @@ import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.system.RequestIds;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.sim.loop.Host;
@@ -47,6 +48,10 @@ final class SimMember {
             int number, Host host, HostedMember hosted, Strikes strikes, DataDirectory directory, JournalLog journal) {
         MemberNode node() {
             return hosted.node();
+        }
+
+        void kill(ActorKind victim) {
+            strikes.killer().kill(victim);
         }
     }
 
@@ -433,7 +438,7 @@ final class SimMember {
                 () -> {},
                 noGossip,
                 (ending, reason) -> ended(started, ending, reason),
-                started.strikes());
+                started.strikes().killer());
     }
 
     /** An actor threw an Error: checks that the process exits. */

@@ -1,22 +1,16 @@
 package dev.akkad.sim;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.BehaviorInterceptor;
-import akka.actor.typed.TypedActorContext;
-import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.supervision.ActorKind;
-import dev.akkad.member.supervision.BehaviorDecorator;
+import dev.akkad.member.supervision.ActorKiller;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects actor failures into one process. A <em>strike</em> makes an actor throw an exception or an Error, as a bug
+ * Plans the actor failures of one process. A <em>strike</em> makes an actor throw an exception or an Error, as a bug
  * would, either just before or just after it handles a chosen message.
  */
-final class Strikes implements BehaviorDecorator {
+final class Strikes implements ActorKiller.Plan {
     /** Observes messages, strikes and other actor failures. */
     interface Listener {
         /** @param isBroken whether it was an Error, after which the member must exit */
@@ -33,6 +27,7 @@ final class Strikes implements BehaviorDecorator {
     }
 
     private final Listener listener;
+    private final ActorKiller killer = new ActorKiller(this);
     private final SortedSet<String> names = new TreeSet<>();
     private @Nullable String victim;
     /** Messages until the next strike; 0 = none is planned. */
@@ -77,69 +72,38 @@ final class Strikes implements BehaviorDecorator {
         return List.copyOf(names);
     }
 
-    @Override
-    public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-        return behavior;
+    ActorKiller killer() {
+        return killer;
     }
 
     @Override
-    public <T> Behavior<T> within(String name, Behavior<T> behavior) {
-        if (names.add(name)) {
-            listener.spawned(name);
+    public void spawned(String actor) {
+        if (names.add(actor)) {
+            listener.spawned(actor);
         }
-        Behavior<Object> intercepted = Behaviors.intercept(() -> new StrikeInterceptor<T>(name), behavior);
-        return intercepted.narrow();
     }
 
     @Override
-    public <T> Behavior<T> withinEscalating(String name, Behavior<T> behavior) {
-        return within(name, behavior);
+    public ActorKiller.@Nullable Strike strike(String actor, Object message) {
+        listener.receives(message);
+        boolean isTarget = messagesLeft > 0 && (victim == null || victim.equals(actor));
+        if (!isTarget || --messagesLeft > 0) {
+            return null;
+        }
+        messagesLeft = repeats ? 1 : 0;
+        listener.struck(actor, isBroken);
+        return new ActorKiller.Strike(isLate, this::fail);
     }
 
-    private final class StrikeInterceptor<T> extends BehaviorInterceptor<Object, T> {
-        private final String name;
-
-        private StrikeInterceptor(String name) {
-            super(Object.class);
-            this.name = name;
+    private void fail() {
+        if (isBroken) {
+            throw new AssertionError("broken on purpose");
         }
+        throw new IllegalStateException("struck on purpose");
+    }
 
-        private Behavior<T> observed(Supplier<Behavior<T>> step) {
-            try {
-                return step.get();
-            } catch (RuntimeException e) {
-                listener.failed(name, e);
-                throw e;
-            }
-        }
-
-        @Override
-        public Behavior<T> aroundStart(TypedActorContext<Object> context, PreStartTarget<T> target) {
-            return observed(() -> target.start(context));
-        }
-
-        @Override
-        public Behavior<T> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
-            @SuppressWarnings("unchecked") // only the actor's messages come in
-            T typed = (T) message;
-            listener.receives(message);
-            boolean isTarget = messagesLeft > 0 && (victim == null || victim.equals(name));
-            if (!isTarget || --messagesLeft > 0) {
-                return observed(() -> target.apply(context, typed));
-            }
-            messagesLeft = repeats ? 1 : 0;
-            listener.struck(name, isBroken);
-            if (isLate) {
-                try {
-                    Behavior<T> unused = target.apply(context, typed);
-                } catch (RuntimeException e) {
-                    listener.failed(name, e); // the strike is thrown anyway
-                }
-            }
-            if (isBroken) {
-                throw new AssertionError("broken on purpose");
-            }
-            throw new IllegalStateException("struck on purpose");
-        }
+    @Override
+    public void failed(String actor, RuntimeException failure) {
+        listener.failed(actor, failure);
     }
 }

@@ -95,9 +95,6 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
                     request.done().run(); // not a leader, so there is nothing to transfer
                     return this;
                 })
-                .onMessage(RaftCommand.Crash.class, crash -> {
-                    throw new IllegalStateException("crash injected: " + crash.reason());
-                })
                 .onAnyMessage(any -> this) // safe to drop: peers retry, and client requests stay queued
                 .onSignal(Terminated.class, stopped -> RaftRecovery.journalStopped(guardian, stopped))
                 .build();

@@ -29,8 +29,6 @@ import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.RaftCommand.Applied;
 import dev.akkad.member.protocol.RaftCommand.ApplyFrom;
 import dev.akkad.member.protocol.RaftCommand.AskChange;
-import dev.akkad.member.protocol.RaftCommand.Crash;
-import dev.akkad.member.protocol.RaftCommand.CrashJournal;
 import dev.akkad.member.protocol.RaftCommand.Drain;
 import dev.akkad.member.protocol.RaftCommand.DrainReads;
 import dev.akkad.member.protocol.RaftCommand.FromPeer;
@@ -263,11 +261,6 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(SnapshotReceived.class, this::onSnapshotReceived)
                 .onMessage(SnapshotAcked.class, acked -> settleAfter(() -> senders.acked(acked.from(), acked.ack())))
                 .onMessage(FromOverflow.class, overflow -> settleAfter(() -> senders.heard(overflow.reply())))
-                .onMessage(Crash.class, RaftMember::crash)
-                .onMessage(CrashJournal.class, crash -> {
-                    journal.tell(new JournalCommand.Crash(crash.reason()));
-                    return this;
-                })
                 .onSignal(Terminated.class, stopped -> RaftRecovery.journalStopped(guardian, stopped))
                 .onSignal(PreRestart.class, signal -> returnReads())
                 .onSignal(PostStop.class, signal -> returnReads())
@@ -566,9 +559,5 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private void onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
         adoption.begin(snapshot.index(), raft);
         awaitKeyspace(); // the log now starts after the entry that the state machine needs next
-    }
-
-    private static Behavior<RaftCommand> crash(Crash crash) {
-        throw new IllegalStateException("crash injected: " + crash.reason());
     }
 }

@@ -73,9 +73,6 @@ final class RaftRecovery {
                     }
                     return Behaviors.same(); // a reply to a previous incarnation
                 })
-                .onMessage(RaftCommand.Crash.class, crash -> {
-                    throw new IllegalStateException("crash injected: " + crash.reason());
-                })
                 .onAnyMessage(any -> Behaviors.same())
                 .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
                 .build();

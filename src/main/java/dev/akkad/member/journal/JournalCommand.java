@@ -9,7 +9,4 @@ public sealed interface JournalCommand {
 
     /** Makes {@code events} durable as one record; {@code sequence} is only echoed in the reply. */
     record Persist(long sequence, List<RaftEvent> events, ActorRef<JournalReply> replyTo) implements JournalCommand {}
-
-    /** Fault injection: throws an exception. */
-    record Crash(String reason) implements JournalCommand {}
 }

@@ -16,7 +16,6 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
-import dev.akkad.member.journal.JournalCommand.Crash;
 import dev.akkad.member.journal.JournalCommand.Persist;
 import dev.akkad.member.journal.JournalReply.Damaged;
 import dev.akkad.member.journal.JournalReply.Persisted;
@@ -110,12 +109,7 @@ public final class RaftJournal extends EventSourcedBehavior<JournalCommand, Jour
         return newCommandHandlerBuilder()
                 .forAnyState()
                 .onCommand(Persist.class, this::onPersist)
-                .onCommand(Crash.class, RaftJournal::onCrash)
                 .build();
-    }
-
-    private static Effect<JournalRecord, Recovering> onCrash(Crash crash) {
-        throw new IllegalStateException("crash injected: " + crash.reason());
     }
 
     /** Whether this actor stopped because a write failed with an unknown outcome, rather than because of a bug. */

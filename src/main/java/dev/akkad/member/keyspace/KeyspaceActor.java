@@ -30,7 +30,6 @@ import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.KeyspaceCommand.Apply;
 import dev.akkad.member.protocol.KeyspaceCommand.CompactionHashed;
 import dev.akkad.member.protocol.KeyspaceCommand.Compared;
-import dev.akkad.member.protocol.KeyspaceCommand.Crash;
 import dev.akkad.member.protocol.KeyspaceCommand.Defragment;
 import dev.akkad.member.protocol.KeyspaceCommand.Defragmented;
 import dev.akkad.member.protocol.KeyspaceCommand.ReadsConfirmed;
@@ -302,7 +301,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 .onMessageEquals(Defragmented.INSTANCE, this::onDefragmented)
                 .onMessageEquals(Own.COMPARE_FIRST, this::onCompareFirst)
                 .onMessage(Compared.class, this::onCompared)
-                .onMessage(Crash.class, this::onCrash)
                 .build();
     }
 
@@ -588,9 +586,5 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
         }
         return this;
-    }
-
-    private Behavior<KeyspaceCommand> onCrash(Crash crash) {
-        throw new IllegalStateException("crash injected: " + crash.reason());
     }
 }

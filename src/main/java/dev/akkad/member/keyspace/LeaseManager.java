@@ -26,7 +26,6 @@ import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.LeaseCommand.Changed;
-import dev.akkad.member.protocol.LeaseCommand.Crash;
 import dev.akkad.member.protocol.LeaseCommand.Facts;
 import dev.akkad.member.protocol.LeaseCommand.FromPeer;
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
@@ -168,7 +167,6 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                 .onMessageEquals(Check.INSTANCE, this::onCheck)
                 .onMessage(CheckpointsDue.class, this::onCheckpointsDue)
                 .onMessage(Cleared.class, this::onCleared)
-                .onMessage(Crash.class, this::onCrash)
                 .build();
     }
 
@@ -543,9 +541,5 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         }
         unfinished.forwarded.clear();
         open.forEach(this::onOwnClient);
-    }
-
-    private Behavior<LeaseCommand> onCrash(Crash crash) {
-        throw new IllegalStateException("crash injected: " + crash.reason());
     }
 }

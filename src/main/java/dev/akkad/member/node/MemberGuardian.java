@@ -36,7 +36,6 @@ import dev.akkad.member.protocol.GuardianCommand.DiscardSnapshots;
 import dev.akkad.member.protocol.GuardianCommand.Fatal;
 import dev.akkad.member.protocol.GuardianCommand.FromPeer;
 import dev.akkad.member.protocol.GuardianCommand.KeyspaceStarted;
-import dev.akkad.member.protocol.GuardianCommand.Kill;
 import dev.akkad.member.protocol.GuardianCommand.LeadershipChanged;
 import dev.akkad.member.protocol.GuardianCommand.LeasesStarted;
 import dev.akkad.member.protocol.GuardianCommand.MembersChanged;
@@ -59,7 +58,6 @@ import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
-import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchSessions;
 import dev.akkad.member.watch.WatchSettings;
 import java.io.IOException;
@@ -263,7 +261,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                     raft.tell(RaftCommand.Campaign.INSTANCE);
                     return this;
                 })
-                .onMessage(Kill.class, this::onKill)
                 .onSignal(Terminated.class, this::onTerminated)
                 .build();
     }
@@ -469,17 +466,5 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             // The asker may be a second process, while its peer URL leads to the first.
             peerState.transport().reply(asker, PeerCodec.encode(answer));
         }
-    }
-
-    private Behavior<GuardianCommand> onKill(Kill kill) {
-        String reason = "kill " + kill.victim();
-        switch (kill.victim()) {
-            case RAFT_MEMBER -> raft.tell(new RaftCommand.Crash(reason));
-            case RAFT_JOURNAL -> raft.tell(new RaftCommand.CrashJournal(reason));
-            case KEYSPACE -> keyspace.tell(new KeyspaceCommand.Crash(reason));
-            case LEASE_MANAGER -> leases.tell(new LeaseCommand.Crash(reason));
-            case WATCH_SESSIONS -> member.watches().tell(new SessionsCommand.CrashSessions(reason));
-        }
-        return this;
     }
 }

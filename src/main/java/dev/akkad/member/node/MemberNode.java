@@ -43,7 +43,6 @@ import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
-import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchStreamHandle;
 import dev.akkad.wire.EntryCodec;
@@ -160,11 +159,6 @@ public final class MemberNode implements Member {
             target.tell(new RaftCommand.Stop(() -> done.complete(null)));
         }
         return done;
-    }
-
-    /** Fault injection: kills one kind of actor as a bug would. */
-    public void kill(ActorKind victim) {
-        tellGuardian(new GuardianCommand.Kill(victim));
     }
 
     @Override

@@ -268,11 +268,6 @@ public final class MemberSystem {
         }
     }
 
-    /** For tests. */
-    ActorSystem<GuardianCommand> actors() {
-        return system;
-    }
-
     private RemoteListener rebuildOnce(AtomicBoolean isHeard) {
         AtomicBoolean asked = new AtomicBoolean();
         return new RemoteListener() {

@@ -3,6 +3,7 @@ package dev.akkad.member.node;
 import dev.akkad.member.Clock;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.store.journal.JournalLog;
 
 /**
@@ -12,6 +13,17 @@ import dev.akkad.store.journal.JournalLog;
 public interface PortDecorator {
     /** Wraps nothing. */
     PortDecorator NONE = new PortDecorator() {};
+
+    /** Wraps only the actors. */
+    static PortDecorator of(BehaviorDecorator actors) {
+        return new PortDecorator() {
+            @Override
+            public MemberPorts ports(MemberPorts real) {
+                return new MemberPorts(
+                        real.incoming(), real.stores(), real.reclaim(), real.cluster(), real.fatal(), actors);
+            }
+        };
+    }
 
     default Clock clock(Clock real) {
         return real;

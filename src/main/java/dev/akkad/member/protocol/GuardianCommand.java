@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.supervision.ActorKind;
 import org.jspecify.annotations.Nullable;
 
 /** Messages to {@code MemberGuardian}. */
@@ -58,9 +57,6 @@ public sealed interface GuardianCommand {
 
     /** A client's Snapshot request. */
     record OpenSnapshotStream(SnapshotStreamHandle handle) implements GuardianCommand {}
-
-    /** Fault injection. */
-    record Kill(ActorKind victim) implements GuardianCommand {}
 
     /** Timers and other messages that are private to the actor. */
     non-sealed interface Internal extends GuardianCommand {}

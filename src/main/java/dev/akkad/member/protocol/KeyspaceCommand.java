@@ -43,9 +43,6 @@ public sealed interface KeyspaceCommand {
     /** The initial corruption check passed for this state machine. */
     record Compared(Machine machine) implements KeyspaceCommand {}
 
-    /** Fault injection: throws an exception. */
-    record Crash(String reason) implements KeyspaceCommand {}
-
     /** Timers and other messages that are private to the actor. */
     non-sealed interface Internal extends KeyspaceCommand {}
 }

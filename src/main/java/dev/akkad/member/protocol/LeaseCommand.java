@@ -33,9 +33,6 @@ public sealed interface LeaseCommand {
     /** A lease message of a peer. */
     record FromPeer(long from, PeerMessage message) implements LeaseCommand {}
 
-    /** Fault injection: throws an exception. */
-    record Crash(String reason) implements LeaseCommand {}
-
     /** Timers and other messages that are private to the actor. */
     non-sealed interface Internal extends LeaseCommand {}
 }

@@ -70,12 +70,6 @@ public sealed interface RaftCommand {
 
     record SnapshotAcked(long from, PeerMessage.SnapshotAck ack) implements RaftCommand {}
 
-    /** Fault injection: throws an exception. */
-    record Crash(String reason) implements RaftCommand {}
-
-    /** Fault injection: the journal dies. */
-    record CrashJournal(String reason) implements RaftCommand {}
-
     /** Timers and other messages that are private to the actor. */
     non-sealed interface Internal extends RaftCommand {}
 }

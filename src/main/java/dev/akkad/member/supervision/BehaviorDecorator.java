@@ -4,15 +4,12 @@ import akka.actor.typed.Behavior;
 
 /** Wraps actor behaviors, for fault injection and simulation. The default adds nothing. */
 public interface BehaviorDecorator {
-    BehaviorDecorator NONE = new BehaviorDecorator() {
-        @Override
-        public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-            return behavior;
-        }
-    };
+    BehaviorDecorator NONE = new BehaviorDecorator() {};
 
     /** @param behavior already supervised, so the wrapper survives restarts */
-    <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior);
+    default <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
+        return behavior;
+    }
 
     /**
      * Wraps every actor that is restarted when it fails.

@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
  * actor keeps failing, and at once if one throws an {@link Error}: state that may be wrong is never served.
  */
 public final class Supervision {
+    static final String GUARDIAN = "guardian";
+
     private static final Logger LOG = LoggerFactory.getLogger(Supervision.class);
 
     private final BehaviorDecorator behaviorDecorator;
@@ -96,18 +98,23 @@ public final class Supervision {
 
     /** For the guardian, which is never restarted: any failure ends the member. */
     public <T> Behavior<T> root(Behavior<T> guardian) {
-        String name = "guardian";
-        return Failures.reported(behaviorDecorator.withinEscalating(name, guardian), new Owner(name, null)::broken);
+        return Failures.reported(
+                behaviorDecorator.withinEscalating(GUARDIAN, guardian), new Owner(GUARDIAN, null)::broken);
     }
 
     /**
      * Supervises an actor that serves one client; giving it up does not end the member.
      *
+     * @param lost receives the message that caused a failure, on the actor's thread and before the restart
      * @param givenUp called when the actor has failed too often and stops
      */
-    public <T> Behavior<T> session(String name, Behavior<T> behavior, Runnable givenUp) {
+    public <T> Behavior<T> session(String name, Behavior<T> behavior, Consumer<Object> lost, Runnable givenUp) {
         return Supervisor.restarting(
-                name, behaviorDecorator.within(name, behavior), Children.STOP, clockMillis, new Owner(name, givenUp));
+                name,
+                behaviorDecorator.within(name, behavior),
+                Children.STOP,
+                clockMillis,
+                new Owner(name, givenUp, lost));
     }
 
     /** Ends the member; only the first reason is reported. */

@@ -1,7 +1,7 @@
 /**
  * Handles actor failures. Start with {@link dev.akkad.member.supervision.Supervision}, through which actors are
  * spawned; {@code RestartPolicy} decides what follows a failure, and {@link dev.akkad.member.supervision.Supervisor}
- * carries it out.
+ * carries it out. {@link dev.akkad.member.supervision.ActorKiller} injects failures.
  *
  * <ul>
  *   <li>An exception restarts the actor, with growing pauses. Messages that arrive meanwhile are kept.

@@ -37,9 +37,6 @@ public sealed interface SessionCommand permits SessionCommand.Local, HubReply, H
     /** Fails the stream, for example when it requires a leader and there is none. */
     record Fail(EtcdError error) implements Local {}
 
-    /** Fault injection: kills the actor between two messages. Its supervisor restarts it. */
-    record Crash(String reason) implements Local {}
-
     enum ProgressDue implements Local {
         INSTANCE
     }

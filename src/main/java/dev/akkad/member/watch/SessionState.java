@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the {@link Outbox}. A synced watcher without events is up to date to {@code hubRevision}, because the hub reports a
  * revision only after all events up to it.
  *
- * <p><b>Actor failure.</b> This object and the mailbox outlive the actor. If {@link SessionCommand.Crash} killed it
+ * <p><b>Actor failure.</b> This object and the mailbox outlive the actor. If it failed
  * between two commands, nothing is lost: the next incarnation calls {@link #restarted}, which drops the queued events
  * and reads them again. A response counts as sent once {@link SessionPorts#send} has returned. After any other failure
  * a command may be half done, so the stream fails and the client resumes from its last revision. That avoids duplicate
@@ -64,7 +64,6 @@ final class SessionState {
                     .on(SessionCommand.AddCredit.class, SessionState::onAddCredit)
                     .on(SessionCommand.Close.class, SessionState::onClose)
                     .on(SessionCommand.Fail.class, SessionState::onFail)
-                    .on(SessionCommand.Crash.class, SessionState::onCrash)
                     .on(SessionCommand.ProgressDue.class, SessionState::onProgressDue)
                     .on(SessionCommand.RetryDue.class, SessionState::onRetryDue)
                     .on(SessionCommand.HistoryRead.class, SessionState::onHistoryRead)
@@ -125,6 +124,10 @@ final class SessionState {
         settle();
         count();
         return ended ? Next.STOP : next;
+    }
+
+    void failedOn(Object message) {
+        killed = !(message instanceof SessionCommand);
     }
 
     /** Called by a new incarnation of the actor; see the class comment. */
@@ -317,11 +320,6 @@ final class SessionState {
 
     private Next onFail(SessionCommand.Fail command) {
         return end(command.error());
-    }
-
-    private Next onCrash(SessionCommand.Crash command) {
-        killed = true;
-        throw new IllegalStateException(command.reason());
     }
 
     // The hub's replies.

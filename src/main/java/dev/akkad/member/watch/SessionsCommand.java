@@ -10,8 +10,6 @@ public sealed interface SessionsCommand
                 SessionsCommand.EndAll,
                 SessionsCommand.Recheck,
                 SessionsCommand.Describe,
-                SessionsCommand.Crash,
-                SessionsCommand.CrashSessions,
                 HubStarted {
 
     /** See {@link WatchStreamHandle#open}. */
@@ -27,10 +25,4 @@ public sealed interface SessionsCommand
 
     /** Every session describes its stream to {@code to}. */
     record Describe(Consumer<StreamSummary> to) implements SessionsCommand {}
-
-    /** Fault injection: kills this actor. Its supervisor restarts it. */
-    record Crash(String reason) implements SessionsCommand {}
-
-    /** Fault injection: kills every session. Each restarts and resumes. */
-    record CrashSessions(String reason) implements SessionsCommand {}
 }

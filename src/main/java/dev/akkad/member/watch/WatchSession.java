@@ -50,7 +50,10 @@ public final class WatchSession extends AbstractBehavior<SessionCommand> {
         Behavior<SessionCommand> session =
                 Behaviors.setup(context -> Behaviors.withTimers(timers -> start(context, timers, parts, survivor)));
         return supervision.session(
-                "watch-session", session, () -> parts.listener().onError(EtcdError.STOPPED));
+                "watch-session",
+                session,
+                lost -> java.util.Objects.requireNonNull(survivor.get()).failedOn(lost),
+                () -> parts.listener().onError(EtcdError.STOPPED));
     }
 
     private static Behavior<SessionCommand> start(

@@ -11,8 +11,6 @@ import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor;
-import dev.akkad.member.watch.SessionsCommand.Crash;
-import dev.akkad.member.watch.SessionsCommand.CrashSessions;
 import dev.akkad.member.watch.SessionsCommand.EndAll;
 import dev.akkad.member.watch.SessionsCommand.Open;
 import dev.akkad.member.watch.SessionsCommand.Recheck;
@@ -36,8 +34,6 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
                     .on(EndAll.class, WatchSessions::onEndAll)
                     .on(Recheck.class, WatchSessions::onRecheck)
                     .on(SessionsCommand.Describe.class, WatchSessions::onDescribe)
-                    .on(Crash.class, WatchSessions::onCrash)
-                    .on(CrashSessions.class, WatchSessions::onCrashSessions)
                     .build();
 
     /** The queue has commands. */
@@ -154,15 +150,6 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     private Behavior<Next> onDescribe(SessionsCommand.Describe describe) {
         tellAll(new SessionCommand.Describe(describe.to()));
         return this;
-    }
-
-    private Behavior<Next> onCrashSessions(CrashSessions crash) {
-        tellAll(new SessionCommand.Crash(crash.reason()));
-        return this;
-    }
-
-    private Behavior<Next> onCrash(Crash crash) {
-        throw new IllegalStateException(crash.reason());
     }
 
     private void tellAll(SessionCommand command) {

@@ -51,7 +51,7 @@ public final class WatchStreamHandle implements WatchStream {
         tell(SessionCommand.Close.INSTANCE);
     }
 
-    /** Sends any command to the session; for ending a stream with an error, and for fault injection. */
+    /** Sends any command to the session, such as one that ends the stream with an error. */
     public void tell(SessionCommand command) {
         ActorRef<SessionCommand> to = session;
         if (to == null) {

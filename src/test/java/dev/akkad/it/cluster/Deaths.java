@@ -1,12 +1,8 @@
 package dev.akkad.it.cluster;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.Behavior;
-import akka.actor.typed.BehaviorInterceptor;
-import akka.actor.typed.TypedActorContext;
-import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.supervision.ActorKind;
-import dev.akkad.member.supervision.BehaviorDecorator;
+import dev.akkad.member.supervision.ActorKiller;
+import dev.akkad.member.supervision.ActorKiller.Strike;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,29 +13,20 @@ public final class Deaths {
     /** Matches any member: the first whose actor of that name gets a message. */
     public static final int ANY = -1;
 
-    /** A message that kills an actor which normal work leaves idle. */
-    private enum Poke {
-        INSTANCE
-    }
-
-    /**
-     * @param isLate after the message was handled, not before
-     * @param done completes with the member
-     */
-    private record Order(
-            int member, Class<?> message, boolean isLate, Runnable failure, CompletableFuture<Integer> done) {}
+    /** @param done completes with the member */
+    private record Order(int member, Class<?> message, Strike strike, CompletableFuture<Integer> done) {}
 
     private final Map<String, Order> orders = new ConcurrentHashMap<>();
-    private final Map<String, Map<Integer, ActorRef<Object>>> started = new ConcurrentHashMap<>();
+    private final Map<String, Map<Integer, ActorRef<?>>> started = new ConcurrentHashMap<>();
 
     /** Throws instead of handling the next message of this type. */
     public CompletableFuture<Integer> at(String actor, Class<?> message) {
-        return order(actor, new Order(ANY, message, false, Deaths::exception, new CompletableFuture<>()));
+        return order(actor, new Order(ANY, message, new Strike(false, Deaths::exception), new CompletableFuture<>()));
     }
 
     /** At the next message; completes with the member whose actor it was. */
     public CompletableFuture<Integer> next(String actor, int member, boolean isLate, Runnable failure) {
-        return order(actor, new Order(member, Object.class, isLate, failure, new CompletableFuture<>()));
+        return order(actor, new Order(member, Object.class, new Strike(isLate, failure), new CompletableFuture<>()));
     }
 
     private CompletableFuture<Integer> order(String actor, Order order) {
@@ -74,71 +61,43 @@ public final class Deaths {
         return Set.copyOf(started.keySet());
     }
 
+    /** Sends a message to an actor that normal work leaves idle, so that it can die of it. */
     public void poke(String actor) {
-        started.get(actor).values().forEach(ref -> ref.tell(Poke.INSTANCE));
+        started.get(actor).values().forEach(ActorKiller::poke);
     }
 
-    /** Throws if the death of this actor was ordered; {@code work} runs only before a late one. */
-    void strike(String actor, int member, Object message, Runnable work) {
+    /** Throws if the death of this actor was ordered; for an actor that no interceptor reaches. */
+    public void strike(String actor, int member, Object message) {
+        Strike strike = take(actor, member, message);
+        if (strike != null) {
+            strike.failure().run();
+        }
+    }
+
+    private Strike take(String actor, int member, Object message) {
         Order order = orders.get(actor);
         boolean isMeant = order != null
                 && (order.member() == ANY || order.member() == member)
                 && order.message().isInstance(message);
-        if (isMeant && orders.remove(actor, order)) {
-            order.done().complete(member);
-            if (order.isLate()) {
-                work.run();
-            }
-            order.failure().run();
+        if (!isMeant || !orders.remove(actor, order)) {
+            return null;
         }
+        order.done().complete(member);
+        return order.strike();
     }
 
-    public BehaviorDecorator of(int member) {
-        return new BehaviorDecorator() {
+    public ActorKiller of(int member) {
+        return new ActorKiller(new ActorKiller.Plan() {
             @Override
-            public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-                return behavior;
-            }
-
-            @Override
-            public <T> Behavior<T> within(String name, Behavior<T> behavior) {
-                Behavior<Object> mortal = Behaviors.intercept(() -> new Mortal<T>(name, member), behavior);
-                return mortal.narrow();
+            public Strike strike(String actor, Object message) {
+                return take(actor, member, message);
             }
 
             @Override
-            public <T> Behavior<T> withinEscalating(String name, Behavior<T> behavior) {
-                return within(name, behavior);
+            public void started(String actor, ActorRef<?> self) {
+                started.computeIfAbsent(actor, unused -> new ConcurrentHashMap<>())
+                        .put(member, self);
             }
-        };
-    }
-
-    private final class Mortal<T> extends BehaviorInterceptor<Object, T> {
-        private final String name;
-        private final int member;
-
-        private Mortal(String name, int member) {
-            super(Object.class);
-            this.name = name;
-            this.member = member;
-        }
-
-        @Override
-        public Behavior<T> aroundStart(TypedActorContext<Object> context, PreStartTarget<T> target) {
-            started.computeIfAbsent(name, unused -> new ConcurrentHashMap<>())
-                    .put(member, context.asJava().getSelf());
-            return target.start(context);
-        }
-
-        @Override
-        @SuppressWarnings("unchecked") // besides a poke, only the actor's messages come in
-        public Behavior<T> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
-            if (message == Poke.INSTANCE) {
-                strike(name, member, message, () -> {});
-                return Behaviors.same();
-            }
-            strike(name, member, message, () -> target.apply(context, (T) message));
-            return target.apply(context, (T) message);
-        }
+        });
     }
 }

@@ -4,7 +4,9 @@ import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
+import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.ClusterNode;
+import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
@@ -30,6 +32,7 @@ public final class LocalCluster implements Members, AutoCloseable {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
     private final List<ActorMember> members = new ArrayList<>();
+    private final List<ActorKiller> killers = new ArrayList<>();
     private final List<Endpoint> endpoints = new ArrayList<>();
 
     /** A running cluster, with its data under {@code directory}. */
@@ -53,16 +56,20 @@ public final class LocalCluster implements Members, AutoCloseable {
 
     private void add(Path directory, int index, int clientPort, int peerPort, String initialCluster) {
         String name = "m" + (index + 1);
-        ActorMember member = ActorMember.start(ServerSettings.of(
-                List.of(
-                        "--name=" + name,
-                        "--data-dir=" + directory.resolve(name),
-                        "--listen-client-urls=http://127.0.0.1:" + clientPort,
-                        "--advertise-client-urls=http://127.0.0.1:" + clientPort,
-                        "--listen-peer-urls=http://127.0.0.1:" + peerPort,
-                        "--initial-advertise-peer-urls=http://127.0.0.1:" + peerPort,
-                        "--initial-cluster=" + initialCluster),
-                Map.of()));
+        ActorKiller killer = new ActorKiller(ActorKiller.Plan.NONE);
+        killers.add(killer);
+        ActorMember member = ActorMember.start(
+                ServerSettings.of(
+                        List.of(
+                                "--name=" + name,
+                                "--data-dir=" + directory.resolve(name),
+                                "--listen-client-urls=http://127.0.0.1:" + clientPort,
+                                "--advertise-client-urls=http://127.0.0.1:" + clientPort,
+                                "--listen-peer-urls=http://127.0.0.1:" + peerPort,
+                                "--initial-advertise-peer-urls=http://127.0.0.1:" + peerPort,
+                                "--initial-cluster=" + initialCluster),
+                        Map.of()),
+                PortDecorator.of(killer));
         members.add(member);
         endpoints.add(new LocalEndpoint(member.system().node()));
     }
@@ -73,7 +80,9 @@ public final class LocalCluster implements Members, AutoCloseable {
 
     /** Kills one kind of actor of one member, as a bug would, and returns at once. */
     public void kill(int index, ActorKind victim) {
-        members.get(index).system().node().kill(victim);
+        if (!killers.get(index).kill(victim)) {
+            throw new IllegalStateException(name(index) + " has not started");
+        }
     }
 
     int leader() {

@@ -362,7 +362,7 @@ public final class MortalCluster implements Members, AutoCloseable {
             Class<?>[] types = {JournalLog.class};
             return (JournalLog) Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, args) -> {
                 if (method.getName().equals("append")) {
-                    deaths.strike(JOURNAL_PLUGIN, index, method, () -> {});
+                    deaths.strike(JOURNAL_PLUGIN, index, method);
                 }
                 try {
                     return method.invoke(real, args);

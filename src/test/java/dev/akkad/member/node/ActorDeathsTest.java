@@ -2,14 +2,11 @@ package dev.akkad.member.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.typed.Behavior;
-import akka.actor.typed.BehaviorInterceptor;
-import akka.actor.typed.TypedActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
+import dev.akkad.it.cluster.Deaths;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
@@ -24,9 +21,6 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.ActorKind;
-import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
@@ -34,9 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -75,41 +67,8 @@ final class ActorDeathsTest {
     @TempDir
     private Path directory;
 
-    private final AtomicReference<String> doomed = new AtomicReference<>("");
-    private final BlockingQueue<String> struck = new LinkedBlockingQueue<>();
+    private final Deaths deaths = new Deaths();
     private final String url = "http://127.0.0.1:" + Ports.free(1).get(0);
-    private volatile boolean isError;
-
-    /** The doomed actor dies on its next message. */
-    private final class Doom implements BehaviorDecorator {
-        @Override
-        public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-            return behavior;
-        }
-
-        @Override
-        public <T> Behavior<T> within(String name, Behavior<T> behavior) {
-            Behavior<Object> mortal = Behaviors.intercept(
-                    () -> new BehaviorInterceptor<Object, T>(Object.class) {
-                        @Override
-                        @SuppressWarnings("unchecked") // only the actor's messages come in
-                        public Behavior<T> aroundReceive(
-                                TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
-                            String next = doomed.get();
-                            if (next.equals(name) && doomed.compareAndSet(next, "")) {
-                                struck.add(name);
-                                if (isError) {
-                                    throw new AssertionError("doomed");
-                                }
-                                throw new IllegalStateException("doomed");
-                            }
-                            return target.apply(context, (T) message);
-                        }
-                    },
-                    behavior);
-            return mortal.narrow();
-        }
-    }
 
     private MemberSystem start(Consumer<String> ended) throws Exception {
         MemberSettings settings = new MemberSettings(
@@ -127,19 +86,12 @@ final class ActorDeathsTest {
                 MemberSettings.Reconfiguration.DEFAULT);
         DataDir data = DataDir.open(directory);
         data.found(new Identity(CLUSTER, MEMBER, "m1"));
-        PortDecorator portDecorator = new PortDecorator() {
-            @Override
-            public MemberPorts ports(MemberPorts real) {
-                return new MemberPorts(
-                        real.incoming(), real.stores(), real.reclaim(), real.cluster(), real.fatal(), new Doom());
-            }
-        };
         MemberSystem system = MemberSystem.start(
                 settings,
                 RemoteSettings.ofUrls(url, url),
                 true,
                 data,
-                portDecorator,
+                PortDecorator.of(deaths.of(0)),
                 (ending, reason) -> ended.accept(ending + ": " + reason));
         within(system.whenReady());
         return system;
@@ -230,13 +182,13 @@ final class ActorDeathsTest {
                 for (String actor : ACTORS) {
                     String key = actor + round;
                     keys.add(key);
-                    doomed.set(actor);
+                    var death = deaths.next(actor, 0, false, Deaths::exception);
                     List<CompletableFuture<Outcome>> answers = askForEverything(node, key);
                     CompletableFuture<Void> copied = copy(node);
                     watch(node);
                     CompletableFuture<Outcome> renewed = ask(reply -> node.keepAlive(LEASE, reply));
 
-                    assertThat(struck.poll(60, TimeUnit.SECONDS)).isEqualTo(actor);
+                    assertThat(death).as(actor).succeedsWithin(60, TimeUnit.SECONDS);
                     for (CompletableFuture<Outcome> answer : answers) {
                         assertThat(within(answer)).as(actor).isInstanceOf(Outcome.Done.class);
                     }
@@ -259,7 +211,6 @@ final class ActorDeathsTest {
 
     @Test
     void anErrorInAnyActorStopsTheMemberAndLosesNoData() throws Exception {
-        isError = true;
         int keys = 0;
         for (String actor : ACTORS) {
             CompletableFuture<String> end = new CompletableFuture<>();
@@ -271,13 +222,13 @@ final class ActorDeathsTest {
                 assertThat(((Response.Range) ((Outcome.Done) within(list(node))).response()).count())
                         .isEqualTo(keys);
 
-                doomed.set(actor);
+                var death = deaths.next(actor, 0, false, Deaths::error);
                 var unusedAnswers = askForEverything(node, actor);
                 var unusedCopy = copy(node);
                 watch(node);
                 var unusedRenewal = ask(reply -> node.keepAlive(LEASE, reply));
 
-                assertThat(struck.poll(60, TimeUnit.SECONDS)).isEqualTo(actor);
+                assertThat(death).as(actor).succeedsWithin(60, TimeUnit.SECONDS);
                 assertThat(within(end)).startsWith("INVARIANT: actor " + actor + " met a broken invariant");
                 assertThat(within(ask(node::linearize))).isEqualTo(new Outcome.Refused(EtcdError.STOPPED));
             } finally {

@@ -120,7 +120,7 @@ class SessionModelTest {
         void fault() {
             World world = rig.world;
             switch (random.nextInt(3)) {
-                case 0 -> rig.toSession.addFirst(new SessionCommand.Crash("model"));
+                case 0 -> rig.kill();
                 case 1 -> {
                     if (world.applied > Math.max(2, world.compactRevision)) {
                         long room = world.applied - Math.max(1, world.compactRevision);

@@ -81,6 +81,12 @@ final class SessionRig {
         return command != null;
     }
 
+    /** The actor fails between two commands. */
+    void kill() {
+        state.failedOn("kill");
+        restart();
+    }
+
     void restart() {
         next = state.restarted(new RigPorts());
     }

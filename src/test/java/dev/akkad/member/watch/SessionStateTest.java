@@ -405,7 +405,7 @@ class SessionStateTest {
         small.world.applyAll();
         small.run();
         small.tell(new SessionCommand.Cancel(1)); // between the fragments: the rest must still be sent
-        small.tell(new SessionCommand.Crash("amid the parts"));
+        small.kill();
         small.credit(100);
 
         List<WatchResponse> responses = small.take();

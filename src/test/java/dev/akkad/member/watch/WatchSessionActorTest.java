@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.Behavior;
-import akka.actor.typed.BehaviorInterceptor;
-import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.typesafe.config.ConfigFactory;
+import dev.akkad.it.cluster.Deaths;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.meter.WatchMeters;
+import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
-import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor;
 import java.time.Duration;
@@ -25,10 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,52 +40,37 @@ class WatchSessionActorTest {
     private final ActorTestKit kit =
             ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.parseString("akka.loglevel = OFF")));
     private final ManualTime time = ManualTime.get(kit.system());
-    /** The actor that dies on its next message; "" = none. */
-    private final AtomicReference<String> doomed = new AtomicReference<>("");
+    private final Deaths deaths = new Deaths();
 
     /** Every failure falls in a new hour, so no restart waits for the frozen clock. */
     private final AtomicLong hours = new AtomicLong();
 
+    private final ActorKiller killer = deaths.of(0);
+    private final WatchMeters meters = new WatchMeters();
+    private volatile DoubleSupplier jitter = () -> 0.5;
     private final ActorRef<HubOwner.Command> owner = kit.spawn(HubOwner.create());
     private final WatchCommandQueue sessions = new WatchCommandQueue();
-    private final ActorRef<WatchSessions.Next> parent = serve();
+    private final ActorRef<Void> guardian = serve();
 
-    private ActorRef<WatchSessions.Next> serve() {
-        ActorRef<WatchSessions.Next> serving = kit.spawn(WatchSessions.create(
-                sessions.work(),
-                (request, reply) -> owner.tell(new HubOwner.Read(request, reply)),
-                WatchSettings.of(Duration.ofMinutes(10), 1_572_864),
-                () -> 0.5,
-                new WatchMeters(),
-                new Supervision(new Doom(), () -> hours.incrementAndGet() * 3_600_000, (ending, reason) -> {})));
-        sessions.servedBy(serving);
-        return serving;
-    }
-
-    /** Actors die on a message before they have acted on it. */
-    private final class Doom implements BehaviorDecorator {
-        @Override
-        public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-            return behavior;
-        }
-
-        @Override
-        public <T> Behavior<T> within(String name, Behavior<T> behavior) {
-            Behavior<Object> mortal = Behaviors.intercept(
-                    () -> new BehaviorInterceptor<Object, T>(Object.class) {
-                        @Override
-                        @SuppressWarnings("unchecked") // only the actor's messages come in
-                        public Behavior<T> aroundReceive(
-                                TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
-                            if (doomed.compareAndSet(name, "")) {
-                                throw new IllegalStateException("doomed");
-                            }
-                            return target.apply(context, (T) message);
-                        }
-                    },
-                    behavior);
-            return mortal.narrow();
-        }
+    /** Spawns the sessions' parent below a guardian, as a member does, and returns the guardian. */
+    private ActorRef<Void> serve() {
+        Supervision supervision =
+                new Supervision(killer, () -> hours.incrementAndGet() * 3_600_000, (ending, reason) -> {});
+        CompletableFuture<Void> spawned = new CompletableFuture<>();
+        ActorRef<Void> guardian = kit.spawn(supervision.root(Behaviors.<Void>setup(context -> {
+            WatchSessions.spawn(
+                    context,
+                    sessions,
+                    (request, reply) -> owner.tell(new HubOwner.Read(request, reply)),
+                    WatchSettings.of(Duration.ofMinutes(10), 1_572_864),
+                    () -> jitter.getAsDouble(),
+                    meters,
+                    supervision);
+            spawned.complete(null);
+            return Behaviors.empty();
+        })));
+        assertThat(spawned).succeedsWithin(WAIT_SECONDS, TimeUnit.SECONDS);
+        return guardian;
     }
 
     /** A client that takes one response at a time from a queue. */
@@ -152,13 +136,14 @@ class WatchSessionActorTest {
         for (int i = 0; i < writes; i++) {
             owner.tell(new HubOwner.Put("a"));
             if (i % 23 == 0) {
-                clients.get(i % 4).stream.tell(new SessionCommand.Crash("test"));
+                killer.kill(ActorKind.WATCH_SESSIONS);
             }
             if (i % 61 == 0) {
                 owner.tell(new HubOwner.Die(i % 5));
             }
             if (i % 101 == 0) {
-                sessions.tell(new SessionsCommand.Crash("test"));
+                var unused = deaths.at("watches", WatchSessions.Next.class);
+                sessions.tell(SessionsCommand.Recheck.INSTANCE);
             }
         }
 
@@ -229,7 +214,7 @@ class WatchSessionActorTest {
         client.stream.request(10);
         assertThat(client.next().created()).isTrue();
 
-        kit.stop(parent);
+        kit.stop(guardian);
 
         assertThat(client.error()).isEqualTo(EtcdError.STOPPED);
     }
@@ -275,7 +260,7 @@ class WatchSessionActorTest {
         Client client = watching();
         assertThat(client.next().created()).isTrue();
 
-        doomed.set("watch-session");
+        var unused = deaths.at("watch-session", HubReply.EventsPublished.class);
         owner.tell(new HubOwner.Put("a")); // the event is lost with it
 
         assertThat(client.error()).isEqualTo(EtcdError.STOPPED);
@@ -287,22 +272,22 @@ class WatchSessionActorTest {
         Client first = watching();
         assertThat(first.next().created()).isTrue();
 
-        doomed.set("watches");
+        var death = deaths.at("watches", Object.class);
         Client second = watching();
         assertThat(second.next().created()).isTrue();
-        assertThat(doomed.get()).isEmpty();
+        assertThat(death).isDone();
 
-        doomed.set("watches");
+        death = deaths.at("watches", Object.class);
         owner.tell(new HubOwner.Die(0)); // the next one is another hub
         owner.tell(new HubOwner.Put("a"));
         assertThat(first.next().events()).hasSize(1);
         assertThat(second.next().events()).hasSize(1);
-        assertThat(doomed.get()).isEmpty();
+        assertThat(death).isDone();
     }
 
     @Test
     void aStreamOpenedWithoutAServingActorWaitsForOne() throws InterruptedException {
-        kit.stop(parent);
+        kit.stop(guardian);
         Client client = watching();
 
         serve();
