@@ -562,6 +562,8 @@
           <excludes>
             <!-- In akkad-embed. -->
             <exclude>dev/akkad/embed/**</exclude>
+            <!-- A step of the build. -->
+            <exclude>dev/akkad/sim/patch/**</exclude>
           </excludes>
           <archive>
             <manifest>
@@ -674,6 +676,32 @@
                     output="${program.directory}/version" />
                 <copy file="${program.directory}/version" overwrite="true"
                     tofile="${project.build.outputDirectory}/dev/akkad/member/version.txt" />
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Before the tests, which look for it beside the directory of classes. -->
+            <id>mutants</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="classpath" refid="maven.compile.classpath" />
+                <ant antfile="src/main/mutants/build.xml" />
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>mutants-beside-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="${project.build.directory}/mutants.jar" todir="${program.directory}" overwrite="true" />
               </target>
             </configuration>
           </execution>

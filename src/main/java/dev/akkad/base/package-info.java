@@ -3,8 +3,6 @@
  *
  * <p>Start with {@link dev.akkad.base.Bytes} (keys and values), {@link dev.akkad.base.Checks} (invariants that stay on
  * in production) and {@link dev.akkad.base.Dispatch} (exhaustive dispatch over sealed types).
- * {@link dev.akkad.base.Defect} lists the deliberate bugs that the simulation can switch on; production code behaves as
- * if every {@code isOn()} were false.
  */
 @NullMarked
 package dev.akkad.base;

@@ -3,7 +3,6 @@ package dev.akkad.ctl;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.akkad.base.Checks;
-import dev.akkad.base.Defect;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Invocation;
@@ -13,6 +12,7 @@ import dev.akkad.input.GoParse;
 import dev.akkad.sim.Coverage;
 import dev.akkad.sim.Fault;
 import dev.akkad.sim.Findings;
+import dev.akkad.sim.Mutant;
 import dev.akkad.sim.Options;
 import dev.akkad.sim.Report;
 import dev.akkad.sim.Scenario;
@@ -160,14 +160,14 @@ public final class SimProgram {
         for (Scenario each : Scenario.values()) {
             out.println("scenario " + each.key());
         }
-        for (Defect defect : Defect.values()) {
-            out.println("mutant   " + defect.key());
+        for (Mutant each : Mutant.all()) {
+            out.println("mutant   " + each.key());
         }
         return 0;
     }
 
-    private @Nullable Defect defect() {
-        return mutant == null ? null : Defect.named(mutant);
+    private @Nullable Mutant mutant() {
+        return mutant == null ? null : Mutant.named(mutant);
     }
 
     private Options options(long ofSeed) {
@@ -203,7 +203,7 @@ public final class SimProgram {
         out.println(options.describe());
         out.flush();
         Ticker.start("simulating");
-        Report report = trace == null ? Simulation.run(options, Trace.NONE, defect()) : traced(options, trace);
+        Report report = trace == null ? Simulation.run(options, Trace.NONE, mutant()) : traced(options, trace);
         Ticker.stop();
         show(report);
         shrink(report);
@@ -212,7 +212,7 @@ public final class SimProgram {
 
     private Report traced(Options options, Path file) throws IOException {
         try (TraceFile lines = new TraceFile(Files.newBufferedWriter(file), options)) {
-            return Simulation.run(options, lines, defect());
+            return Simulation.run(options, lines, mutant());
         }
     }
 
@@ -242,7 +242,7 @@ public final class SimProgram {
         }
         Ticker.start("shrinking");
         Options smallest =
-                Shrinker.shrink(report.options(), report.findings().get(0).kind(), defect());
+                Shrinker.shrink(report.options(), report.findings().get(0).kind(), mutant());
         Ticker.stop();
         out.println("  smallest: akkad sim " + commandLine(smallest));
         out.flush();
@@ -254,22 +254,21 @@ public final class SimProgram {
 
     // Sweeps.
 
-    /** A self-test: if the checks miss a known defect, a clean sweep means nothing. */
+    /** A self-test: if the checks miss a known bug, a clean sweep means nothing. */
     private boolean isCanaryFound() {
-        return Scenario.against(Defect.READ_LOCAL).convict(Defect.READ_LOCAL).isUnsafe();
+        return Mutant.CANARY.convict().isUnsafe();
     }
 
     private int mutants() {
         int missed = 0;
-        for (Defect each : Defect.values()) {
-            Scenario by = Scenario.against(each);
-            Report report = by.convict(each);
-            boolean isFound = report.convicts(each);
+        for (Mutant each : Mutant.all()) {
+            Report report = each.convict();
+            boolean isFound = each.isConvictedBy(report);
             missed += isFound ? 0 : 1;
             out.printf(
                     "%-28s %-18s %s%n",
                     each.key(),
-                    by.key(),
+                    each.scenario().key(),
                     isFound
                             ? "seed " + report.options().seed() + " "
                                     + report.findings().get(0)
@@ -287,13 +286,13 @@ public final class SimProgram {
         Checks.require(threads > 0, "--threads %d (expected: at least 1)", threads);
         Options unused = options(0); // reports invalid options once, before any run
         if (!isCanaryFound()) {
-            out.println("self-test failed: the checks do not detect the mutant " + Defect.READ_LOCAL.key());
+            out.println("self-test failed: the checks do not detect the mutant " + Mutant.CANARY.key());
             return Findings.Kind.INTERNAL.exitCode();
         }
         long started = System.nanoTime();
         Progress progress = new Progress(started);
         Sweep sweep = new Sweep(
-                GoParse.flagNumber(ends[0]), GoParse.flagNumber(ends[1]), this::options, defect(), progress::ended);
+                GoParse.flagNumber(ends[0]), GoParse.flagNumber(ends[1]), this::options, mutant(), progress::ended);
         progress.size = sweep.size();
         sweep.run(threads);
         sweep.tally().all().forEach((what, times) -> out.printf("%10d  %s%n", times, what));

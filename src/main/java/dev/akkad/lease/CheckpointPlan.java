@@ -1,6 +1,5 @@
 package dev.akkad.lease;
 
-import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -70,7 +69,7 @@ public final class CheckpointPlan {
         }
         carried.remove(id);
         requeue(id, nowMillis);
-        return proposed.containsKey(id) && !Defect.CHECKPOINT_NOT_CLEARED.isOn();
+        return proposed.containsKey(id);
     }
 
     /**

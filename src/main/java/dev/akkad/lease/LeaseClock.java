@@ -1,7 +1,6 @@
 package dev.akkad.lease;
 
 import dev.akkad.base.Checks;
-import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -91,11 +90,7 @@ public final class LeaseClock {
         List<Timer> armed = new ArrayList<>(timers.values());
         for (Timer timer : armed) {
             long seconds = checkpoints.getOrDefault(timer.lease.id(), timer.lease.ttlSeconds());
-            if (Defect.IMPORTED_CHECKPOINT_TRUSTED.isOn() && timer.lease.remainingTtlSeconds() > 0) {
-                seconds = timer.lease.remainingTtlSeconds();
-            }
-            long remaining = Defect.LEASE_NOT_REARMED.isOn() ? 0 : millis(seconds);
-            timer.expiresAtMillis = nowMillis + extensionMillis + remaining;
+            timer.expiresAtMillis = nowMillis + extensionMillis + millis(seconds);
         }
         armed.sort(BY_EXPIRY);
         spread(armed);

@@ -1,7 +1,6 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.Request.Compare;
 import dev.akkad.machine.Request.Compare.Target;
 import dev.akkad.mvcc.KeyValue;
@@ -38,9 +37,6 @@ final class Compares {
     }
 
     private static boolean holdsForMissing(Compare compare) {
-        if (Defect.COMPARE_MISSING_HOLDS.isOn()) {
-            return true;
-        }
         // For a missing key, every value comparison is false and the numeric targets are 0.
         return compare.target() != Target.VALUE && judge(compare, byNumber(compare, 0));
     }

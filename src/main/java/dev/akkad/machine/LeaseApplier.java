@@ -1,7 +1,5 @@
 package dev.akkad.machine;
 
-import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.Leases;
 import dev.akkad.machine.MachineStore.Bucket;
@@ -46,8 +44,7 @@ final class LeaseApplier {
         if (lease == null) {
             return new Outcome.Refused(EtcdError.LEASE_NOT_FOUND);
         }
-        List<Bytes> keys = leases.keys(lease.id());
-        kv.delete(Defect.LEASE_LEAVES_KEY.isOn() && keys.size() > 1 ? keys.subList(1, keys.size()) : keys);
+        kv.delete(leases.keys(lease.id()));
         leases.revoke(lease.id());
         checkpoints.drop(lease.id());
         store.delete(Bucket.LEASE, lease.key());

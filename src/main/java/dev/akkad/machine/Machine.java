@@ -2,7 +2,6 @@ package dev.akkad.machine;
 
 import dev.akkad.auth.Accounts;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.Leases;
 import dev.akkad.machine.MachineStore.Bucket;
@@ -72,7 +71,7 @@ public final class Machine {
         this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), lowest);
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
         this.reads = new Reads(keyspace, compactionHashes);
-        this.appliedIndex = afterRestart(store.appliedIndex());
+        this.appliedIndex = store.appliedIndex();
         this.appliedTerm = store.appliedTerm();
         stateHashes.applied(appliedIndex);
     }
@@ -89,13 +88,6 @@ public final class Machine {
     /** For tests that override a permission rule. */
     static Machine open(MachineStore store, MachineSettings settings, Function<Leases, AuthRules> rules) {
         return new Machine(store, settings, rules);
-    }
-
-    private static long afterRestart(long stored) {
-        if (stored > 0 && Defect.APPLIED_TWICE.isOn()) {
-            return stored - 1;
-        }
-        return stored > 0 && Defect.ENTRY_FORGOTTEN.isOn() ? stored + 1 : stored;
     }
 
     // Applying thread only.

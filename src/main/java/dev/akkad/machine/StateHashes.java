@@ -1,7 +1,6 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.MachineStore.Bucket;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -41,7 +40,7 @@ final class StateHashes {
     private volatile long applied;
 
     void change(Bucket bucket, Bytes key, @Nullable Bytes before, @Nullable Bytes after) {
-        if (!LEFT_OUT.contains(bucket) && !Defect.KEYS_COMPARED_ALONE.isOn()) {
+        if (!LEFT_OUT.contains(bucket)) {
             sum += (after == null ? 0 : hash(bucket, key, after)) - (before == null ? 0 : hash(bucket, key, before));
         }
     }

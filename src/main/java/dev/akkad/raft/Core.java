@@ -3,7 +3,6 @@ package dev.akkad.raft;
 import static dev.akkad.base.Checks.check;
 import static dev.akkad.base.Checks.violation;
 
-import dev.akkad.base.Defect;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -234,7 +233,7 @@ final class Core {
      */
     void compact(long index) {
         long upTo = Math.min(index, released);
-        if (!isChangeConfirmed() && !Defect.UNCONFIRMED_CHANGE_COMPACTED.isOn()) {
+        if (!isChangeConfirmed()) {
             upTo = Math.min(upTo, log.changeOfVoters() - 1);
         }
         if (upTo > log.baseIndex()) {
@@ -257,7 +256,7 @@ final class Core {
 
     /** Releases committed entries only once they are durable here, so that the store is never ahead of the journal. */
     private void release() {
-        long upTo = Defect.APPLIES_UNWRITTEN.isOn() ? commit : Math.min(commit, durability.index());
+        long upTo = Math.min(commit, durability.index());
         released = Math.max(released, Math.min(upTo, fence.limit()));
     }
 }

@@ -1,7 +1,5 @@
 package dev.akkad.raft;
 
-import dev.akkad.base.Defect;
-
 /**
  * Detects that the leader's disk is stalling the cluster: a majority of the voters, not counting the leader, has held
  * an entry for an election timeout, and the leader has still not written it. Such entries commit, but the leader can
@@ -44,6 +42,6 @@ final class DiskLag {
             heldTick = now;
         }
         long patience = core.settings.electionTicks() + Math.min(heldTick - begunTick, core.settings.slowTicksMax());
-        return isHeld && now - heldTick >= patience && !Defect.HANGING_DISK_LEADS.isOn();
+        return isHeld && now - heldTick >= patience;
     }
 }

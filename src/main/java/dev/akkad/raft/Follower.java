@@ -4,7 +4,6 @@ import static dev.akkad.base.Checks.violation;
 import static dev.akkad.raft.Core.NOBODY;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.ForwardedProposal;
 import dev.akkad.raft.Message.Heartbeat;
@@ -75,7 +74,7 @@ final class Follower extends Role {
     private long ticksUntilCampaign() {
         // A member whose disk stalls cannot win, because its own vote would queue behind the pending writes.
         int left = waitTicks - (elapsedTicks - slowTicks);
-        if (!core.isLoading() || core.membership().voters().size() == 1 || Defect.LOADING_CAMPAIGNS.isOn()) {
+        if (!core.isLoading() || core.membership().voters().size() == 1) {
             return left;
         }
         // Not by this role's timer: without pre-vote, each term of a candidate that cannot win would restart the wait.
@@ -86,9 +85,6 @@ final class Follower extends Role {
     private void forgetLeader() {
         leader = NOBODY;
         reads.drain().forEach(this::drop);
-        if (Defect.SLOW_SYNC_RESTARTS_WAIT.isOn()) {
-            resetElectionTimer();
-        }
     }
 
     @Override
@@ -135,7 +131,7 @@ final class Follower extends Role {
 
     @Override
     void onTimeoutNow(TimeoutNow request) {
-        if (core.isLoading() && !Defect.LOADING_INHERITS.isOn()) {
+        if (core.isLoading()) {
             answer(request, 0); // so that the leader chooses another at once
         } else if (core.membership().isVoter(core.id())) {
             core.campaign(true);
@@ -143,8 +139,7 @@ final class Follower extends Role {
     }
 
     private void answer(Message fromLeader, long round) {
-        boolean loading = core.isLoading() && !Defect.LOADING_INHERITS.isOn();
-        core.out.send(new HeartbeatResponse(core.term(), core.id(), fromLeader.from(), round, loading));
+        core.out.send(new HeartbeatResponse(core.term(), core.id(), fromLeader.from(), round, core.isLoading()));
     }
 
     @Override

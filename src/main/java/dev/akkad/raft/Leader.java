@@ -4,7 +4,6 @@ import static dev.akkad.base.Checks.violation;
 import static dev.akkad.raft.Core.NOBODY;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.AppendResponse;
 import dev.akkad.raft.Message.ForwardedProposal;
@@ -328,7 +327,7 @@ final class Leader extends Role {
      * term is committed, or two leaders could each hold a change that the other lacks (thesis 4.1 and its erratum).
      */
     boolean isReadyForChange() {
-        boolean isOnCommitted = core.log.lastConfigIndex() <= core.commit() || Defect.CHANGES_OVERLAP.isOn();
+        boolean isOnCommitted = core.log.lastConfigIndex() <= core.commit();
         return transferTo == NOBODY && hasCommittedInTerm() && isOnCommitted;
     }
 
@@ -383,7 +382,7 @@ final class Leader extends Role {
         if (notedChange < change) {
             notedChange = change;
             // It may have been noted in an earlier term as leader.
-            boolean isNoted = core.log.committedIndex() >= change && !Defect.NOTED_CHANGE_AWAITS_WRITE.isOn();
+            boolean isNoted = core.log.committedIndex() >= change;
             core.noteCommit(change);
             notedSequence = isNoted ? core.durability.sequence() : core.durability.nextSequence();
         }
@@ -457,7 +456,7 @@ final class Leader extends Role {
     private void yieldIfLoading() {
         int electionTicks = core.settings.electionTicks();
         boolean isDue = core.loadingTicks() >= electionTicks && core.ticks() >= yieldAgainTick;
-        if (!isDue || transferTo != NOBODY || Defect.LOADING_LEADS.isOn()) {
+        if (!isDue || transferTo != NOBODY) {
             return;
         }
         long heir = replication.heir();
@@ -485,7 +484,7 @@ final class Leader extends Role {
      * quorum has answered that round. One round runs at a time, and none before an entry of this term is committed.
      */
     private void advanceReads() {
-        if (!hasCommittedInTerm() && !Defect.READ_BEFORE_OWN_COMMIT.isOn()) {
+        if (!hasCommittedInTerm()) {
             return;
         }
         if (reads.isRoundUnderWay() && replication.isRoundConfirmed(reads.round())) {
@@ -495,7 +494,7 @@ final class Leader extends Role {
             return;
         }
         reads.startRound(core.commit());
-        if (replication.isAlone() || Defect.READ_UNCONFIRMED.isOn()) {
+        if (replication.isAlone()) {
             answer(reads.finishRound());
         } else {
             replication.heartbeat(reads.round(), true);

@@ -2,7 +2,6 @@ package dev.akkad.raft;
 
 import static dev.akkad.base.Dispatch.run;
 
-import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.AppendResponse;
@@ -60,7 +59,7 @@ final class MessageHandler {
             }
             return;
         }
-        if (message.term() < core.term() && !Defect.STALE_TERM_OBEYED.isOn()) {
+        if (message.term() < core.term()) {
             answerStale(message);
             return;
         }

@@ -2,7 +2,6 @@ package dev.akkad.raft;
 
 import static dev.akkad.base.Checks.violation;
 
-import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.AppendResponse;
 import dev.akkad.raft.Message.Heartbeat;
@@ -35,8 +34,7 @@ final class Replica {
         if (isDiverged(request)) {
             return;
         }
-        boolean fits = log.matches(request.prevIndex(), request.prevTerm())
-                || Defect.APPEND_UNCHECKED.isOn() && request.prevIndex() <= log.lastIndex();
+        boolean fits = log.matches(request.prevIndex(), request.prevTerm());
         if (request.prevIndex() >= core.commit() && !fits) {
             refuseConflict(request);
             return;
@@ -71,8 +69,7 @@ final class Replica {
     }
 
     private boolean differs(long index, long leaderTerm) {
-        boolean differs =
-                index <= core.commit() && log.term(index) != leaderTerm && !Defect.DIVERGENCE_UNNOTICED.isOn();
+        boolean differs = index <= core.commit() && log.term(index) != leaderTerm;
         if (differs) {
             core.out.signal(new Diverged(index, log.term(index), leaderTerm));
         }
@@ -109,8 +106,7 @@ final class Replica {
     private void append(List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            boolean isHere = log.matches(entry.index(), entry.term()) && !Defect.OLD_APPEND_CUTS.isOn();
-            if (entry.index() <= core.commit() || isHere) {
+            if (entry.index() <= core.commit() || log.matches(entry.index(), entry.term())) {
                 continue;
             }
             if (entry.index() > log.lastIndex() + 1) {

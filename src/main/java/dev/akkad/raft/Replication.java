@@ -2,7 +2,6 @@ package dev.akkad.raft;
 
 import static dev.akkad.base.Checks.violation;
 
-import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.AppendResponse;
 import dev.akkad.raft.Message.Heartbeat;
@@ -105,10 +104,7 @@ final class Replication {
         for (Map.Entry<Long, Progress> peer : peers.entrySet()) {
             long to = peer.getKey();
             if (!votersOnly || core.membership().isVoter(to)) {
-                long match = Defect.HEARTBEAT_COMMITS_TOO_FAR.isOn()
-                        ? core.commit()
-                        : peer.getValue().match();
-                long commit = Math.min(match, core.commit());
+                long commit = Math.min(peer.getValue().match(), core.commit());
                 core.out.send(new Heartbeat(core.term(), core.id(), to, commit, round));
             }
         }
@@ -134,9 +130,6 @@ final class Replication {
         if (!behind || !peer.isQuiet(core.ticks(), core.settings.heartbeatTicks())) {
             return;
         }
-        if (Defect.OVERFLOW_REPEATED.isOn() && peer.match() < log.baseIndex()) {
-            peer.probe(peer.match() + 1);
-        }
         // An unanswered probe is repeated empty: its entries may still be under way, and heartbeats overtake them.
         if (peer.maySend() && peer.next() <= log.lastIndex()) {
             replicate(to, peer);
@@ -159,11 +152,7 @@ final class Replication {
             return;
         }
         if (read.prevIndex() == peer.next() - 1) {
-            boolean waits = Defect.OVERFLOW_WITHOUT_WINDOW.isOn() && read.prevIndex() > peer.match();
-            send(read.to(), peer, read.prevTerm(), peer.maySend() && !waits ? read.entries() : List.of());
-            if (waits) {
-                return;
-            }
+            send(read.to(), peer, read.prevTerm(), peer.maySend() ? read.entries() : List.of());
         }
         replicate(read.to(), peer);
     }
@@ -207,17 +196,16 @@ final class Replication {
     /** Largest index that is durable at a majority of the voters. */
     long quorumIndex() {
         Membership membership = core.membership();
-        SortedSet<Long> counted = Defect.LEARNER_COUNTS.isOn() ? membership.all() : membership.voters();
-        long[] matches = new long[counted.size()];
+        SortedSet<Long> voters = membership.voters();
+        long[] matches = new long[voters.size()];
         int i = 0;
-        for (long id : counted) {
+        for (long id : voters) {
             Progress peer = peers.get(id);
             long match = peer == null ? 0 : peer.match();
             matches[i++] = id == core.id() ? core.durability.index() : match;
         }
         Arrays.sort(matches);
-        int missing = Defect.COMMIT_BY_MINORITY.isOn() && matches.length > 1 ? 1 : 0;
-        return matches[matches.length - membership.quorum() + missing];
+        return matches[matches.length - membership.quorum()];
     }
 
     boolean hasActiveQuorum() {
@@ -264,9 +252,6 @@ final class Replication {
     }
 
     private boolean isBetterSuccessor(Progress peer, Progress than) {
-        if (Defect.HEIR_UNHEARD.isOn()) {
-            return peer.match() > than.match();
-        }
         int heartbeats = HEARTBEATS_MISSED_MAX * core.settings.heartbeatTicks() + 1;
         boolean answers = peer.isActive(core.ticks(), heartbeats);
         if (answers != than.isActive(core.ticks(), heartbeats)) {

@@ -1,6 +1,5 @@
 package dev.akkad.raft;
 
-import dev.akkad.base.Defect;
 import dev.akkad.raft.Message.PreVoteRequest;
 import dev.akkad.raft.Message.PreVoteResponse;
 import dev.akkad.raft.Message.VoteRequest;
@@ -26,7 +25,7 @@ final class Voting {
             refuse(request, refusal);
             return;
         }
-        if (core.log.hardState().votedFor() == Core.NOBODY && !Defect.VOTE_NOT_DURABLE.isOn()) {
+        if (core.log.hardState().votedFor() == Core.NOBODY) {
             core.emit(new VoteCast(core.term(), request.from()));
         }
         core.out.sendAfterWrite(new VoteResponse(core.term(), core.id(), request.from(), true));
@@ -62,9 +61,7 @@ final class Voting {
     private @Nullable VoteRefusal refusal(Message request, long lastIndex, long lastTerm) {
         // A pre-vote usually asks about a future term, which has neither a vote nor a leader yet.
         if (request.term() <= core.term()) {
-            long votedFor = Defect.VOTE_TWICE.isOn()
-                    ? Core.NOBODY
-                    : core.log.hardState().votedFor();
+            long votedFor = core.log.hardState().votedFor();
             if (votedFor != Core.NOBODY && votedFor != request.from()) {
                 return new VoteRefusal.AlreadyVoted(votedFor);
             }
@@ -79,9 +76,6 @@ final class Voting {
 
     /** The election restriction of paper 5.4.1: the later last term, then the longer log. */
     private boolean isUpToDate(long lastIndex, long lastTerm) {
-        if (Defect.VOTE_FOR_SHORTER_LOG.isOn()) {
-            return true;
-        }
         if (lastTerm != core.log.lastTerm()) {
             return lastTerm > core.log.lastTerm();
         }

@@ -133,6 +133,10 @@ public final class Options {
         return seed;
     }
 
+    Map<String, Long> overrides() {
+        return given;
+    }
+
     public long of(Setting setting) {
         return settings.getOrDefault(setting, 0L);
     }

@@ -1,6 +1,5 @@
 package dev.akkad.sim;
 
-import dev.akkad.base.Defect;
 import java.util.List;
 
 /**
@@ -17,11 +16,6 @@ public record Report(
                 .mapToInt(finding -> finding.kind().exitCode())
                 .min()
                 .orElse(0);
-    }
-
-    /** Whether the run detected the defect. A liveness finding counts only for a defect that stalls clients. */
-    public boolean convicts(Defect defect) {
-        return isUnsafe() || defect.stalls() && exitCode() == Findings.Kind.LIVENESS.exitCode();
     }
 
     /** Whether there is a safety finding. */

@@ -1,9 +1,7 @@
 package dev.akkad.sim;
 
-import dev.akkad.base.Defect;
 import dev.akkad.base.Keys;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -343,13 +341,8 @@ public enum Scenario {
         return Keys.named(Scenario.class, key, "a scenario");
     }
 
-    /** The defects that this scenario must detect. */
-    public List<Defect> defects() {
-        return List.copyOf(defects);
-    }
-
     /** The scenario that detects a defect. */
-    public static Scenario against(Defect defect) {
+    static Scenario against(Defect defect) {
         for (Scenario scenario : values()) {
             if (scenario.defects.contains(defect)) {
                 return scenario;
@@ -368,18 +361,5 @@ public enum Scenario {
             given.put(part.substring(0, at), Long.parseLong(part.substring(at + 1)));
         }
         return Options.of(seed, given);
-    }
-
-    /**
-     * Runs seed after seed until one detects the defect.
-     *
-     * @return the run that detects it, or the last run if none does
-     */
-    public Report convict(Defect defect) {
-        Report report = Simulation.run(options(1), Trace.NONE, defect);
-        for (long seed = 2; seed <= SEEDS_MAX && !report.convicts(defect); seed++) {
-            report = Simulation.run(options(seed), Trace.NONE, defect);
-        }
-        return report;
     }
 }

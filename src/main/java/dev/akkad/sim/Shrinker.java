@@ -1,6 +1,5 @@
 package dev.akkad.sim;
 
-import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -43,12 +42,12 @@ public final class Shrinker {
      * Returns the smallest options found that still fail.
      *
      * @param failing options of a run that ended with {@code kind}
-     * @param defect the defect that was switched on in that run, if any
+     * @param mutant the mutant of that run, if any
      */
-    public static Options shrink(Options failing, Findings.Kind kind, @Nullable Defect defect) {
+    public static Options shrink(Options failing, Findings.Kind kind, @Nullable Mutant mutant) {
         Shrinker shrinker = new Shrinker(
                 failing,
-                less -> Simulation.run(less, Trace.NONE, defect).findings().stream()
+                less -> Simulation.run(less, Trace.NONE, mutant).findings().stream()
                         .anyMatch(finding -> finding.kind() == kind));
         shrinker.shorten(); // makes all further runs cheaper
         return shrinker.shrink();

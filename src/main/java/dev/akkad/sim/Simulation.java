@@ -1,6 +1,5 @@
 package dev.akkad.sim;
 
-import dev.akkad.base.Defect;
 import dev.akkad.sim.loop.Chance;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +10,10 @@ public final class Simulation {
 
     private final Options options;
     private final Trace trace;
-    private final @Nullable Defect defect;
 
-    private Simulation(Options options, Trace trace, @Nullable Defect defect) {
+    private Simulation(Options options, Trace trace) {
         this.options = options;
         this.trace = trace;
-        this.defect = defect;
     }
 
     public static Report run(Options options) {
@@ -24,17 +21,16 @@ public final class Simulation {
     }
 
     public static Report run(Options options, Trace trace) {
-        return run(options, trace, null);
+        return new Simulation(options, trace).run();
     }
 
-    /** @param defect the defect to switch on in all members, if any */
-    public static Report run(Options options, Trace trace, @Nullable Defect defect) {
-        return new Simulation(options, trace, defect).run();
+    /** @param mutant the mutant that all members run; null for the shipped classes */
+    public static Report run(Options options, Trace trace, @Nullable Mutant mutant) {
+        return mutant == null ? run(options, trace) : mutant.run(options, trace);
     }
 
     private Report run() {
         Chance.seedThisThread(options.seed());
-        Defect.onThisThread(defect);
         try (World world = new World(options, trace)) {
             if (options.of(Setting.SCRIPT) == 0) {
                 runWithFaults(world);
@@ -48,8 +44,6 @@ public final class Simulation {
                     world.loop().nowNanos(),
                     world.tally(),
                     world.findings().all());
-        } finally {
-            Defect.onThisThread(null);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.akkad.sim;
 
-import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,22 +12,22 @@ public final class Sweep {
     private final long first;
     private final long last;
     private final LongFunction<Options> options;
-    private final @Nullable Defect defect;
+    private final @Nullable Mutant mutant;
     private final Consumer<Report> onReport;
     private final AtomicLong next;
     private final Tally tally = new Tally();
 
     /**
      * @param options the options for each seed
-     * @param defect the defect to switch on in all members, if any
+     * @param mutant the mutant that all members run, if any
      * @param onReport called for each run, never concurrently, in no particular order
      */
     public Sweep(
-            long first, long last, LongFunction<Options> options, @Nullable Defect defect, Consumer<Report> onReport) {
+            long first, long last, LongFunction<Options> options, @Nullable Mutant mutant, Consumer<Report> onReport) {
         this.first = first;
         this.last = last;
         this.options = options;
-        this.defect = defect;
+        this.mutant = mutant;
         this.onReport = onReport;
         this.next = new AtomicLong(first);
     }
@@ -49,7 +48,7 @@ public final class Sweep {
 
     private void work() {
         for (long seed = next.getAndIncrement(); seed <= last; seed = next.getAndIncrement()) {
-            record(Simulation.run(options.apply(seed), Trace.NONE, defect));
+            record(Simulation.run(options.apply(seed), Trace.NONE, mutant));
         }
     }
 

@@ -6,7 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Downgrade;
 import dev.akkad.machine.NewerProtocolException;
@@ -88,8 +87,7 @@ public final class EntryCodec {
     public static Decoded decode(Bytes payload) {
         try {
             Decoded put = decodePut(payload);
-            int nestingMax = Defect.ENTRY_TOO_DEEP.isOn() ? Nesting.FIRST_MESSAGES_MAX : Nesting.MESSAGES_MAX;
-            return put == null ? decodeAny(payload, nestingMax) : put;
+            return put == null ? decodeAny(payload, Nesting.MESSAGES_MAX) : put;
         } catch (IOException malformed) {
             throw notAnEntry(payload, malformed);
         }

@@ -4,35 +4,44 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.base.Defect;
+import dev.akkad.Tier;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The simulation detects every deliberate defect. */
+/** The simulation detects every mutant. {@code -Dakkad.mutants=vote-twice,read-local} runs only those. */
 @ExtendWith(Quiet.class)
 @Slow
 final class MutantsTest {
-    @ParameterizedTest
-    @EnumSource(Defect.class)
-    void everyDefectIsFound(Defect defect) {
-        Report report = Scenario.against(defect).convict(defect);
+    static List<Mutant> mutants() {
+        String named = System.getProperty("akkad.mutants", "");
+        return named.isEmpty()
+                ? Mutant.all()
+                : Arrays.stream(named.split(",", -1)).map(Mutant::named).toList();
+    }
 
-        assertThat(report.convicts(defect))
-                .as("%s %s", defect.key(), report.findings())
+    @ParameterizedTest
+    @MethodSource("mutants")
+    @Tier.Check
+    @Tier.Faults
+    void isConvicted(Mutant mutant) {
+        Report report = mutant.convict();
+
+        assertThat(mutant.isConvictedBy(report))
+                .as("%s %s", mutant, report.findings())
                 .isTrue();
-        assertThat(Simulation.run(report.options()).convicts(defect))
-                .as("without the defect the same seed is sound")
+        assertThat(mutant.isConvictedBy(Simulation.run(report.options())))
+                .as("without %s the same seed is sound", mutant)
                 .isFalse();
     }
 
     @Test
     void noDefectOutlivesItsRun() {
-        Scenario.against(Defect.READ_LOCAL).convict(Defect.READ_LOCAL);
+        assertThat(Defect.READ_LOCAL.whileOn(Defect.READ_LOCAL::isOn)).isTrue();
 
-        for (Defect defect : Defect.values()) {
-            assertThat(defect.isOn()).as(defect.key()).isFalse();
-        }
+        assertThat(Defect.values()).noneMatch(Defect::isOn);
     }
 }

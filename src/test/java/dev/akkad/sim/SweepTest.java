@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.base.Defect;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,13 +31,13 @@ final class SweepTest {
 
     @Test
     void aFailingRunIsShrunk() {
-        Report failing = Scenario.STALE_READ.convict(Defect.READ_LOCAL);
+        Report failing = Mutant.CANARY.convict();
 
         Options smallest =
-                Shrinker.shrink(failing.options(), failing.findings().get(0).kind(), Defect.READ_LOCAL);
+                Shrinker.shrink(failing.options(), failing.findings().get(0).kind(), Mutant.CANARY);
 
         assertThat(smallest.of(Setting.SECONDS)).isLessThan(failing.options().of(Setting.SECONDS));
-        assertThat(Simulation.run(smallest, Trace.NONE, Defect.READ_LOCAL).findings())
+        assertThat(Simulation.run(smallest, Trace.NONE, Mutant.CANARY).findings())
                 .isNotEmpty();
     }
 }

@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.raft.Input;
@@ -40,7 +39,7 @@ final class Fencing {
     Input next(Raft raft) {
         boolean isDue = isLongWithoutLeader(raft) || isStopping();
         boolean isNeeded = isDue && raft.mayFence() && machineState.durableIndex() < raft.lastIndex();
-        return isNeeded && !Defect.NEVER_FENCED.isOn() ? Input.Fence.INSTANCE : null;
+        return isNeeded ? Input.Fence.INSTANCE : null;
     }
 
     /** Call when no write is pending. */

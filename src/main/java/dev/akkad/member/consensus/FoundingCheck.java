@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Defect;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
@@ -121,7 +120,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
         if (raftState.isRemoved) {
             return false; // the guardian ends the member
         }
-        return silent.isEmpty() || asksLeft <= 0 && (silent.size() <= silentMax || Defect.FOUNDS_UNANSWERED.isOn());
+        return silent.isEmpty() || asksLeft <= 0 && silent.size() <= silentMax;
     }
 
     private Behavior<RaftCommand> onPeerKnows(RaftCommand.PeerKnows answer) {

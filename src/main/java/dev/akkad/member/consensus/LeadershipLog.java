@@ -1,7 +1,6 @@
 package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.base.Defect;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.meter.Pauses;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -108,7 +107,7 @@ final class LeadershipLog {
         }
         changeTerm = raft.term();
         changeIndex = raft.lastConfigIndex();
-        boolean isConfirmed = raft.isChangeConfirmed() || Defect.REMOVED_LEAVES_EARLY.isOn();
+        boolean isConfirmed = raft.isChangeConfirmed();
         if (raftState.changeConfirmed != isConfirmed) {
             raftState.changeConfirmed = isConfirmed;
             guardian.tell(GuardianCommand.MembersChanged.INSTANCE);

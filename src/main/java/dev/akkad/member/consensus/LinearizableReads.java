@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.state.ConfirmedRound;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
@@ -39,14 +38,11 @@ final class LinearizableReads {
         return !reads.isEmpty() || rounds.isOverdue(now) ? new Input.ReadIndex(rounds.begin(reads, now)) : null;
     }
 
-    /**
-     * @param hasMachine false while a snapshot replaces the state machine
-     * @return whether reads now wait for the state machine
-     */
-    boolean confirm(Step.ReadReady confirmed, Raft raft, boolean hasMachine) {
+    /** @return whether reads now wait for the state machine */
+    boolean confirm(Step.ReadReady confirmed, Raft raft) {
         ConfirmedRound ready = rounds.ready(confirmed);
         List<PendingRead> reads = proofs.answer(machineState, inFlight, raft, ready);
-        if (reads.isEmpty() || !hasMachine && Defect.READS_LOST_IN_ADOPTION.isOn()) {
+        if (reads.isEmpty()) {
             return false;
         }
         inFlight.confirmedReads.add(new ConfirmedRound(ready.index(), reads));

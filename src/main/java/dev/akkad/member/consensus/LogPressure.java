@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.meter.Drops;
@@ -104,7 +103,7 @@ public final class LogPressure {
             movedAtMillis = nowMillis;
         }
         long patience = env.settings().timing().requestTimeout().toMillis() << handOvers;
-        boolean isStuck = nowMillis - movedAtMillis > patience && !Defect.STUCK_STORE_LEADS.isOn();
+        boolean isStuck = nowMillis - movedAtMillis > patience;
         long next = isStuck && raft.isReadyForChange() ? nextInRing(raft) : 0;
         if (next != 0) {
             handOvers = Math.min(handOvers + 1, DOUBLINGS_MAX);
@@ -123,6 +122,6 @@ public final class LogPressure {
     }
 
     private boolean isAbove(int multiple, Raft raft) {
-        return raft.logBytes() > multiple * limits.logBytesMax() && !Defect.LOG_UNBOUNDED.isOn();
+        return raft.logBytes() > multiple * limits.logBytesMax();
     }
 }

@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
 import dev.akkad.raft.Entry;
@@ -107,14 +106,14 @@ final class LogTrimmer {
                 slowest = Math.min(slowest, match);
             }
         }
-        return Defect.TRIM_IGNORES_FOLLOWERS.isOn() ? Long.MAX_VALUE : slowest;
+        return slowest;
     }
 
     private long beforeReserve(Raft raft) {
         long last = raft.lastIndex();
         long from = Math.max(raft.firstIndex(), last - limits.catchUpEntries() + 1);
         List<Entry> newest = raft.slice(from, last, Long.MAX_VALUE);
-        long room = Defect.TRIM_WITHOUT_RESERVE.isOn() ? 0 : limits.logBytesMax() / 2;
+        long room = limits.logBytesMax() / 2;
         int kept = 0;
         while (kept < newest.size()
                 && (room -= newest.get(newest.size() - 1 - kept).sizeBytes()) >= 0) {

@@ -1,7 +1,6 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
@@ -38,7 +37,7 @@ final class LostProposals {
      * @return whether any proposal was requeued
      */
     boolean putBackLost(Raft raft) {
-        if (raft.term() == settledTerm || Defect.PROPOSALS_STAY_LOST.isOn()) {
+        if (raft.term() == settledTerm) {
             return false;
         }
         long committed = raft.committed();

@@ -1,7 +1,6 @@
 package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
@@ -95,8 +94,7 @@ final class MemberChanges {
 
     /** Whether the state machine has applied every membership change in the log. */
     private static boolean isUpToDate(Machine machine, Raft raft) {
-        return machine.appliedIndex() >= Math.max(raft.lastConfigIndex(), raft.firstIndex() - 1)
-                || Defect.CHANGES_OVERLAP.isOn();
+        return machine.appliedIndex() >= Math.max(raft.lastConfigIndex(), raft.firstIndex() - 1);
     }
 
     /** Whether every change of users and roles that was acknowledged before the request is applied here. */
@@ -105,9 +103,7 @@ final class MemberChanges {
     }
 
     private static Principal caller(Machine machine, Waiting request) {
-        return Defect.FORWARDED_CALLS_TRUSTED.isOn()
-                ? Principal.SELF
-                : machine.forwardedBy(request.from(), request.asked().caller());
+        return machine.forwardedBy(request.from(), request.asked().caller());
     }
 
     private static @Nullable EtcdError refusal(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {

@@ -2,7 +2,6 @@ package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
-import dev.akkad.base.Defect;
 import dev.akkad.member.Clock;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
@@ -150,7 +149,7 @@ final class Outbox {
         AppendRequest commitNotice = peer.commitNotice;
         if (commitNotice != null) {
             peer.commitNotice = null;
-            peer.due.add(Defect.NOTICE_OVERTAKES_ENTRIES.isOn() ? 0 : peer.afterAppends(), commitNotice);
+            peer.due.add(peer.afterAppends(), commitNotice);
         }
         List<Message> entries = new ArrayList<>();
         List<Message> others = new ArrayList<>();

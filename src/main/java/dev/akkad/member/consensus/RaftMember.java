@@ -13,7 +13,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
@@ -225,9 +224,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         raftState.recoverTo(raft.recoveryIndex());
         guardian.tell(new GuardianCommand.RaftStarted(getContext().getSelf()));
         getContext().getSelf().tell(Drain.INSTANCE);
-        if (!Defect.READS_WAKE_NOBODY.isOn()) {
-            getContext().getSelf().tell(DrainReads.INSTANCE);
-        }
+        getContext().getSelf().tell(DrainReads.INSTANCE);
         String range = raft.firstIndex() + ".." + raft.lastIndex();
         context.getLog().info("raft recovered: term {} log {} applied {}", raft.term(), range, applied);
         leadership.observe(raft);
@@ -381,9 +378,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         stepIfAny(firstElection.next(raft));
         // A wake-up sent to a previous incarnation is lost, but the intake still counts it as sent.
         inFlight.proposals.rearm();
-        if (!Defect.READS_WAKE_NOBODY.isOn()) {
-            inFlight.reads.rearm();
-        }
+        inFlight.reads.rearm();
         drain();
         rounds.tick(now, inFlight.pending::isWaiting);
         drainReads();
@@ -474,7 +469,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         outbox.addAll(writes.add(step));
         feed.committed(raft.released());
         for (Step.ReadReady ready : step.reads()) {
-            if (reads.confirm(ready, raft, keyspace.isPresent())) {
+            if (reads.confirm(ready, raft)) {
                 keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
             }
         }

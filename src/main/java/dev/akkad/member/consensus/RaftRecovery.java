@@ -5,7 +5,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.base.Defect;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
@@ -45,9 +44,7 @@ final class RaftRecovery {
             Consumer<List<RaftEvent>> persist,
             Function<RaftLog, Behavior<RaftCommand>> becoming) {
         Function<RaftLog, Behavior<RaftCommand>> running = log -> {
-            if (!Defect.FORCED_ALONE_AGAIN.isOn()) {
-                raftState.isForcedAlone = false; // once per process: a restart must not remove members added later
-            }
+            raftState.isForcedAlone = false; // once per process: a restart must not remove members added later
             return becoming.apply(log);
         };
         return Behaviors.receive(RaftCommand.class)

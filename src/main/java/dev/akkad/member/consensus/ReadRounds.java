@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.meter.ReadMeters;
 import dev.akkad.member.state.ConfirmedRound;
 import dev.akkad.member.state.PendingRead;
@@ -36,7 +35,6 @@ final class ReadRounds {
     /** Oldest first. */
     private final Map<Long, Round> rounds = new LinkedHashMap<>();
 
-    private long begun;
     private long newest;
     private long retryAtMillis;
     private long tickedAtMillis = Long.MIN_VALUE;
@@ -56,8 +54,7 @@ final class ReadRounds {
         if (!reads.isEmpty()) {
             meters.batchReads.add(reads.size());
         }
-        begun++;
-        newest = Defect.READ_NUMBERS_REUSED.isOn() ? begun : numbers.getAsLong();
+        newest = numbers.getAsLong();
         retryAtMillis = nowMillis + RETRY_MILLIS;
         rounds.put(newest, new Round(retryAtMillis, reads));
         return newest;
@@ -122,7 +119,7 @@ final class ReadRounds {
                 .flatMap(round -> round.reads().stream())
                 .toList();
         rounds.clear();
-        return Defect.READS_DIE_WITH_RAFT.isOn() ? List.of() : open;
+        return open;
     }
 
     int size() {

@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.codec.PeerCodec;
@@ -195,7 +194,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
             return succeed();
         }
         if (ack.gapIn() == attempt) { // the gaps of earlier attempts are being filled
-            if (ack.nextOffset() == 0 && window.acknowledged() > 0 || Defect.TRANSFER_RESTARTS.isOn()) {
+            if (ack.nextOffset() == 0 && window.acknowledged() > 0) {
                 return fail("the member no longer has its beginning");
             }
             attempt++;
@@ -251,7 +250,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     }
 
     private Behavior<Command> onSilence() {
-        Duration patience = Defect.FINAL_SYNC_NOT_AWAITED.isOn() ? Duration.ofSeconds(10) : timing.stall();
+        Duration patience = timing.stall();
         if (now() - progressNanos >= patience.toNanos()) {
             return fail("no progress for " + patience.toSeconds() + " s");
         }

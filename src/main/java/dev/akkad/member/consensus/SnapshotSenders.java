@@ -3,7 +3,6 @@ package dev.akkad.member.consensus;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.Protocol;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
@@ -116,7 +115,7 @@ final class SnapshotSenders {
         if (known != null && known.sender != null) {
             return;
         }
-        if (known != null && known.awaitsInstall() && !Defect.INSTALL_NOT_REPEATED.isOn()) {
+        if (known != null && known.awaitsInstall()) {
             install(known);
             return;
         }
@@ -126,11 +125,7 @@ final class SnapshotSenders {
                 "snapshot-sender",
                 SnapshotSender.create(env, shared.machineState(), shared.peerState(), shared.identities(), order),
                 BLOCKING,
-                () -> {
-                    if (!Defect.SENDER_UNWATCHED.isOn()) {
-                        order.fail();
-                    }
-                });
+                order::fail);
         byPeer.put(to, new Transfer(to, order.transfer(), sender));
     }
 
@@ -243,7 +238,7 @@ final class SnapshotSenders {
 
     /** Call before compacting up to {@code upTo}: moves the entries that a follower still needs to disk. */
     void dropping(long upTo) {
-        overflows.dropping(raft, Defect.OVERFLOW_DROPPED.isOn() ? NOTHING : neededAfter(), upTo);
+        overflows.dropping(raft, neededAfter(), upTo);
         announceOverflow();
     }
 
@@ -294,9 +289,7 @@ final class SnapshotSenders {
 
     /** The index after which the log keeps its entries for any follower. */
     private long keptAnywayAfter() {
-        long reserve = Defect.PIN_ENDS_WHILE_BEHIND.isOn()
-                ? Long.MAX_VALUE
-                : env.settings().limits().catchUpEntries();
+        long reserve = env.settings().limits().catchUpEntries();
         return Math.max(raft.firstIndex() - 1, raft.committed() - reserve);
     }
 
@@ -315,9 +308,7 @@ final class SnapshotSenders {
             return "the entries after it are gone";
         }
         long silentMillis = millis(raft.silentTicks(transfer.to));
-        boolean pauses =
-                Defect.PIN_ENDS_IN_PAUSE.isOn() && transfer.sender == null && !raft.recentlyActive(transfer.to);
-        if (silentMillis >= timing.absence().toMillis() || pauses) {
+        if (silentMillis >= timing.absence().toMillis()) {
             return "it has been silent for " + timing.absence().toSeconds() + " s";
         }
         if (transfer.sender == null

@@ -1,7 +1,6 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -89,7 +88,7 @@ final class SnapshotWindow {
     private void adjust(long flightBytes, long roundTripNanos) {
         roundTripNanosMin = Math.min(roundTripNanosMin, roundTripNanos);
         double wanted = 2.0 * flightBytes * roundTripNanosMin / roundTripNanos;
-        boolean grows = limitBytes < wanted && !Defect.SNAPSHOT_WINDOW_FIXED.isOn();
+        boolean grows = limitBytes < wanted;
         limit(limitBytes + (grows ? PIECE_BYTES_MAX : -PIECE_BYTES_MAX));
     }
 

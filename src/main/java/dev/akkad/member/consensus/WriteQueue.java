@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.Defect;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.RaftEvent;
@@ -60,7 +59,7 @@ final class WriteQueue {
 
     /** @param writeBytesMax a write takes whole steps, so it may exceed this by its last step */
     WriteQueue(long writeBytesMax) {
-        this.writeBytesMax = Defect.JOURNAL_WRITE_UNBOUNDED.isOn() ? Long.MAX_VALUE : writeBytesMax;
+        this.writeBytesMax = writeBytesMax;
     }
 
     /** Queues a step's events and the messages that depend on them; returns the messages that can be sent now. */
@@ -71,7 +70,7 @@ final class WriteQueue {
         if (step.messagesAfterWrite().isEmpty()) {
             return List.of();
         }
-        if (step.sequence() <= persistedSequence || Defect.ACK_BEFORE_FSYNC.isOn()) {
+        if (step.sequence() <= persistedSequence) {
             return step.messagesAfterWrite();
         }
         Withheld next = new Withheld(step.sequence(), step.messagesAfterWrite());

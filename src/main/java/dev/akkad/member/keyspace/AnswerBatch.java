@@ -1,6 +1,5 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.base.Defect;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.ReadBudget;
 import dev.akkad.machine.Request;
@@ -28,9 +27,6 @@ final class AnswerBatch implements AutoCloseable {
     ReadBudget budget(long id, Request request) {
         if (request instanceof Request.Put put && !put.prevKv()) {
             return ReadBudget.NOBODY; // the common case: the response needs no read
-        }
-        if (Defect.ANSWER_UNBOUNDED.isOn()) {
-            return ReadBudget.ENDLESS;
         }
         if (!inFlight.pending.isWanted(id)) {
             return ReadBudget.NOBODY;

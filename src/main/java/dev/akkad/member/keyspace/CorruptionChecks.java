@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
@@ -508,8 +507,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         }
         StateHash state = machine.stateHashAt(index);
         boolean isAhead = state == null && index > machine.appliedIndex();
-        long waitedMillis =
-                Defect.HASH_AWAITS_APPLY.isOn() ? 0 : env.clock().monotonicMillis() - question.answeredMillis();
+        long waitedMillis = env.clock().monotonicMillis() - question.answeredMillis();
         if (isAhead && waitedMillis < env.settings().timing().electionTimeout().toMillis()) {
             send(peer, answer(answer.correlation(), HashState.UNDER_WAY));
         } else {

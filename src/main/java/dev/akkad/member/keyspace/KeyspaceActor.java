@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.EtcdError;
@@ -170,12 +169,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     /** Reopens the store to discard staged changes, which may be half of an entry's effect. The log restores them. */
     private static CheckpointStore openStore(Shared shared, Parts parts) throws IOException {
-        if (Defect.READS_DIE_WITH_KEYSPACE.isOn()) {
-            shared.inFlight().confirmedReads.keepOnly(id -> false);
-        }
-        if (Defect.COMPACTION_FORGOTTEN.isOn()) {
-            shared.maintenance().compactions.clear();
-        }
         parts.guardian().tell(GuardianCommand.KeyspaceLoading.INSTANCE);
         shared.machineState().closeStore();
         CheckpointStore store = parts.stores().open();

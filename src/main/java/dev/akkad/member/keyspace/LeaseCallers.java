@@ -1,6 +1,5 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Principal;
@@ -37,7 +36,7 @@ final class LeaseCallers {
      * @param from the forwarding member, 0 = a local client
      */
     static @Nullable EtcdError refusal(@Nullable Machine machine, long from, LeaseCommand command) {
-        if (machine == null || Defect.FORWARDED_CALLS_TRUSTED.isOn()) {
+        if (machine == null) {
             return null;
         }
 

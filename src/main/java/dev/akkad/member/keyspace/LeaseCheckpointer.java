@@ -1,7 +1,6 @@
 package dev.akkad.member.keyspace;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.base.Defect;
 import dev.akkad.lease.Checkpoint;
 import dev.akkad.lease.CheckpointPlan;
 import dev.akkad.lease.LeaseClock;
@@ -92,7 +91,7 @@ final class LeaseCheckpointer {
             kept.term = term;
             kept.plan = new CheckpointPlan();
         }
-        boolean isEnabled = intervalMillis > 0 && !Defect.CHECKPOINT_GATE_IGNORED.isOn();
+        boolean isEnabled = intervalMillis > 0;
         plan = isEnabled && leads && term == kept.term ? kept.plan : null;
         return release(List.copyOf(held.keySet()));
     }

@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.lease.HeardTime;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.LeaseClock;
@@ -40,7 +39,6 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
-import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.wire.EntryCodec;
 import java.time.Duration;
@@ -244,9 +242,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private Behavior<LeaseCommand> onLeadershipChanged(LeadershipChanged change) {
         boolean isSame = leads && change.leads() && term == change.term();
-        boolean isEstablished = change.established() || change.leads() && Defect.LEASE_ARMED_EARLY.isOn();
-        boolean promoted = change.leads() && isEstablished && !(isSame && established);
-        established = isEstablished || isSame && established;
+        boolean promoted = change.leads() && change.established() && !(isSame && established);
+        established = change.established() || isSame && established;
         term = change.term();
         leads = change.leads();
         if (!isSame) {
@@ -254,7 +251,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         }
         if (promoted) {
             promote();
-        } else if (!established && !Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
+        } else if (!established) {
             // Fail them now. Otherwise they wait until this member has applied all committed entries, which a hung disk
             // can delay beyond a lease's TTL, while the new leader can respond at once.
             List.copyOf(barriers).forEach(barrier -> inFlight.refuse(barrier, EtcdError.LEADER_CHANGED));
@@ -273,17 +270,12 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long now = now();
         Map<Long, Long> remaining = hasLeaseState ? checkpoints.arm(clock, now) : Map.of();
         clock.promote(now, env.settings().timing().electionTimeout().toMillis(), remaining);
-        if (!Defect.LEASE_REVIVED.isOn()) {
-            clock.runOut(unfinished.revokingIn(term), now);
-        }
+        clock.runOut(unfinished.revokingIn(term), now);
     }
 
     private Behavior<LeaseCommand> onOwnClient(LeaseCommand command) {
         wake();
-        if (command instanceof KeepAlive keepAlive && Defect.LEASE_RENEWED_BY_FOLLOWER.isOn()) {
-            Lease known = clock.find(keepAlive.leaseId());
-            completeKeepAlive(keepAlive, known == null ? 0 : known.ttlSeconds());
-        } else if (raftState.leads()) {
+        if (raftState.leads()) {
             confirm(0, command);
         } else {
             unfinished.forwarded.put(LeaseWork.idOf(command), command);
@@ -307,10 +299,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long asked = term;
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
         // A refusal, like an unknown lease, may be outdated: it waits until all that is committed is applied.
-        boolean isKnown = clock.find(renewed) != null
-                && LeaseCallers.refusal(machineState.machine, from, command) == null
-                && !Defect.RENEWAL_AWAITS_APPLY.isOn()
-                && !Defect.RENEWAL_AWAITS_DEAD_READER.isOn();
+        boolean isKnown =
+                clock.find(renewed) != null && LeaseCallers.refusal(machineState.machine, from, command) == null;
         boolean inTime = isKnown && isAlive(renewed);
         if (inTime) {
             renewing.merge(renewed, 1, Integer::sum);
@@ -425,10 +415,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void completeKeepAlive(KeepAlive keepAlive, long ttlSeconds) {
-        long revision = Defect.RENEWAL_REVISION_LATE.isOn() ? machineState.revision() : keepAlive.revision();
         inFlight.pending.complete(
                 keepAlive.id(),
-                new Outcome.Done(new Response.LeaseKeepAlive(revision, keepAlive.leaseId(), ttlSeconds)));
+                new Outcome.Done(new Response.LeaseKeepAlive(keepAlive.revision(), keepAlive.leaseId(), ttlSeconds)));
     }
 
     private void answerTimeToLive(long from, TimeToLive query, boolean canRespond) {
@@ -498,9 +487,6 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         now();
         unfinished.asked.keySet().removeIf(id -> !inFlight.pending.isWaiting(id));
         askAgain();
-        if (!leads && Defect.LEASE_ENDED_BY_DEPOSED.isOn()) {
-            endAsDeposed();
-        }
         if (leads && raftState.leads()) {
             checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
@@ -518,18 +504,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private boolean isBeingRenewed(long leaseId) {
-        return renewing.containsKey(leaseId) && !Defect.LEASE_ENDED_IN_RENEWAL.isOn() || checkpoints.isHeld(leaseId);
-    }
-
-    /** Implements {@link Defect#LEASE_ENDED_BY_DEPOSED}: proposes revocations through the current leader. */
-    private void endAsDeposed() {
-        for (long id : clock.expired(now(), REVOKES_MAX, id -> false)) {
-            long request = env.nextId();
-            Bytes revoke = EntryCodec.encode(request, Principal.SELF, new Request.LeaseRevoke(id));
-            inFlight.pending.register(new PendingRequests.Waiting(
-                    request, PendingRequests.Kind.PROPOSAL, env.clock().monotonicMillis(), outcome -> {}));
-            inFlight.proposals.offer(new Proposal(request, revoke), () -> raft.tell(RaftCommand.Drain.INSTANCE));
-        }
+        return renewing.containsKey(leaseId) || checkpoints.isHeld(leaseId);
     }
 
     private void askAgain() {

@@ -1,6 +1,5 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.base.Defect;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.protocol.ReadWork;
@@ -86,7 +85,7 @@ public final class MachineHistory implements HistoryReader {
                     WatchEvent found = new WatchEvent(
                             event, selection.prevKv() && !event.isCreate() ? machine.prevKv(event) : null);
                     selected.add(found);
-                    size += (Defect.HISTORY_IGNORES_FORMER_BYTES.isOn() ? new WatchEvent(event, null) : found).bytes();
+                    size += found.bytes();
                 }
             }
             if (!selected.isEmpty()) {

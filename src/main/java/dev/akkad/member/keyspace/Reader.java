@@ -4,8 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.base.Checks;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
@@ -123,7 +121,6 @@ public final class Reader {
                 inFlight.pending.complete(read.id(), outcome);
             } catch (RuntimeException e) {
                 // The store was replaced during this read; the next machine can serve it.
-                Checks.check(!Defect.REPLACED_STORE_FATAL.isOn(), "%s", e);
                 LOG.warn("read failed, will retry: {}", e.toString());
                 requeue(read);
             }

@@ -5,7 +5,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Defect;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.KeyspaceCommand;
@@ -47,9 +46,7 @@ final class StoreWriter {
     static Behavior<Write> create(
             WriteBehind batches, ActorRef<KeyspaceCommand> keyspace, ActorRef<GuardianCommand> guardian) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            if (!Defect.WRITER_FORGETS.isOn()) {
-                context.getSelf().tell(Write.NOW); // batches left by a previous incarnation
-            }
+            context.getSelf().tell(Write.NOW); // batches left by a previous incarnation
             StoreWriter writer = new StoreWriter(context, timers, batches, keyspace, guardian);
             return Behaviors.receiveMessage(writer::onWrite);
         }));

@@ -1,7 +1,6 @@
 package dev.akkad.member.link;
 
 import dev.akkad.base.CompositeBytes;
-import dev.akkad.base.Defect;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.PeerTransport.Lane;
@@ -219,9 +218,7 @@ public final class PeerLinks {
     }
 
     private boolean isSilent(Link link, long nowMillis) {
-        return link.open != null
-                && link.pingMillis <= nowMillis - timing.electionMillis()
-                && !Defect.SILENT_CONNECTION_KEPT.isOn();
+        return link.open != null && link.pingMillis <= nowMillis - timing.electionMillis();
     }
 
     private void dialIfNeeded(Peer peer, Link link, long nowMillis) {
@@ -380,9 +377,6 @@ public final class PeerLinks {
     }
 
     private void serveByArtery(Peer peer, long nowMillis) {
-        if (Defect.FORMER_RELEASE_NOT_SERVED.isOn()) {
-            return;
-        }
         peer.isFormer = true;
         peer.dialAtMillis = nowMillis + timing.askAgainMillis();
         for (Link link : peer.links.values()) {

@@ -1,7 +1,6 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
@@ -124,10 +123,6 @@ final class AuthorizedMember implements Member {
 
     @Override
     public void leases(Reply<Outcome> reply) {
-        if (Defect.UNGUARDED_AT_START.isOn() && node.machine() == null) {
-            node.leases(reply);
-            return;
-        }
         node.identified(caller, reply, (machine, principal) -> node.leases(authorizingResponse(principal, reply)));
     }
 

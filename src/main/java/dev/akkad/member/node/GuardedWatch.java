@@ -1,7 +1,6 @@
 package dev.akkad.member.node;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
@@ -70,7 +69,7 @@ final class GuardedWatch implements WatchStream {
             } else {
                 session.tell(new SessionCommand.Fail(EtcdError.TOO_MANY_REQUESTS));
             }
-        } else if (node.machine() == null && !Defect.WATCH_REFUSED_AT_START.isOn() || node.isAhead(caller)) {
+        } else if (node.machine() == null || node.isAhead(caller)) {
             waiting = new ArrayDeque<>();
             waiting.add(task);
             if (node.machine() == null) {

@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import dev.akkad.base.Defect;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
@@ -377,7 +376,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 ports.stores().adopt(index);
                 machineState.storeReplaced(); // or a repeated request would be accepted before the new store is open
                 // The leader's data needs no initial check, which could wait for a dead peer until the next snapshot.
-                machineState.comparedFirst |= !Defect.SNAPSHOT_RESTARTS_CHECK.isOn();
+                machineState.comparedFirst = true;
                 env.meters().raft().adopting.decrement();
                 Milestones.appliedSnapshot(index);
             } catch (IOException e) {

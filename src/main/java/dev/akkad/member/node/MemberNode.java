@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
@@ -307,7 +306,7 @@ public final class MemberNode implements Member {
             return;
         }
         PendingRead read = new PendingRead(id, request, caller);
-        boolean isLocal = Machine.isSerializable(request) || Defect.READ_LOCAL.isOn();
+        boolean isLocal = Machine.isSerializable(request);
         if (isLocal && !isAhead(caller)) {
             withReaders(id, pool -> pool.read(List.of(read)));
         } else {

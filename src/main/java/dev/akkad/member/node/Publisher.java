@@ -6,7 +6,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Principal;
@@ -118,7 +117,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             return machine == null ? this : check(machine);
         }
         boolean isPublished = isPublished(machine);
-        if (!isPublished && machineState.appliedIndex == 0 && !Defect.PUBLISHED_UNWRITTEN.isOn()) {
+        if (!isPublished && machineState.appliedIndex == 0) {
             // Publish only with a non-empty log: a published member that restarts without one is rejected
             // (FoundingCheck).
             return this;

@@ -2,7 +2,6 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MemberEnvironment;
@@ -51,11 +50,9 @@ final class Timeouts {
             env.meters().raft().proposalsFailed.increment();
         }
         // Without a leader nothing drains these queues.
-        if (!Defect.EXPIRED_STAY_QUEUED.isOn()) {
-            inFlight.proposals.keepOnly(proposal -> pending.isWaiting(proposal.id()));
-            inFlight.reads.keepOnly(read -> pending.isWaiting(read.id()));
-            inFlight.confirmedReads.keepOnly(pending::isWaiting);
-        }
+        inFlight.proposals.keepOnly(proposal -> pending.isWaiting(proposal.id()));
+        inFlight.reads.keepOnly(read -> pending.isWaiting(read.id()));
+        inFlight.confirmedReads.keepOnly(pending::isWaiting);
     }
 
     /** The error that etcd returns for a request that timed out in this way. */

@@ -1,6 +1,5 @@
 package dev.akkad.member.state;
 
-import dev.akkad.base.Defect;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
@@ -133,11 +132,11 @@ public final class StartupGate {
     }
 
     private boolean isRecovered() {
-        return machineState.appliedIndex >= raftState.recoveryIndex() || Defect.SERVES_BEFORE_RECOVERY.isOn();
+        return machineState.appliedIndex >= raftState.recoveryIndex();
     }
 
     private boolean isPublished(Machine machine) {
-        return machine.isPublished(env.settings().memberId()) || Defect.SERVES_BEFORE_PUBLICATION.isOn();
+        return machine.isPublished(env.settings().memberId());
     }
 
     private void open() {

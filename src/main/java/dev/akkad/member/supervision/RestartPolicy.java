@@ -1,6 +1,5 @@
 package dev.akkad.member.supervision;
 
-import dev.akkad.base.Defect;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -60,14 +59,14 @@ final class RestartPolicy {
 
     /** @param hasStarted false if it failed during startup */
     Verdict failed(Throwable failure, boolean hasStarted, long nowMillis) {
-        if (Failures.isError(failure) && !Defect.ERROR_UNNOTICED.isOn()) {
+        if (Failures.isError(failure)) {
             return new Broken();
         }
         while (!failedAtMillis.isEmpty() && failedAtMillis.element() <= nowMillis - WINDOW_MILLIS) {
             failedAtMillis.remove();
         }
         failedAtMillis.add(nowMillis);
-        if (failedAtMillis.size() >= failuresMax && !Defect.RESTARTS_UNLIMITED.isOn()) {
+        if (failedAtMillis.size() >= failuresMax) {
             return new GiveUp(failedAtMillis.size());
         }
         inARow = hasStarted && nowMillis - startedAtMillis >= CALM_MILLIS ? 1 : inARow + 1;

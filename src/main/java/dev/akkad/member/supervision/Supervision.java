@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
-import dev.akkad.base.Defect;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.supervision.Supervisor.Children;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -149,9 +148,6 @@ public final class Supervision {
 
         @Override
         public void broken(Throwable failure) {
-            if (Defect.RENEWAL_AWAITS_DEAD_READER.isOn() && actor.startsWith("reader-")) {
-                return;
-            }
             end(ExitReason.INVARIANT, "actor " + actor + " met a broken invariant: " + failure, failure);
         }
 

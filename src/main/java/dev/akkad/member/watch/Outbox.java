@@ -1,6 +1,5 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
@@ -95,7 +94,7 @@ final class Outbox {
     }
 
     private int eventsMax(int watchers) {
-        return Defect.WATCHES_OUTNUMBER_ROOM.isOn() ? eventsMax : Math.max(eventsMax, 2 * watchers);
+        return Math.max(eventsMax, 2 * watchers);
     }
 
     /** Whether to fetch more events: the client is reading and the queue is at most half full. */

@@ -1,6 +1,5 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayDeque;
@@ -137,7 +136,7 @@ final class RecentRevisions {
             if (recent.revision >= fromRevision) {
                 missed.addFirst(recent);
                 scanned += recent.events.size();
-            } else if (!Defect.JOIN_WALKS_EVERYTHING.isOn()) {
+            } else {
                 break;
             }
         }

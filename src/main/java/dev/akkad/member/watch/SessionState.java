@@ -2,7 +2,6 @@ package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
-import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener.WatchEvent;
@@ -202,18 +201,11 @@ final class SessionState {
 
     private void created(Watcher watcher, long revision) {
         outbox.answer(Responses.created(watcher.id, revision));
-        watcher.nextRevision = watcher.startRevision == 0 ? revision + 1 : resumed(watcher.startRevision);
+        watcher.nextRevision = watcher.startRevision == 0 ? revision + 1 : watcher.startRevision;
         if (!watcher.gone) {
             join(watcher);
             isRevoked(watcher); // permissions may have changed since the request
         }
-    }
-
-    private static long resumed(long startRevision) {
-        if (startRevision > 1 && Defect.WATCH_RESUMES_EARLY.isOn()) {
-            return startRevision - 1;
-        }
-        return Defect.WATCH_RESUMES_LATE.isOn() ? startRevision + 1 : startRevision;
     }
 
     private Next onCancel(SessionCommand.Cancel command) {
@@ -265,7 +257,7 @@ final class SessionState {
         boolean isCancelled = number < cancelNumber; // the client reads the cancellation after this response
         long delivered = isCancelled ? Math.min(revision, cancelRevision) : revision;
         List<Watcher> concerned = watchers.values().stream()
-                .filter(watcher -> watcher.number < number || Defect.PROGRESS_AWAITS_NEW_WATCH.isOn())
+                .filter(watcher -> watcher.number < number)
                 .toList();
         boolean synced = concerned.stream().allMatch(watcher -> isSynced(watcher, delivered));
         if (synced && delivered > 0 && (isCancelled || !concerned.isEmpty())) {
@@ -294,9 +286,6 @@ final class SessionState {
 
     /** Whether the watcher has all events up to {@code revision} and is not already past it. */
     private static boolean isSynced(Watcher watcher, long revision) {
-        if (Defect.PROGRESS_TOO_EARLY.isOn()) {
-            return watcher.mode != Watcher.Mode.CREATING && revision >= watcher.startRevision;
-        }
         return watcher.mode == Watcher.Mode.SYNCED
                 && revision >= watcher.startRevision
                 && revision >= watcher.nextRevision - 1;
@@ -330,8 +319,7 @@ final class SessionState {
         }
         for (Watcher watcher : watchers.values()) {
             if (watcher.mode == Watcher.Mode.SYNCED) {
-                int skipped = Defect.WATCH_SKIPS_AT_RESTART.isOn() ? 1 : 0;
-                watcher.nextRevision = Math.max(watcher.nextRevision, hubRevision + 1 + skipped);
+                watcher.nextRevision = Math.max(watcher.nextRevision, hubRevision + 1);
             }
         }
         hub = started;

@@ -1,6 +1,5 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.base.Defect;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
@@ -28,8 +27,7 @@ final class SharedEvent {
     /** The memory that it retains, including the previous value once that is loaded. */
     long bytes() {
         KeyValue prevKv = withPrevKv == null ? null : withPrevKv.get(0).prevKv();
-        return ResponseSize.ofKeyValue(event.kv())
-                + (prevKv == null || Defect.HUB_IGNORES_FORMER_BYTES.isOn() ? 0 : ResponseSize.ofKeyValue(prevKv));
+        return ResponseSize.ofKeyValue(event.kv()) + (prevKv == null ? 0 : ResponseSize.ofKeyValue(prevKv));
     }
 
     /** The event with as much as has been loaded; looks nothing up. */

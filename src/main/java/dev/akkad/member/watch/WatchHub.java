@@ -1,7 +1,6 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
-import dev.akkad.base.Defect;
 import dev.akkad.base.Dispatch;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.meter.WatchMeters;
@@ -317,7 +316,7 @@ public final class WatchHub {
      * so a new watcher that wants them is sent to history, even though memory may still hold them.
      */
     private boolean isCompacted(HubCommand.Join join) {
-        boolean prevKv = join.selection().prevKv() && !Defect.WATCH_LOSES_FORMER_VALUES.isOn();
+        boolean prevKv = join.selection().prevKv();
         return join.nextRevision() < compactRevision
                 ? prevKv || !join.resumed()
                 : join.nextRevision() == compactRevision && prevKv && !join.resumed();

@@ -1,7 +1,6 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.CheckpointStore;
@@ -137,8 +136,7 @@ final class Contents {
                 write(data, entry.getValue().encoded());
             }
             for (Bucket bucket : Bucket.values()) {
-                boolean isLeftOut = bucket == Bucket.LEASE && Defect.SNAPSHOT_WITHOUT_LEASES.isOn();
-                Map<Bytes, Bytes> records = isLeftOut ? Map.of() : bucket(bucket);
+                Map<Bytes, Bytes> records = bucket(bucket);
                 data.writeInt(records.size());
                 for (Map.Entry<Bytes, Bytes> entry : records.entrySet()) {
                     write(data, entry.getKey());

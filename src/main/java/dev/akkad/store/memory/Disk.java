@@ -1,7 +1,6 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Defect;
 import dev.akkad.machine.MachineStore;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.journal.JournalDamagedException;
@@ -134,7 +133,7 @@ public final class Disk {
     }
 
     synchronized List<JournalLog.Record> records() throws IOException {
-        if (isRotten() && !Defect.CHECKSUM_IGNORED.isOn()) {
+        if (isRotten()) {
             throw new JournalDamagedException("journal record " + rotten + " has another checksum");
         }
         return List.copyOf(records);

@@ -1,0 +1,152 @@
+package dev.akkad.sim;
+
+import static dev.akkad.sim.Findings.Kind.LIVENESS;
+import static dev.akkad.sim.Findings.Kind.SAFETY;
+
+import dev.akkad.base.Keys;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The switches of the mutants, each with the kind of property that it breaks. The patch {@code
+ * src/main/mutants/KEY.patch} describes the bug and adds it to the classes of {@code mutants.jar}.
+ */
+public enum Defect {
+    ACK_BEFORE_FSYNC(SAFETY),
+    VOTE_NOT_DURABLE(SAFETY),
+    VOTE_TWICE(SAFETY),
+    VOTE_FOR_SHORTER_LOG(SAFETY),
+    LEADER_COUNTS_UNWRITTEN(SAFETY),
+    APPLIES_UNWRITTEN(SAFETY),
+    COMMIT_BY_MINORITY(SAFETY),
+    STALE_TERM_OBEYED(SAFETY),
+    NEVER_FENCED(SAFETY),
+    SERVES_BEFORE_RECOVERY(SAFETY),
+    FORWARDED_CALLS_TRUSTED(SAFETY),
+    SERVES_BEFORE_PUBLICATION(SAFETY),
+    APPEND_UNCHECKED(SAFETY),
+    OLD_APPEND_CUTS(SAFETY),
+    HEARTBEAT_COMMITS_TOO_FAR(SAFETY),
+    OLD_WRITE_COUNTS(SAFETY),
+    READ_UNCONFIRMED(SAFETY),
+    READ_BEFORE_OWN_COMMIT(SAFETY),
+    READ_JOINS_ROUND(SAFETY),
+    READ_NUMBERS_REUSED(SAFETY),
+    READ_LOCAL(SAFETY),
+    APPLIED_TWICE(SAFETY),
+    ENTRY_FORGOTTEN(SAFETY),
+    COMPARE_MISSING_HOLDS(SAFETY),
+    WATCH_RESUMES_LATE(SAFETY),
+    WATCH_RESUMES_EARLY(SAFETY),
+    WATCH_SKIPS_AT_RESTART(SAFETY),
+    PROGRESS_TOO_EARLY(SAFETY),
+    LEASE_REVIVED(SAFETY),
+    LEASE_ENDED_BY_DEPOSED(SAFETY),
+    LEASE_NOT_REARMED(SAFETY),
+    CHECKPOINT_NOT_CLEARED(SAFETY),
+    LEASE_RENEWED_BY_FOLLOWER(SAFETY),
+    LEASE_LEAVES_KEY(SAFETY),
+    SNAPSHOT_WITHOUT_LEASES(SAFETY),
+    CHECKSUM_IGNORED(SAFETY),
+    PUBLISHED_UNWRITTEN(SAFETY),
+    CHANGES_OVERLAP(SAFETY),
+    SILENT_CONNECTION_KEPT(LIVENESS),
+    FORMER_RELEASE_NOT_SERVED(LIVENESS),
+    LEARNER_COUNTS(SAFETY),
+    ENTRY_TOO_DEEP(LIVENESS),
+    ANSWER_UNBOUNDED(SAFETY),
+    JOURNAL_WRITE_UNBOUNDED(SAFETY),
+    LOG_UNBOUNDED(SAFETY),
+    EXPIRED_STAY_QUEUED(SAFETY),
+    ERROR_UNNOTICED(SAFETY),
+    WRITER_FORGETS(LIVENESS),
+    SENDER_UNWATCHED(LIVENESS),
+    READS_DIE_WITH_RAFT(LIVENESS),
+    READS_DIE_WITH_KEYSPACE(LIVENESS),
+    COMPACTION_FORGOTTEN(LIVENESS),
+    HANGING_DISK_LEADS(LIVENESS),
+    STUCK_STORE_LEADS(LIVENESS),
+    FOUNDS_UNANSWERED(SAFETY),
+    PROPOSALS_STAY_LOST(LIVENESS),
+    RENEWAL_AWAITS_APPLY(SAFETY),
+    UNGUARDED_AT_START(SAFETY),
+    FORCED_ALONE_AGAIN(SAFETY),
+    REMOVED_LEAVES_EARLY(SAFETY),
+    UNCONFIRMED_CHANGE_COMPACTED(SAFETY),
+    HEIR_UNHEARD(LIVENESS),
+    SLOW_SYNC_RESTARTS_WAIT(LIVENESS),
+    LOADING_CAMPAIGNS(LIVENESS),
+    LOADING_INHERITS(LIVENESS),
+    LOADING_LEADS(LIVENESS),
+    SNAPSHOT_RESTARTS_CHECK(LIVENESS),
+    READS_WAKE_NOBODY(LIVENESS),
+    RESTARTS_UNLIMITED(LIVENESS),
+    WATCH_LOSES_FORMER_VALUES(SAFETY),
+    PROGRESS_AWAITS_NEW_WATCH(LIVENESS),
+    RENEWAL_REVISION_LATE(SAFETY),
+    KEYS_COMPARED_ALONE(SAFETY),
+    HASH_AWAITS_APPLY(LIVENESS),
+    OVERFLOW_DROPPED(LIVENESS),
+    TRANSFER_RESTARTS(LIVENESS),
+    SNAPSHOT_WINDOW_FIXED(LIVENESS),
+    FINAL_SYNC_NOT_AWAITED(LIVENESS),
+    INSTALL_NOT_REPEATED(LIVENESS),
+    PIN_ENDS_IN_PAUSE(LIVENESS),
+    PIN_ENDS_WHILE_BEHIND(LIVENESS),
+    TRIM_WITHOUT_RESERVE(LIVENESS),
+    TRIM_IGNORES_FOLLOWERS(LIVENESS),
+    OVERFLOW_REPEATED(LIVENESS),
+    OVERFLOW_WITHOUT_WINDOW(LIVENESS),
+    READS_LOST_IN_ADOPTION(LIVENESS),
+    NOTED_CHANGE_AWAITS_WRITE(LIVENESS),
+    RENEWAL_AWAITS_DEAD_READER(SAFETY),
+    LEASE_ARMED_EARLY(SAFETY),
+    LEASE_ENDED_IN_RENEWAL(SAFETY),
+    WATCH_REFUSED_AT_START(SAFETY),
+    IMPORTED_CHECKPOINT_TRUSTED(SAFETY),
+    CHECKPOINT_GATE_IGNORED(SAFETY),
+    DIVERGENCE_UNNOTICED(SAFETY),
+    REPLACED_STORE_FATAL(SAFETY),
+    NOTICE_OVERTAKES_ENTRIES(LIVENESS),
+    HUB_IGNORES_FORMER_BYTES(SAFETY),
+    HISTORY_IGNORES_FORMER_BYTES(SAFETY),
+    JOIN_WALKS_EVERYTHING(LIVENESS),
+    WATCHES_OUTNUMBER_ROOM(LIVENESS);
+
+    /** Per thread, because each thread of a sweep runs a simulation of its own. */
+    private static final ThreadLocal<@Nullable Defect> ON = new ThreadLocal<>();
+
+    private final Findings.Kind breaks;
+
+    Defect(Findings.Kind breaks) {
+        this.breaks = breaks;
+    }
+
+    /** What {@code MUTATED} stands for in this defect's patch. */
+    public boolean isOn() {
+        return ON.get() == this;
+    }
+
+    /** Switches this defect on for the current thread during a run. */
+    <T> T whileOn(Supplier<T> run) {
+        ON.set(this);
+        try {
+            return run.get();
+        } finally {
+            ON.remove();
+        }
+    }
+
+    boolean breaksLiveness() {
+        return breaks == LIVENESS;
+    }
+
+    /** The name on the command line, and of the patch. */
+    public String key() {
+        return Keys.of(this);
+    }
+
+    static Defect named(String key) {
+        return Keys.named(Defect.class, key, "a mutant");
+    }
+}

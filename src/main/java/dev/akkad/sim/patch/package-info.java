@@ -1,0 +1,8 @@
+/**
+ * A step of the build, left out of {@code akkad.jar}: applies the patches of {@code src/main/mutants} to copies of the
+ * sources, from which {@code mutants.jar} is compiled. {@code Patch} describes the format.
+ */
+@NullMarked
+package dev.akkad.sim.patch;
+
+import org.jspecify.annotations.NullMarked;
