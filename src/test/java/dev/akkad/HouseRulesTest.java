@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -33,6 +34,8 @@ final class HouseRulesTest {
 
     /** In two parts, so that this file does not break its own rule. */
     private static final String SLEEP = "Thread" + ".sleep";
+
+    private static final Pattern EXPOSED_VOLATILE = Pattern.compile("^\\s*((public|protected|static) )*volatile ");
 
     private record Source(Path path, List<String> lines) {
         private static Source read(Path path) {
@@ -73,6 +76,13 @@ final class HouseRulesTest {
     @Test
     void noTestSleeps() throws IOException {
         assertThat(sources(MAIN, TEST).stream().flatMap(source -> source.complaints(line -> line.contains(SLEEP))))
+                .isEmpty();
+    }
+
+    /** A field that threads share changes only by named transitions, so that its writers can be found and ordered. */
+    @Test
+    void volatileFieldsArePrivate() throws IOException {
+        assertThat(sources(MAIN).stream().flatMap(source -> source.complaints(EXPOSED_VOLATILE.asPredicate())))
                 .isEmpty();
     }
 

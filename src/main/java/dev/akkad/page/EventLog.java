@@ -34,7 +34,7 @@ final class EventLog {
 
     void listen() {
         MemberMeters meters = member.member().meters();
-        meters.raft().leaderListener = this::onLeader;
+        meters.raft().onLeaderChange(this::onLeader);
         meters.pauses().listen((what, nanos) -> {
             if (nanos >= PAUSE_NANOS_MIN && !what.equals(Pauses.LEADERLESS)) {
                 note("one " + what + " took " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms");

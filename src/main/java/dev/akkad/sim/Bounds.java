@@ -96,7 +96,7 @@ final class Bounds {
             return;
         }
         hubDueNanos.put(member, nowNanos + HUB_INTERVAL_NANOS);
-        WatchMeters.HubLoad load = watches.hub.get();
+        WatchMeters.HubLoad load = watches.hubLoad();
         check(member, "bytes in its watch hub", load.retainedBytes(), HUB_BYTES_MAX);
         // Each join looks at one more revision, to see that it has gone back far enough.
         if (load.walkedRevisions() > load.missedRevisions() + load.joins()) {

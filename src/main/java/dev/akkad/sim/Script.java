@@ -499,7 +499,7 @@ enum Script {
         stage.on(member, () -> IntStream.range(1, watches).forEach(i -> stream.create(create)));
         stage.await("each watch gets the put that it missed", () -> watch.events == watches);
         stage.pass(SECOND.multipliedBy(2));
-        LongSupplier joins = () -> member.node().meters().watches().hub.get().joins();
+        LongSupplier joins = () -> member.node().meters().watches().hubLoad().joins();
         long joined = joins.getAsLong();
         stage.ask(member, Stage.put("k", 1, 0));
         stage.await("each watch gets the next put", () -> watch.events == 2 * watches);

@@ -92,8 +92,8 @@ public final class MemberContexts {
     public static void serve(MemberContext member, Machine machine) {
         machine.bootstrapMembers(List.of(new MemberRecord(
                 member.env().settings().memberId(), "m", List.of("http://m:2380"), List.of("http://m:2379"), false)));
-        member.machineState().machine = machine;
-        member.raftState().recoverTo(0);
+        member.machineState().publishMachine(machine);
+        member.raftState().publishRecoveryIndex(0);
         member.opening().openIfWhole();
     }
 

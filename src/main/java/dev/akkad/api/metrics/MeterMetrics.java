@@ -39,8 +39,8 @@ final class MeterMetrics {
             families.counter(prefix + "txn_total", "Requests of several operations.", keys.txns);
             families.counter(prefix + "range_total", "Ranges, those in transactions among them.", keys.ranges);
         }
-        families.gauge("etcd_debugging_mvcc_keys_total", "Keys.", keys.live.getAsLong());
-        families.gauge("etcd_debugging_auth_revision", "Revision of users and roles.", keys.authRevision.getAsLong());
+        families.gauge("etcd_debugging_mvcc_keys_total", "Keys.", keys.live());
+        families.gauge("etcd_debugging_auth_revision", "Revision of users and roles.", keys.authRevision());
         families.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Bytes of keys and values put.", keys.putBytes);
     }
 
@@ -161,8 +161,7 @@ final class MeterMetrics {
                 "Seconds one synced write of the journal took.",
                 SECONDS,
                 raft.journalSyncs);
-        families.gauge(
-                "etcd_server_proposals_pending", "Proposals not answered yet.", raft.proposalsPending.getAsLong());
+        families.gauge("etcd_server_proposals_pending", "Proposals not answered yet.", raft.proposalsPending());
         families.counter("etcd_server_proposals_failed_total", "Proposals that failed.", raft.proposalsFailed);
         families.counter("etcd_server_heartbeat_send_failures_total", "Heartbeats sent too late.", raft.lateHeartbeats);
         families.gauge(
@@ -191,7 +190,7 @@ final class MeterMetrics {
         families.gauge(
                 "etcd_disk_defrag_inflight",
                 "Whether the store is being defragmented; it serves meanwhile.",
-                store.isDefragmenting ? 1 : 0);
+                store.isDefragmenting() ? 1 : 0);
         families.histogram(
                 "etcd_disk_backend_defrag_duration_seconds",
                 "Seconds one defragmentation took.",

@@ -117,7 +117,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     }
 
     private boolean isAnswered() {
-        if (raftState.isRemoved) {
+        if (raftState.isRemoved()) {
             return false; // the guardian ends the member
         }
         return silent.isEmpty() || asksLeft <= 0 && silent.size() <= silentMax;

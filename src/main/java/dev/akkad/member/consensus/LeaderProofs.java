@@ -45,7 +45,7 @@ final class LeaderProofs {
             } else if (raft.leader() != raft.id()) {
                 inFlight.refuse(read.id(), EtcdError.LEADER_CHANGED);
             } else if (!proof.isLeaseKnown()
-                    || endsLease(machineState.appliedIndex, ready.index(), raft, proof.leaseId())) {
+                    || endsLease(machineState.appliedIndex(), ready.index(), raft, proof.leaseId())) {
                 others.add(read);
             } else {
                 inFlight.pending.complete(read.id(), new Outcome.Done(new Response.Done(machineState.revision())));

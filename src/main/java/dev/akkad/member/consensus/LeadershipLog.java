@@ -6,7 +6,7 @@ import dev.akkad.member.meter.Pauses;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.RaftState;
+import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.RaftView;
 import dev.akkad.raft.Raft;
 import java.time.Duration;
@@ -18,7 +18,7 @@ final class LeadershipLog {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLog.class);
 
     private final MemberEnvironment env;
-    private final RaftState raftState;
+    private final MutableRaftState raftState;
     private final MachineState machineState;
     private final ActorRef<GuardianCommand> guardian;
     private boolean established;
@@ -31,7 +31,10 @@ final class LeadershipLog {
     private long changeIndex;
 
     LeadershipLog(
-            MemberEnvironment env, RaftState raftState, MachineState machineState, ActorRef<GuardianCommand> guardian) {
+            MemberEnvironment env,
+            MutableRaftState raftState,
+            MachineState machineState,
+            ActorRef<GuardianCommand> guardian) {
         this.env = env;
         this.raftState = raftState;
         this.machineState = machineState;
@@ -64,7 +67,7 @@ final class LeadershipLog {
 
     private void logStall(Raft raft, long nowMillis) {
         boolean wasStalled = isStalled;
-        isStalled = raftState.stall.isOwn(nowMillis);
+        isStalled = raftState.stall().isOwn(nowMillis);
         if (isStalled && !wasStalled) {
             LOG.atWarn()
                     .addKeyValue("commit-index", raft.committed())
@@ -102,24 +105,24 @@ final class LeadershipLog {
      */
     void noteConfirmedChange(Raft raft) {
         boolean isSame = raft.term() == changeTerm && raft.lastConfigIndex() == changeIndex;
-        if (isSame && raftState.changeConfirmed) {
+        if (isSame && raftState.isChangeConfirmed()) {
             return;
         }
         changeTerm = raft.term();
         changeIndex = raft.lastConfigIndex();
         boolean isConfirmed = raft.isChangeConfirmed();
-        if (raftState.changeConfirmed != isConfirmed) {
-            raftState.changeConfirmed = isConfirmed;
+        if (raftState.isChangeConfirmed() != isConfirmed) {
+            raftState.publishChangeConfirmed(isConfirmed);
             guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         }
     }
 
     /** Call this too before feeding the state machine: a call that waits for the promotion then looks at the view. */
     void notePromotion(Raft raft) {
-        RaftView old = raftState.view;
+        RaftView old = raftState.view();
         if (old.learner() && !raft.membership().learners().contains(raft.id())) {
-            raftState.view = new RaftView(
-                    old.term(), old.leader(), old.committed(), old.leaderChanges(), old.leaderSinceMillis(), false);
+            raftState.publishView(new RaftView(
+                    old.term(), old.leader(), old.committed(), old.leaderChanges(), old.leaderSinceMillis(), false));
         }
     }
 
@@ -140,10 +143,10 @@ final class LeadershipLog {
      * @return whether a new leader became known
      */
     boolean observe(Raft raft) {
-        raftState.tail = raftState.tail.next(raft);
+        raftState.publishTail(raftState.tail().next(raft));
         boolean isWaiting = raft.leader() == raft.id() && raft.lastIndex() > raft.committed();
-        raftState.stall.observe(isWaiting, raft.committed(), env.clock().monotonicMillis());
-        RaftView old = raftState.view;
+        raftState.stall().observe(isWaiting, raft.committed(), env.clock().monotonicMillis());
+        RaftView old = raftState.view();
         boolean learner = raft.membership().learners().contains(raft.id());
         boolean changed = old.leader() != raft.leader();
         boolean wasEstablished = established;
@@ -155,19 +158,19 @@ final class LeadershipLog {
             return false;
         }
         boolean found = changed && raft.leader() != 0;
-        raftState.view = new RaftView(
+        raftState.publishView(new RaftView(
                 raft.term(),
                 raft.leader(),
                 raft.committed(),
                 old.leaderChanges() + (found ? 1 : 0),
                 found ? env.clock().monotonicMillis() : old.leaderSinceMillis(),
-                learner);
+                learner));
         if (changed || old.term() != raft.term()) {
             guardian.tell(new GuardianCommand.LeadershipChanged(raft.term(), raft.leader(), established));
         }
         if (changed) {
             noteLeader(raft.leader());
-            env.meters().raft().leaderListener.accept(raft.leader(), raft.term());
+            env.meters().raft().leaderChanged(raft.leader(), raft.term());
             LOG.info(
                     "member {} at term {}: leader {} (was {}); {} leader",
                     Long.toHexString(raft.id()),
@@ -181,7 +184,7 @@ final class LeadershipLog {
 
     /** A leader knows all that is committed only once an entry of its own term is applied here (thesis 3.6.2). */
     private boolean isEstablished(Raft raft) {
-        long applied = machineState.appliedIndex;
+        long applied = machineState.appliedIndex();
         return raft.leader() == raft.id()
                 && applied >= raft.firstIndex() - 1
                 && applied <= raft.lastIndex()

@@ -44,7 +44,7 @@ public final class LogPressure {
         MemberSettings.Limits limits = env.settings().limits();
         long waiting = inFlight.pending.bytes();
         return waiting > 0
-                && waiting + raftState.logBytes > limits.queues().proposalBytes() + HIGH * limits.logBytesMax();
+                && waiting + raftState.logBytes() > limits.queues().proposalBytes() + HIGH * limits.logBytesMax();
     }
 
     /**
@@ -94,7 +94,7 @@ public final class LogPressure {
         long durable = machineState.durableIndex();
         boolean isHeldUp = machineState.store() != null
                 && durable < raft.released()
-                && (machineState.appliedIndex < raft.released() || isAbove(HIGH, raft));
+                && (machineState.appliedIndex() < raft.released() || isAbove(HIGH, raft));
         if (!isHeldUp) {
             handOvers = 0;
         }

@@ -70,7 +70,7 @@ final class MemberChanges {
     /** The Raft input for the next queued change, null = none now. */
     @Nullable
     Input next(Raft raft) {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         if (raft.leader() != raft.id()) {
             waiting.clear(); // the senders retry with the next leader
             underWay = 0;

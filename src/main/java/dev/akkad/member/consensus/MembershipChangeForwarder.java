@@ -108,7 +108,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
             inFlight.changes.complete(waiting.id(), new Outcome.Refused(EtcdError.NO_LEADER));
         } else if (refusal == null) {
             ask(waiting);
-        } else if (refusal.appliedIndex() <= machineState.appliedIndex) {
+        } else if (refusal.appliedIndex() <= machineState.appliedIndex()) {
             inFlight.changes.complete(waiting.id(), new Outcome.Refused(refusal.error()));
         }
     }
@@ -117,7 +117,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
     private boolean isOverdue(ChangeRequests.Waiting waiting) {
         long waited = env.clock().monotonicMillis() - waiting.startedMillis();
         return waiting.change().kind() == MemberChange.Kind.PROMOTE
-                && raftState.view.leader() == 0
+                && raftState.view().leader() == 0
                 && waited
                         >= env.settings()
                                 .timing()
@@ -127,7 +127,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
     }
 
     private void ask(ChangeRequests.Waiting waiting) {
-        long leader = raftState.view.leader();
+        long leader = raftState.view().leader();
         PeerMessage.ChangeAsked asked = new PeerMessage.ChangeAsked(
                 waiting.id(),
                 waiting.change().kind(),

@@ -42,10 +42,10 @@ import dev.akkad.member.protocol.RaftCommand.StoreDurable;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
-import dev.akkad.member.state.RaftState;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
@@ -104,14 +104,14 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     /** The state that this actor shares with others, and that outlives it. */
     public record Shared(
             MemberEnvironment env,
-            RaftState raftState,
+            MutableRaftState raftState,
             MachineState machineState,
             InFlight inFlight,
             PeerState peerState,
             Identities identities) {}
 
     private final MemberEnvironment env;
-    private final RaftState raftState;
+    private final MutableRaftState raftState;
     private final MachineState machineState;
     private final InFlight inFlight;
     private final ActorRef<GuardianCommand> guardian;
@@ -197,7 +197,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             log.apply(founded);
             journal.tell(new JournalCommand.Persist(0, List.of(founded), journalReplies));
         }
-        long stored = Math.max(machineState.appliedIndex, machineState.durableIndex());
+        long stored = Math.max(machineState.appliedIndex(), machineState.durableIndex());
         long applied = Math.max(stored, log.baseIndex());
         this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
         this.outbox = Outbox.of(env, shared.peerState());
@@ -221,7 +221,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (stored < log.baseIndex()) {
             guardian.tell(new GuardianCommand.AdoptSnapshot(log.baseIndex()));
         }
-        raftState.recoverTo(raft.recoveryIndex());
+        raftState.publishRecoveryIndex(raft.recoveryIndex());
         guardian.tell(new GuardianCommand.RaftStarted(getContext().getSelf()));
         getContext().getSelf().tell(Drain.INSTANCE);
         getContext().getSelf().tell(DrainReads.INSTANCE);
@@ -484,7 +484,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
         stepIfAny(fencing.next(raft));
         compactLog();
-        raftState.recoverTo(raft.recoveryIndex());
+        raftState.publishRecoveryIndex(raft.recoveryIndex());
         leadership.noteConfirmedChange(raft);
         leadership.notePromotion(raft);
         keyspace.ifPresent(this::feedMachine); // first, because a client may be waiting
@@ -495,7 +495,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             drainReads();
             flush();
         }
-        raftState.logBytes = raft.logBytes();
+        raftState.publishLogBytes(raft.logBytes());
         if (writes.isDue()) { // after the appends, which have the longer way
             WriteQueue.Write write = writes.begin();
             env.meters().raft().journalEntries.add(write.entries());

@@ -11,8 +11,8 @@ import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.ForceNewCluster;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
@@ -38,13 +38,13 @@ final class RaftRecovery {
      */
     static Behavior<RaftCommand> create(
             MemberEnvironment env,
-            RaftState raftState,
+            MutableRaftState raftState,
             PeerState peerState,
             ActorRef<GuardianCommand> guardian,
             Consumer<List<RaftEvent>> persist,
             Function<RaftLog, Behavior<RaftCommand>> becoming) {
         Function<RaftLog, Behavior<RaftCommand>> running = log -> {
-            raftState.isForcedAlone = false; // once per process: a restart must not remove members added later
+            raftState.journalRecovered();
             return becoming.apply(log);
         };
         return Behaviors.receive(RaftCommand.class)
@@ -75,8 +75,8 @@ final class RaftRecovery {
                 .build();
     }
 
-    private static List<RaftEvent> alone(MemberEnvironment env, RaftState raftState, RaftLog log) {
-        if (!raftState.isForcedAlone) {
+    private static List<RaftEvent> alone(MemberEnvironment env, MutableRaftState raftState, RaftLog log) {
+        if (!raftState.mustForceNewCluster()) {
             return List.of();
         }
         List<RaftEvent> events = ForceNewCluster.events(log, env.settings().memberId());

@@ -86,7 +86,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
             MemberEnvironment env, MachineState machineState, PeerState peerState, Identities identities, Order order) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Behavior<Command> sending = open(env, machineState, peerState, identities, order);
-            long wanted = machineState.appliedIndex;
+            long wanted = machineState.appliedIndex();
             if (machineState.store() == null || machineState.durableIndex() >= wanted) {
                 return sending;
             }

@@ -206,7 +206,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     }
 
     private Behavior<CheckCommand> onCompare() {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         if (machine != null && raftState.leads() && isIdleOrRetry(Timer.COMPARE)) {
             begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
         }
@@ -214,7 +214,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     }
 
     private Behavior<CheckCommand> onCompareCompactions() {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         if (machine == null || !raftState.leads() || !isIdleOrRetry(Timer.COMPARE_COMPACTIONS)) {
             return this;
         }
@@ -260,7 +260,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         if (of != comparison) {
             return this;
         }
-        if (of.machine != machineState.opened) {
+        if (of.machine != machineState.opened()) {
             // A reopened machine starts at its durable state: healthy members would seem to be ahead of a quorum.
             LOG.info("corruption check abandoned: the store was reopened");
             comparison = null;
@@ -499,7 +499,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
      */
     private void respond(long peer, Question question) {
         HashAnswer answer = question.answer();
-        Machine machine = machineState.opened;
+        Machine machine = machineState.opened();
         long index = question.asked().stateIndex();
         if (answer == null || machine == null || index == 0 || answer.state() != HashState.HASHED) {
             send(peer, answer == null ? answer(question.asked().correlation(), HashState.UNDER_WAY) : answer);

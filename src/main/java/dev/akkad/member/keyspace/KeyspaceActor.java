@@ -40,10 +40,10 @@ import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.ReclaimCommand;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.MemberRecords;
+import dev.akkad.member.state.MutableMachineState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.state.StartupGate;
 import dev.akkad.member.supervision.Supervision;
@@ -114,14 +114,14 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     public record Shared(
             MemberEnvironment env,
             RaftState raftState,
-            MachineState machineState,
+            MutableMachineState machineState,
             InFlight inFlight,
             Identities identities,
             StartupGate opening,
             MaintenanceQueues maintenance) {}
 
     private final MemberEnvironment env;
-    private final MachineState machineState;
+    private final MutableMachineState machineState;
     private final InFlight inFlight;
     private final Identities identities;
     private final StartupGate opening;
@@ -172,7 +172,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         parts.guardian().tell(GuardianCommand.KeyspaceLoading.INSTANCE);
         shared.machineState().closeStore();
         CheckpointStore store = parts.stores().open();
-        shared.machineState().store(store);
+        shared.machineState().storeOpened(store);
         return store;
     }
 
@@ -203,7 +203,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                         settings.limits().txnOpsMax(),
                         settings.limits().quotaBytes(),
                         settings.reconfiguration().learnersMax()));
-        if (machine.appliedIndex() > machineState.appliedIndex) {
+        if (machine.appliedIndex() > machineState.appliedIndex()) {
             identities.tokens().skipTo(machine.appliedIndex());
         }
         boolean isNew = machine.appliedIndex() == 0 && machine.members().isEmpty();
@@ -226,8 +226,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         context.getSelf().tell(Own.COMPACT_SOME);
         maintenance.defragments.forEach(id -> context.getSelf().tell(new Defragment(id)));
         context.getLog().info("keyspace open at revision {} applied {}", machine.revision(), machine.appliedIndex());
-        machineState.opened = machine;
-        if (machineState.comparedFirst || !settings.upkeep().compareFirst() || machine.appliedIndex() == 0) {
+        machineState.machineOpened(machine);
+        if (!machineState.awaitsInitialCorruptionCheck()
+                || !settings.upkeep().compareFirst()
+                || machine.appliedIndex() == 0) {
             serve();
         } else {
             timers.startTimerWithFixedDelay(Own.COMPARE_FIRST, Duration.ZERO, COMPARE_AGAIN);
@@ -238,19 +240,21 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private void serve() {
         serving = true;
         defragmentIfWorthIt();
+        machineState.initialCorruptionCheck.finish();
         guardian.tell(new GuardianCommand.KeyspaceStarted(getContext().getSelf()));
         publish();
     }
 
     private void defragmentIfWorthIt() {
         long above = env.settings().upkeep().defragmentAbove();
-        if (above > 0 && !machineState.comparedFirst && store.sizeBytes() - store.sizeInUseBytes() >= above) {
+        boolean isAsked = above > 0 && machineState.bootstrapDefragmentation.isPending();
+        if (isAsked && store.sizeBytes() - store.sizeInUseBytes() >= above) {
             upkeep.defragment(0);
             advanceDefragment();
-        } else if (above > 0 && !machineState.comparedFirst) {
+        } else if (isAsked) {
             getContext().getLog().info("Skipping defragmentation: it would free less than {} bytes", above);
         }
-        machineState.comparedFirst = true;
+        machineState.bootstrapDefragmentation.finish();
     }
 
     /**
@@ -258,17 +262,18 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
      * the old machine serves, so that no client sees the revision go backwards.
      */
     private void publish() {
-        if (hub != null || machine.appliedIndex() < machineState.appliedIndex) {
+        if (hub != null || machine.appliedIndex() < machineState.appliedIndex()) {
             return;
         }
-        machineState.machine = machine;
-        env.meters().keys().live = machine::liveKeys;
-        env.meters().keys().authRevision = () -> machine.accounts().revision();
+        machineState.publishMachine(machine);
+        env.meters()
+                .keys()
+                .bindMachine(machine::liveKeys, () -> machine.accounts().revision());
         // Must precede publishing the index, so that a lease revoked up to that index cannot be renewed.
         parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
-        machineState.appliedIndex = machine.appliedIndex();
+        machineState.publishApplied(machine.appliedIndex());
         hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
-        env.meters().watches().hub = hub::load;
+        env.meters().watches().bindHub(hub::load);
         ActorRef<KeyspaceCommand> self = getContext().getSelf();
         parts.watches().tell(new HubStarted(command -> self.tell(new ToHub(command)), hub.token()));
         guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
@@ -351,7 +356,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         if (membersChanged) {
             guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
         }
-        machineState.appliedIndex = machine.appliedIndex();
+        machineState.publishApplied(machine.appliedIndex());
         opening.openIfWhole();
     }
 
@@ -395,7 +400,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
 
     /** Tokens survive a restart of this actor, so replayed entries are skipped: they would reissue revoked tokens. */
     private void onAuthChanges(long index, List<AuthChange> changes) {
-        if (index > machineState.appliedIndex) {
+        if (index > machineState.appliedIndex()) {
             changes.forEach(identities.tokens()::apply);
         }
         if (hub != null && changes.contains(new AuthChange.RightsChanged())) {

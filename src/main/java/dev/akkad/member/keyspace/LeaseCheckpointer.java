@@ -98,7 +98,7 @@ final class LeaseCheckpointer {
 
     /** @return by lease, the seconds to arm it with instead of its TTL */
     Map<Long, Long> arm(LeaseClock clock, long nowMillis) {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         if (plan == null || machine == null) {
             return Map.of();
         }
@@ -148,7 +148,7 @@ final class LeaseCheckpointer {
             clear(held.keySet().stream().limit(LEASES_PER_ENTRY).toList());
         }
         // Through the mailbox, so that every grant and revocation up to this index is handled first.
-        manager.tell(new LeaseManager.CheckpointsDue(machineState.appliedIndex));
+        manager.tell(new LeaseManager.CheckpointsDue(machineState.appliedIndex()));
     }
 
     void proposeDue(long seenIndex, LeaseClock clock, long nowMillis) {
@@ -178,7 +178,7 @@ final class LeaseCheckpointer {
         if (inFlight.pending.register(new PendingRequests.Waiting(
                 id, PendingRequests.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
             List<Checkpoint> clearings = ids.stream().map(Checkpoint::clearing).toList();
-            propose(id, new Request.LeaseCheckpoint(machineState.appliedIndex, clearings));
+            propose(id, new Request.LeaseCheckpoint(machineState.appliedIndex(), clearings));
         }
     }
 

@@ -285,7 +285,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void forward(LeaseCommand command) {
-        long leader = raftState.view.leader();
+        long leader = raftState.view().leader();
         if (leader == 0 || leader == env.settings().memberId()) {
             return; // retried at the next check, until the request times out
         }
@@ -300,7 +300,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
         // A refusal, like an unknown lease, may be outdated: it waits until all that is committed is applied.
         boolean isKnown =
-                clock.find(renewed) != null && LeaseCallers.refusal(machineState.machine, from, command) == null;
+                clock.find(renewed) != null && LeaseCallers.refusal(machineState.machine(), from, command) == null;
         boolean inTime = isKnown && isAlive(renewed);
         if (inTime) {
             renewing.merge(renewed, 1, Integer::sum);
@@ -330,7 +330,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
         }
         EtcdError refusal =
-                canRespond ? LeaseCallers.refusal(machineState.machine, confirmed.from(), confirmed.command()) : null;
+                canRespond ? LeaseCallers.refusal(machineState.machine(), confirmed.from(), confirmed.command()) : null;
         if (refusal != null) {
             refuse(confirmed.from(), confirmed.command(), refusal);
         } else if (confirmed.command() instanceof KeepAlive keepAlive) {
@@ -353,7 +353,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     /** Also checks Raft's own view, which may be in a later term than this actor knows. */
     private boolean leadsIn(long asked) {
-        return leads && asked == term && raftState.leads() && raftState.view.term() == term;
+        return leads && asked == term && raftState.leads() && raftState.view().term() == term;
     }
 
     private Behavior<LeaseCommand> onCheckpointsDue(CheckpointsDue due) {
@@ -428,7 +428,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long remaining = clock.remainingSeconds(query.leaseId(), now());
         Lease lease = clock.find(query.leaseId());
         long granted = lease == null ? 0 : lease.ttlSeconds();
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         List<Bytes> keys =
                 query.keys() && lease != null && machine != null ? machine.leaseKeys(query.leaseId()) : List.of();
         if (from == 0) {

@@ -34,7 +34,7 @@ public final class MachineHistory implements HistoryReader {
     }
 
     private Result read(Request request) {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         if (machine == null) {
             return new Unavailable();
         }

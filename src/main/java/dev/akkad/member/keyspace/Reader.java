@@ -110,7 +110,7 @@ public final class Reader {
             if (!inFlight.pending.begin(read.id())) {
                 continue; // timed out in the queue
             }
-            Machine machine = machineState.machine;
+            Machine machine = machineState.machine();
             if (machine == null) {
                 requeue(read);
                 continue;
@@ -156,7 +156,7 @@ public final class Reader {
         if (!inFlight.pending.begin(id)) {
             return Behaviors.same();
         }
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         try {
             if (machine != null) {
                 long started = env.clock().monotonicNanos();
@@ -191,7 +191,7 @@ public final class Reader {
     }
 
     private Behavior<Command> onHashToCompare(HashToCompare query) {
-        Machine machine = machineState.opened;
+        Machine machine = machineState.opened();
         Outcome outcome = new Outcome.Refused(EtcdError.STOPPED);
         try {
             if (machine != null) {

@@ -58,7 +58,10 @@ final class SlowApply {
     }
 
     private String text(Response response) {
-        Origin origin = new Origin(env.settings().clusterId(), env.settings().memberId(), raftState.view.term());
+        Origin origin = new Origin(
+                env.settings().clusterId(),
+                env.settings().memberId(),
+                raftState.view().term());
         if (response instanceof Response.Range range) {
             return "range_response_count:" + range.kvs().size() + " size:" + AnswerSize.of(origin, range);
         }

@@ -69,7 +69,7 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
         this.handle = handle;
         this.timers = timers;
         this.onStop = onStop;
-        this.wantedIndex = machineState.appliedIndex;
+        this.wantedIndex = machineState.appliedIndex();
         this.deadlineMillis = env.clock().monotonicMillis()
                 + env.settings().timing().requestTimeout().toMillis();
         // Connect first: the client may ask for a piece before the spawning actor has returned from spawn.

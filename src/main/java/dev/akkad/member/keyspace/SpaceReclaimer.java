@@ -101,7 +101,7 @@ public final class SpaceReclaimer {
         if (machineState.spaceLow()) {
             alarm.run(); // urgent: until then other members accept puts that this one must write
         }
-        long applied = machineState.appliedIndex;
+        long applied = machineState.appliedIndex();
         idleLooks = applied == seenIndex ? idleLooks + 1 : 0;
         seenIndex = applied;
         Duration usual = idleLooks < IDLE_LOOKS ? SPACE_INTERVAL : IDLE_SPACE_INTERVAL;
@@ -139,7 +139,7 @@ public final class SpaceReclaimer {
 
     private Outcome defragmented() {
         long started = env.clock().monotonicNanos();
-        env.meters().store().isDefragmenting = true;
+        env.meters().store().defragmentationStarted();
         try {
             LOG.info("starting to defragment the store: {}", sizes());
             work.defragment();
@@ -152,7 +152,7 @@ public final class SpaceReclaimer {
             LOG.error("defragmentation failed", e);
             return new Outcome.Refused(EtcdError.NOT_DEFRAGMENTED);
         } finally {
-            env.meters().store().isDefragmenting = false;
+            env.meters().store().defragmentationEnded();
             env.meters().store().defragmentations.add(env.clock().monotonicNanos() - started);
         }
     }

@@ -20,12 +20,6 @@ public final class KeyMeters {
     /** Bytes of keys and values put. */
     public final LongAdder putBytes = new LongAdder();
 
-    /** How many keys there are now. */
-    public volatile LongSupplier live = () -> 0;
-
-    /** The auth revision, which every change of users or roles raises; initially 1. */
-    public volatile LongSupplier authRevision = () -> 1;
-
     public final LongAdder slowApplies = new LongAdder();
 
     /** By etcd's name of the operation. */
@@ -47,6 +41,25 @@ public final class KeyMeters {
 
     /** When the last compaction finished, in Unix seconds; 0 = none since the start. */
     public final AtomicLong lastCompactionSeconds = new AtomicLong();
+
+    private volatile LongSupplier live = () -> 0;
+    private volatile LongSupplier authRevision = () -> 1;
+
+    /** How many keys there are now. */
+    public long live() {
+        return live.getAsLong();
+    }
+
+    /** The auth revision, which every change of users or roles raises; initially 1. */
+    public long authRevision() {
+        return authRevision.getAsLong();
+    }
+
+    /** Reads both gauges from a newly published machine. */
+    public void bindMachine(LongSupplier liveKeys, LongSupplier currentAuthRevision) {
+        live = liveKeys;
+        authRevision = currentAuthRevision;
+    }
 
     static Distribution durations() {
         return Distribution.doubling(FIRST_NANOS, BUCKETS);

@@ -23,16 +23,33 @@ public final class RaftMeters {
     /** Incarnations of each restartable actor, counting the first. */
     public final Counts lives = new Counts();
 
-    /** Writes of this member's clients that are not answered yet. */
-    public volatile LongSupplier proposalsPending = () -> 0;
-
     /** Synced journal writes, without the time for encoding. */
     public final Distribution journalSyncs = Distribution.doubling(1_000_000, 14);
 
     /** The same, of the last minute. */
     public final RecentDurations recentSyncs = new RecentDurations();
-    /** Told the new leader (0 = none) and the term, on Raft's thread. */
-    public volatile BiConsumer<Long, Long> leaderListener = (leader, term) -> {};
+
     /** Proposals that timed out, or whose client gave up. */
     public final LongAdder proposalsFailed = new LongAdder();
+
+    private volatile LongSupplier proposalsPending = () -> 0;
+    private volatile BiConsumer<Long, Long> leaderListener = (leader, term) -> {};
+
+    /** Writes of this member's clients that are not answered yet. */
+    public long proposalsPending() {
+        return proposalsPending.getAsLong();
+    }
+
+    public void bindProposalsPending(LongSupplier count) {
+        proposalsPending = count;
+    }
+
+    /** Sets the one listener. It gets the new leader (0 = none) and the term, on Raft's thread. */
+    public void onLeaderChange(BiConsumer<Long, Long> listener) {
+        leaderListener = listener;
+    }
+
+    public void leaderChanged(long leader, long term) {
+        leaderListener.accept(leader, term);
+    }
 }

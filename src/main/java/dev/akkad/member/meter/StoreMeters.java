@@ -14,5 +14,18 @@ public final class StoreMeters {
     public final Distribution commits = Distribution.doubling(1_000_000, 14);
 
     public final Distribution defragmentations = Distribution.doubling(100_000_000, 13);
-    public volatile boolean isDefragmenting;
+
+    private volatile boolean isDefragmenting;
+
+    public boolean isDefragmenting() {
+        return isDefragmenting;
+    }
+
+    public void defragmentationStarted() {
+        isDefragmenting = true;
+    }
+
+    public void defragmentationEnded() {
+        isDefragmenting = false;
+    }
 }

@@ -14,9 +14,6 @@ public final class WatchMeters {
      */
     public record HubLoad(long retainedBytes, long joins, long missedRevisions, long walkedRevisions) {}
 
-    /** Reads the current hub. Only safe for a host that runs all actors on the calling thread. */
-    public volatile Supplier<HubLoad> hub = () -> new HubLoad(0, 0, 0, 0);
-
     /** Open watch streams. */
     public final LongAdder sessions = new LongAdder();
 
@@ -41,6 +38,17 @@ public final class WatchMeters {
     public final Distribution controlSends = sends();
 
     public final Distribution progressSends = sends();
+
+    private volatile Supplier<HubLoad> hub = () -> new HubLoad(0, 0, 0, 0);
+
+    /** Reads the current hub. Only safe for a host that runs all actors on the calling thread. */
+    public HubLoad hubLoad() {
+        return hub.get();
+    }
+
+    public void bindHub(Supplier<HubLoad> current) {
+        hub = current;
+    }
 
     private static Distribution sends() {
         return Distribution.doubling(FIRST_NANOS, BUCKETS);

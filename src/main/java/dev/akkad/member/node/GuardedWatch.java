@@ -95,7 +95,7 @@ final class GuardedWatch implements WatchStream {
         // Never refuse the watch here: a client would not retry it. Fail the stream or keep waiting.
         if (outcome instanceof Outcome.Done) {
             drain();
-        } else if (inFlight.stopping) {
+        } else if (inFlight.isStopping()) {
             session.tell(new SessionCommand.Fail(EtcdError.STOPPED));
         } else if (outcome.equals(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS))) {
             session.tell(new SessionCommand.Fail(EtcdError.TOO_MANY_REQUESTS));

@@ -101,7 +101,7 @@ public final class HostedMember {
         return new Supervision(ports.behaviorDecorator(), context.env().clock()::monotonicMillis, (ending, reason) -> {
             if (ending == ExitReason.INVARIANT) {
                 // State may be wrong: stop serving now, however long the exit takes.
-                context.inFlight().stopping = true;
+                context.inFlight().beginStop();
             }
             ports.fatal().accept(ending, reason);
         });
@@ -119,7 +119,7 @@ public final class HostedMember {
 
     /** Refuses all further requests. */
     public void stopServing() {
-        context.inFlight().stopping = true;
+        context.inFlight().beginStop();
         context.inFlight().pending.failAll(EtcdError.STOPPED);
     }
 
@@ -129,17 +129,17 @@ public final class HostedMember {
 
     /** The term as last published by the actors; cheap enough to read after every message. */
     public long term() {
-        return context.raftState().view.term();
+        return context.raftState().view().term();
     }
 
     /** The leader as known to this member; 0 = none. */
     public long leader() {
-        return context.raftState().view.leader();
+        return context.raftState().view().leader();
     }
 
     /** Its role and the end of its log, as last published. */
     public LogTail tail() {
-        return context.raftState().tail;
+        return context.raftState().tail();
     }
 
     /** Times out overdue requests between two actor systems, when {@link Timeouts} is not running. */
@@ -155,7 +155,7 @@ public final class HostedMember {
                 context.inFlight().pending.size() - context.inFlight().pending.leaseRequests(),
                 context.inFlight().proposals.size(),
                 context.inFlight().pending.bytes(),
-                context.raftState().logBytes,
+                context.raftState().logBytes(),
                 store == null ? 0 : store.pendingBytes());
     }
 

@@ -13,10 +13,10 @@ import dev.akkad.member.keyspace.Reader;
 import dev.akkad.member.keyspace.ReaderQueue;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MutableMachineState;
+import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.RaftState;
 import dev.akkad.member.state.StartupGate;
 import dev.akkad.member.watch.WatchCommandQueue;
 import java.util.Map;
@@ -32,8 +32,8 @@ import java.util.random.RandomGenerator;
  */
 public record MemberContext(
         MemberEnvironment env,
-        RaftState raftState,
-        MachineState machineState,
+        MutableRaftState raftState,
+        MutableMachineState machineState,
         InFlight inFlight,
         PeerState peerState,
         Identities identities,
@@ -45,10 +45,10 @@ public record MemberContext(
     public static MemberContext create(
             MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
         MemberEnvironment env = new MemberEnvironment(settings, clock, random, ids, new MemberMeters());
-        MachineState machineState = new MachineState(spaceLow);
+        MutableMachineState machineState = new MutableMachineState(spaceLow);
         InFlight inFlight = new InFlight(settings.limits().queues());
         LongSupplier wallSeconds = () -> TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
-        RaftState raftState = new RaftState(settings);
+        MutableRaftState raftState = new MutableRaftState(settings);
         return new MemberContext(
                 env,
                 raftState,

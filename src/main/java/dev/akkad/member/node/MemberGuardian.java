@@ -49,12 +49,12 @@ import dev.akkad.member.protocol.ReclaimCommand;
 import dev.akkad.member.protocol.SnapshotReceiverCommand;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.MemberRecords;
+import dev.akkad.member.state.MutableMachineState;
+import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.RaftState;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.WatchSessions;
@@ -99,8 +99,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
 
     private final MemberContext member;
     private final MemberEnvironment env;
-    private final RaftState raftState;
-    private final MachineState machineState;
+    private final MutableRaftState raftState;
+    private final MutableMachineState machineState;
     private final InFlight inFlight;
     private final PeerState peerState;
     private final MemberPorts ports;
@@ -281,7 +281,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         keyspace.tell(KeyspaceCommand.ReportLeases.INSTANCE);
         member.leaseWork().servedBy(started.leases());
         started.leases()
-                .tell(new LeaseCommand.LeadershipChanged(raftState.view.term(), raftState.leads(), isEstablished));
+                .tell(new LeaseCommand.LeadershipChanged(raftState.view().term(), raftState.leads(), isEstablished));
         return this;
     }
 
@@ -294,15 +294,15 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onMembersChanged() {
-        var machine = machineState.machine;
+        var machine = machineState.machine();
         if (machine != null) {
             resolvePeers(MemberRecords.infos(machine.members()));
-            if (raftState.changeConfirmed) { // until then, the others may need the removed member's vote
+            if (raftState.isChangeConfirmed()) { // until then, the others may need the removed member's vote
                 machine.removedMembers()
                         .forEach(removed -> peerState.transport().resolve(removed, List.of()));
             }
             if (machine.removedMembers().contains(env.settings().memberId())) {
-                leave(raftState.changeConfirmed);
+                leave(raftState.isChangeConfirmed());
             }
         }
         return this;
@@ -317,7 +317,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         othersKnow = othersKnow || isKnownToOthers;
         if (!isLeaving) {
             isLeaving = true;
-            raftState.isRemoved = true;
+            raftState.markRemoved();
             leaveLater(EXIT_DELAYS_MAX);
         }
     }
@@ -328,7 +328,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
      */
     private Behavior<GuardianCommand> onLeave(Leave leave) {
         boolean isNeeded = raftState.leads() || !othersKnow;
-        othersKnow = othersKnow || raftState.changeConfirmed;
+        othersKnow = othersKnow || raftState.isChangeConfirmed();
         if (isNeeded && leave.left() > 0) {
             leaveLater(leave.left() - 1);
             return this;
@@ -376,7 +376,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 ports.stores().adopt(index);
                 machineState.storeReplaced(); // or a repeated request would be accepted before the new store is open
                 // The leader's data needs no initial check, which could wait for a dead peer until the next snapshot.
-                machineState.comparedFirst = true;
+                machineState.initialCorruptionCheck.skip();
+                machineState.bootstrapDefragmentation.skip(); // the store is newly written
                 env.meters().raft().adopting.decrement();
                 Milestones.appliedSnapshot(index);
             } catch (IOException e) {
@@ -453,7 +454,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
      * answers during the initial corruption check, which may be waiting for the very member that asks.
      */
     private void answerAmIKnown(long asker) {
-        var machine = machineState.opened;
+        var machine = machineState.opened();
         if (machine == null) {
             return;
         }

@@ -96,7 +96,7 @@ public final class MemberNode implements Member {
         this.membership = new MembershipCalls(env, raftState, machineState, inFlight, peerState);
         this.entries = new EntryCheck(
                 env.settings().memberId(), env.settings().limits().requestBytesMax(), peerState, env.clock());
-        env.meters().raft().proposalsPending = inFlight.pending::proposals;
+        env.meters().raft().bindProposalsPending(inFlight.pending::proposals);
     }
 
     MembershipCalls membership() {
@@ -193,7 +193,7 @@ public final class MemberNode implements Member {
     boolean isAhead(Credentials caller) {
         return caller.token() != null
                 && isAuthEnabled()
-                && member.identities().isAhead(caller, machineState.appliedIndex);
+                && member.identities().isAhead(caller, machineState.appliedIndex());
     }
 
     /** Identifies the caller and passes the principal to {@code then}; refuses an invalid token. */
@@ -226,7 +226,7 @@ public final class MemberNode implements Member {
 
     private void identifiedNow(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
         Machine machine = machine();
-        if (machine == null || inFlight.stopping) {
+        if (machine == null || inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
             return;
         }
@@ -273,7 +273,7 @@ public final class MemberNode implements Member {
             whenOpen(caller, Math.toIntExact(Machine.cost(request)), reply, () -> submit(caller, request, reply));
             return;
         }
-        if (inFlight.stopping) {
+        if (inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
             return;
         }
@@ -295,7 +295,8 @@ public final class MemberNode implements Member {
     /** etcd sends auth reads through its log, so without a leader they fail with the same error as writes. */
     private Reply<Outcome> endingAsProposal(Reply<Outcome> reply) {
         return outcome -> reply.complete(
-                outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT)) && raftState.view.leader() == 0
+                outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT))
+                                && raftState.view().leader() == 0
                         ? new Outcome.Refused(EtcdError.DEADLINE_EXCEEDED)
                         : outcome);
     }
@@ -316,7 +317,7 @@ public final class MemberNode implements Member {
 
     void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
         Request request = withLeaseDefaults(asked);
-        if (raftState.view.committed() - machineState.appliedIndex
+        if (raftState.view().committed() - machineState.appliedIndex()
                         > env.settings().limits().queues().unappliedEntries()
                 || LogPressure.refusesWrites(env, raftState, inFlight)) {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
@@ -366,7 +367,7 @@ public final class MemberNode implements Member {
         if (!alarms.join(raised, then)) {
             return;
         }
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         if (machine == null || machine.alarms().contains(raised)) {
             alarms.answered(raised);
             return;
@@ -504,7 +505,7 @@ public final class MemberNode implements Member {
             return;
         }
         ActorRef<GuardianCommand> target = guardian;
-        if (target == null || inFlight.stopping) {
+        if (target == null || inFlight.isStopping()) {
             handle.fail(EtcdError.STOPPED);
         } else {
             target.tell(new GuardianCommand.OpenSnapshotStream(handle));
@@ -523,12 +524,12 @@ public final class MemberNode implements Member {
 
     @Override
     public List<MemberInfo> members() {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         return machine == null ? List.of() : MemberRecords.infos(machine.members());
     }
 
     private long register(PendingRequests.Kind kind, Reply<Outcome> reply) {
-        if (inFlight.stopping) {
+        if (inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
             return 0;
         }

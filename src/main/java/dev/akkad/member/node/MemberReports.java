@@ -59,8 +59,8 @@ public final class MemberReports {
         MemberEnvironment env = member.env();
         boolean isWhole = member.opening().isOpen();
         MachineState machine = member.machineState();
-        RaftView view = member.raftState().view;
-        LogTail tail = member.raftState().tail;
+        RaftView view = member.raftState().view();
+        LogTail tail = member.raftState().tail();
         CheckpointStore store = machine.store();
         long now = env.clock().monotonicNanos();
         return new MemberReport(
@@ -68,7 +68,7 @@ public final class MemberReports {
                 view.term(),
                 view.leader(),
                 view.committed(),
-                machine.appliedIndex,
+                machine.appliedIndex(),
                 tail.durable(),
                 tail.lastIndex(),
                 tail.lastTerms(),
@@ -99,7 +99,7 @@ public final class MemberReports {
     }
 
     private Stream<Long> peers() {
-        Machine machine = member.machineState().machine;
+        Machine machine = member.machineState().machine();
         long self = member.env().settings().memberId();
         return machine == null
                 ? Stream.empty()

@@ -131,7 +131,7 @@ public final class MemberSystem {
 
     private void portFailed(Throwable failure) {
         LOG.error("the peer port failed", failure);
-        member.inFlight().stopping = true;
+        member.inFlight().beginStop();
         fatal.accept(ExitReason.INVARIANT, "the peer port failed: " + failure);
     }
 
@@ -162,7 +162,7 @@ public final class MemberSystem {
                 clock,
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());
-        hosted.context().peerState().source = directory.source();
+        hosted.context().peerState().restoredFrom(directory.source());
         OwnAddress ownAddress;
         try (LevelStore store = directory.openStore()) {
             ownAddress = OwnAddress.of(settings.memberId(), store);
@@ -203,7 +203,7 @@ public final class MemberSystem {
                 booted, supervision, peerPort.traffic(), settings.clusterId(), settings.memberId(), random.nextLong());
         remote.greeted().forEach(artery::greet);
         ClusterInfoResponder.start(booted, supervision, settings.clusterId(), () -> {
-            Machine machine = member.machineState().machine;
+            Machine machine = member.machineState().machine();
             return machine == null ? List.of() : machine.members();
         });
         QuarantineWatch.start(booted, supervision, listener);
@@ -254,7 +254,7 @@ public final class MemberSystem {
     private void moveUnlessHeard(boolean isHeard, PeerAddress other, RemoteListener listener) {
         PeerAddress here = remote.advertise();
         boolean isAlone =
-                member.raftState().view.leader() == member.env().settings().memberId();
+                member.raftState().view().leader() == member.env().settings().memberId();
         if (!isAlone && !isHeard) {
             remote = remote.withAdvertised(other, here);
             listener.rebuildNeeded("no peer has connected at " + here + ", trying " + other);
@@ -263,7 +263,7 @@ public final class MemberSystem {
 
     /** The guardian is never restarted. Its failure terminates the system, and the process must exit too. */
     private void ended(ActorSystem<?> dead) {
-        if (!member.inFlight().stopping && dead != replaced) {
+        if (!member.inFlight().isStopping() && dead != replaced) {
             fatal.accept(ExitReason.INVARIANT, "the actor system terminated unexpectedly");
         }
     }
@@ -273,7 +273,7 @@ public final class MemberSystem {
         return new RemoteListener() {
             @Override
             public void rebuildNeeded(String reason) {
-                if (!member.inFlight().stopping && asked.compareAndSet(false, true)) {
+                if (!member.inFlight().isStopping() && asked.compareAndSet(false, true)) {
                     rebuild(reason);
                 }
             }
@@ -303,7 +303,7 @@ public final class MemberSystem {
      * time out.
      */
     private void retireWhenSettled(ActorSystem<GuardianCommand> old, long deadlineMillis) {
-        if (member.inFlight().stopping) {
+        if (member.inFlight().isStopping()) {
             return;
         }
         boolean isSettled =
@@ -334,7 +334,7 @@ public final class MemberSystem {
     }
 
     private void bootAgain() {
-        if (member.inFlight().stopping) {
+        if (member.inFlight().isStopping()) {
             return;
         }
         member.inFlight().proposals.resume(); // they stay queued until the new system finds a leader
@@ -346,7 +346,7 @@ public final class MemberSystem {
     }
 
     private void followOwnAddress(List<MemberInfo> members, RemoteListener listener) {
-        Machine machine = member.machineState().machine;
+        Machine machine = member.machineState().machine();
         if (machine == null) {
             return;
         }
@@ -418,7 +418,7 @@ public final class MemberSystem {
 
     /** Transfers leadership if this member has it, then stops every actor and releases the data directory. */
     public CompletionStage<Void> stop() {
-        member.inFlight().stopping = true;
+        member.inFlight().beginStop();
         return yieldLeadership()
                 .thenRun(() -> {
                     member.inFlight().pending.failAll(EtcdError.STOPPED);

@@ -56,9 +56,9 @@ final class MembershipCalls {
     void change(Principal caller, MemberChange.Kind kind, long memberId, List<String> urls, Reply<Outcome> reply) {
         List<String> peerUrls = urls.stream().sorted().toList();
         boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         ActorRef<ForwarderCommand> target = forwarder;
-        if (machine == null || target == null || inFlight.stopping) {
+        if (machine == null || target == null || inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
         } else if (hasUrls && !PeerUrls.areValid(peerUrls)) {
             refuse(reply, EtcdError.MEMBER_URLS_INVALID);
@@ -82,7 +82,7 @@ final class MembershipCalls {
             refuse(reply, refusal);
             return;
         }
-        long after = Math.max(1, raftState.view.committed()); // index 1 is always a leader's own entry
+        long after = Math.max(1, raftState.view().committed()); // index 1 is always a leader's own entry
         inFlight.changes.register(new ChangeRequests.Waiting(
                 env.nextId(), change, caller, strict, after, env.clock().monotonicMillis(), reply));
         target.tell(ForwarderCommand.Look.NOW);
@@ -108,9 +108,9 @@ final class MembershipCalls {
     }
 
     void moveLeader(long to, Reply<Outcome> reply) {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         ActorRef<RaftCommand> target = raft;
-        if (machine == null || target == null || inFlight.stopping) {
+        if (machine == null || target == null || inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
         } else if (!raftState.leads()) {
             refuse(reply, EtcdError.NOT_LEADER);

@@ -93,7 +93,7 @@ final class PeerProbe {
         List<Long> unheard = peers().keySet().stream()
                 .filter(peer -> !peerState.connections.isConnected(peer, now))
                 .toList();
-        if (machineState.machine != null && unheard.isEmpty() || now - startedMillis > Connections.MEETING_MILLIS) {
+        if (machineState.machine() != null && unheard.isEmpty() || now - startedMillis > Connections.MEETING_MILLIS) {
             timers.cancel(Probe.GREET);
         } else {
             unheard.forEach(peer -> ping(peer, 0));
@@ -108,14 +108,14 @@ final class PeerProbe {
                 sentNanos,
                 echo,
                 Protocol.CURRENT.number(),
-                peerState.source,
+                peerState.source(),
                 env.clock().wallMillis(),
                 env.settings().limits().sizes().entryBytesMax(),
-                raftState.stall.isOwn(env.clock().monotonicMillis()));
+                raftState.stall().isOwn(env.clock().monotonicMillis()));
     }
 
     private SortedMap<Long, String> peers() {
-        var machine = machineState.machine;
+        var machine = machineState.machine();
         SortedMap<Long, String> peers = new TreeMap<>();
         if (machine != null) {
             MemberRecords.infos(machine.members()).forEach(info -> peers.put(info.id(), info.name()));

@@ -82,7 +82,7 @@ final class PeerRouter implements PeerTransport.Receiver {
             if (genuine.size() < batch.messages().size()) {
                 env.dropped(Reason.MISADDRESSED, from);
             }
-            if (peerState.source == 0 || sharesSource(from, genuine)) {
+            if (peerState.source() == 0 || sharesSource(from, genuine)) {
                 raft.tell(new RaftCommand.FromPeer(genuine));
             } else {
                 env.dropped(Reason.OTHER_SNAPSHOT, from);
@@ -129,7 +129,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
         peerState.protocols.told(from, trip.protocol());
         peerState.sizes.told(from, trip.entryBytesMax());
-        raftState.stall.told(from, trip.stalled());
+        raftState.stall().told(from, trip.stalled());
         Long before = sources.put(from, trip.source());
         if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
             LOG.error(
@@ -152,7 +152,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     }
 
     private boolean differs(long source) {
-        return source != 0 && peerState.source != 0 && source != peerState.source;
+        return source != 0 && peerState.source() != 0 && source != peerState.source();
     }
 
     /**
@@ -161,7 +161,7 @@ final class PeerRouter implements PeerTransport.Receiver {
      */
     private boolean sharesSource(long from, List<Message> messages) {
         Long source = sources.get(from);
-        if (source == null ? peerState.source == Identity.NO_SNAPSHOT : !differs(source)) {
+        if (source == null ? peerState.source() == Identity.NO_SNAPSHOT : !differs(source)) {
             return true;
         }
         if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {

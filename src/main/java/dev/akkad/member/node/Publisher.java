@@ -110,14 +110,14 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
 
     private Behavior<Command> onPoll() {
         startupLog.observe(node.startup());
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         long now = env.clock().monotonicMillis();
-        if (machine == null || raftState.view.leader() == 0 || now - proposedAtMillis < REPEAT_MILLIS) {
+        if (machine == null || raftState.view().leader() == 0 || now - proposedAtMillis < REPEAT_MILLIS) {
             // The last proposal may be applied already: check the state instead of waiting for its reply.
             return machine == null ? this : check(machine);
         }
         boolean isPublished = isPublished(machine);
-        if (!isPublished && machineState.appliedIndex == 0) {
+        if (!isPublished && machineState.appliedIndex() == 0) {
             // Publish only with a non-empty log: a published member that restarts without one is rejected
             // (FoundingCheck).
             return this;
@@ -163,7 +163,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
      * publication, but lacks what the others have committed since.
      */
     private boolean hasCaughtUp(Machine machine) {
-        RaftView view = raftState.view;
+        RaftView view = raftState.view();
         if (view.leader() == 0) {
             return false;
         }

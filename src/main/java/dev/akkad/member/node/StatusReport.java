@@ -15,17 +15,17 @@ final class StatusReport {
     static MemberStatus of(MemberContext member) {
         MachineState machineState = member.machineState();
         MemberSettings settings = member.env().settings();
-        RaftView view = member.raftState().view;
-        Machine machine = machineState.machine;
+        RaftView view = member.raftState().view();
+        Machine machine = machineState.machine();
         MemberStatus.Raft positions = new MemberStatus.Raft(
                 view.term(),
                 view.committed(),
-                machineState.appliedIndex,
+                machineState.appliedIndex(),
                 view.leaderChanges(),
                 member.inFlight().pending.size(),
                 member.env().meters().raft().proposalsFailed.sum(),
                 member.raftState()
-                        .stall
+                        .stall()
                         .isSeen(view.leader(), member.env().clock().monotonicMillis()));
         CheckpointStore disk = machineState.store();
         MemberStatus.Store store = new MemberStatus.Store(

@@ -57,7 +57,7 @@ final class Timeouts {
 
     /** The error that etcd returns for a request that timed out in this way. */
     static EtcdError reason(MemberEnvironment env, RaftState raftState, PendingRequests.Waiting waiting) {
-        RaftView view = raftState.view;
+        RaftView view = raftState.view();
         long beforeElection = view.leaderSinceMillis() - waiting.startedMillis();
         long electionMillis = env.settings().timing().electionTimeout().toMillis();
         boolean crossedElection = beforeElection > 0 && beforeElection < 2 * electionMillis;

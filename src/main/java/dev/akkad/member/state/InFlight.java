@@ -14,11 +14,19 @@ public final class InFlight {
     public final ChangeRequests changes = new ChangeRequests();
     public final AnswerMemory answers = new AnswerMemory();
 
-    /** Whether new requests are refused. */
-    public volatile boolean stopping;
+    private volatile boolean isStopping;
 
     public InFlight(QueueLimits limits) {
         this.pending = new PendingRequests(limits);
+    }
+
+    /** From now on new requests are refused, for good. */
+    public void beginStop() {
+        isStopping = true;
+    }
+
+    public boolean isStopping() {
+        return isStopping;
     }
 
     public void refuse(long id, EtcdError error) {

@@ -11,10 +11,18 @@ public final class PeerState {
 
     public final PeerSizes sizes = new PeerSizes();
 
-    /** Hash of the snapshot that the data directory was restored from, 0 = none. */
-    public volatile long source;
-
+    private volatile long source;
     private volatile @Nullable PeerTransport transport;
+
+    /** Hash of the snapshot that the data directory was restored from, 0 = none. */
+    public long source() {
+        return source;
+    }
+
+    /** Call before the first actor starts. */
+    public void restoredFrom(long snapshotHash) {
+        source = snapshotHash;
+    }
 
     /** Set before the first actor starts, and replaced when the actor system is rebuilt. */
     public PeerTransport transport() {

@@ -45,16 +45,16 @@ public final class StartupGate {
 
     /** The state machine for clients; null until the gate opens. */
     public @Nullable Machine machine() {
-        return isOpen ? machineState.machine : null;
+        return isOpen ? machineState.machine() : null;
     }
 
     public Startup progress() {
         if (isOpen) {
             return Startup.WHOLE;
         }
-        long applied = machineState.appliedIndex;
+        long applied = machineState.appliedIndex();
         long recoveryIndex = raftState.recoveryIndex();
-        RaftView view = raftState.view;
+        RaftView view = raftState.view();
         long target = Math.max(view.committed(), recoveryIndex == Long.MAX_VALUE ? 0 : recoveryIndex);
         long snapshotBytes = env.meters().peers().incomingSnapshotBytes.get();
         Startup.Phase phase = snapshotBytes > 0 ? Startup.Phase.AWAITING_SNAPSHOT : phase(view, applied);
@@ -62,11 +62,11 @@ public final class StartupGate {
     }
 
     private Startup.Phase phase(RaftView view, long applied) {
-        Machine machine = machineState.machine;
-        if (machineState.opened == null || machineState.store() == null) {
+        Machine machine = machineState.machine();
+        if (machineState.opened() == null || machineState.store() == null) {
             return Startup.Phase.OPENING_STORE;
-        } else if (machine != machineState.opened) {
-            return machine == null && !machineState.comparedFirst
+        } else if (machine != machineState.opened()) {
+            return machine == null && machineState.awaitsInitialCorruptionCheck()
                     ? Startup.Phase.CHECKING_STORE
                     : Startup.Phase.OPENING_STORE;
         } else if (view.leader() == 0 && applied >= view.committed()) {
@@ -82,7 +82,7 @@ public final class StartupGate {
 
     /** @param bytes of the write that {@code then} keeps in memory */
     public void hold(int bytes, Reply<Outcome> reply, Runnable then) {
-        if (inFlight.stopping) {
+        if (inFlight.isStopping()) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
             return;
         }
@@ -125,14 +125,14 @@ public final class StartupGate {
 
     /** Call when the published state machine has advanced. The calls that waited go on in this thread. */
     public void openIfWhole() {
-        Machine machine = machineState.machine;
+        Machine machine = machineState.machine();
         if (!isOpen && machine != null && isRecovered() && isPublished(machine)) {
             open();
         }
     }
 
     private boolean isRecovered() {
-        return machineState.appliedIndex >= raftState.recoveryIndex();
+        return machineState.appliedIndex() >= raftState.recoveryIndex();
     }
 
     private boolean isPublished(Machine machine) {

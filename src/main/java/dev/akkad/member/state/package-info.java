@@ -8,7 +8,8 @@
  *   <li>Whatever a client is waiting for lives here, not in an actor or a mailbox, so a restart loses no request.
  *   <li>Each request is answered exactly once, and their number is bounded
  *       ({@link dev.akkad.member.state.PendingRequests}).
- *   <li>These classes are used from several threads. Each actor is given only the parts that it needs.
+ *   <li>These classes are used from several threads. Each actor is given only the parts that it needs, and a
+ *       {@code Mutable} class only if it writes to it. A shared field is private and changes by named transitions.
  *   <li>Actors get time, randomness and IDs only from {@link dev.akkad.member.state.MemberEnvironment}, so that the
  *       simulation can run them deterministically from a seed.
  * </ul>

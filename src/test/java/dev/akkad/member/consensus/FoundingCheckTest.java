@@ -117,7 +117,7 @@ final class FoundingCheckTest {
     @Test
     void aRemovedMemberNeverFoundsACluster() {
         var check = check(3);
-        member.raftState().isRemoved = true;
+        member.raftState().markRemoved();
 
         check.run(new RaftCommand.PeerKnows(2, false));
         askAgain(check, MANY);

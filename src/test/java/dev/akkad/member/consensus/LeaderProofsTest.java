@@ -86,9 +86,9 @@ final class LeaderProofsTest {
         PendingRead again = renewal(LEASE);
         assertThat(waiting(other, again)).containsExactly(other, again);
 
-        member.machineState().appliedIndex = raft.committed() - 1;
+        member.machineState().publishApplied(raft.committed() - 1);
         assertThat(waiting(other, renewal(LEASE))).containsExactly(other);
-        member.machineState().appliedIndex = raft.committed();
+        member.machineState().publishApplied(raft.committed());
         assertThat(waiting(renewal(OTHER))).isEmpty();
 
         assertThat(answers).hasSize(2);

@@ -90,14 +90,14 @@ final class LeadershipLogTest {
 
         log.ticked(raft, timeout);
         log.ticked(raft, timeout + 1);
-        assertThat(member.raftState().stall.isOwn(timeout)).isTrue();
+        assertThat(member.raftState().stall().isOwn(timeout)).isTrue();
         assertThat(lines.all())
                 .filteredOn(line -> line.contains("committed nothing"))
                 .hasSize(1);
 
         step(new Input.Receive(new Message.AppendResponse(raft.term(), PEER, SELF, true, raft.lastIndex(), 0, 0)));
         log.observe(raft);
-        assertThat(member.raftState().stall.isOwn(2 * timeout)).isFalse();
+        assertThat(member.raftState().stall().isOwn(2 * timeout)).isFalse();
     }
 
     @Test

@@ -55,7 +55,7 @@ final class MemberChangesTest {
 
     private MemberContext member() {
         MemberContext made = MemberContexts.of(SELF, sent);
-        made.machineState().machine = machine;
+        made.machineState().publishMachine(machine);
         return made;
     }
 

@@ -52,7 +52,7 @@ final class MembershipChangeForwarderTest {
     }
 
     private void leads(long leader) {
-        member.raftState().view = new RaftView(1, leader, 0, 0, 0, false);
+        member.raftState().publishView(new RaftView(1, leader, 0, 0, 0, false));
     }
 
     private void ask() {
@@ -104,13 +104,13 @@ final class MembershipChangeForwarderTest {
     @Test
     void aRefusalWaitsUntilTheLeadersAppliedIndexIsReached() {
         leads(LEADER);
-        member.machineState().appliedIndex = 9;
+        member.machineState().publishApplied(9);
         ask();
         desk.tell(new ForwarderCommand.Refused(new PeerMessage.ChangeRefused(ID, EtcdError.MEMBER_NOT_FOUND, 10)));
         desk.tell(ForwarderCommand.Look.NOW);
         client.expectNoMessage();
 
-        member.machineState().appliedIndex = 10;
+        member.machineState().publishApplied(10);
 
         client.expectMessage(new Outcome.Refused(EtcdError.MEMBER_NOT_FOUND));
         assertThat(member.inFlight().changes.wanted()).isEmpty();

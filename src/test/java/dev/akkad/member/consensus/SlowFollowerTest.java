@@ -68,7 +68,7 @@ final class SlowFollowerTest {
     void lead() throws IOException {
         data = DataDir.open(directory);
         data.found(new Identity(1, LEADER, "m"));
-        member.machineState().store(data.openStore());
+        member.machineState().storeOpened(data.openStore());
         keeper = BehaviorTestKit.create(OverflowKeeper.create(member.machineState(), shell.getRef()));
         overflows = new LogOverflows(keeper::getRef, 1 << 20);
         carryOut(leader, leader.step(Input.Campaign.INSTANCE));

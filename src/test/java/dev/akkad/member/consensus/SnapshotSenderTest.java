@@ -178,7 +178,7 @@ final class SnapshotSenderTest {
         data = DataDir.open(directory);
         data.found(new Identity(1, LEADER, "m"));
         CheckpointStore store = data.openStore();
-        leader.machineState().store(store);
+        leader.machineState().storeOpened(store);
         for (int i = 0; i < values; i++) {
             store.put(MachineStore.Bucket.META, Bytes.utf8("k" + i), Bytes.wrap(new byte[100_000]));
         }

@@ -72,7 +72,7 @@ final class AutoCompactorTest {
         };
         MemberContext member =
                 MemberContext.create(settings, () -> false, clock, () -> ++index, new SplittableRandom(1));
-        member.machineState().machine = machine;
+        member.machineState().publishMachine(machine);
         lead(member, true);
         // Each check is complete once its time has passed.
         kit.spawn(
@@ -86,7 +86,7 @@ final class AutoCompactorTest {
     }
 
     private static void lead(MemberContext member, boolean leads) {
-        member.raftState().view = new RaftView(1, leads ? SELF : SELF + 1, 1, 1, 0, false);
+        member.raftState().publishView(new RaftView(1, leads ? SELF : SELF + 1, 1, 1, 0, false));
     }
 
     private void writeUpTo(long revision) {

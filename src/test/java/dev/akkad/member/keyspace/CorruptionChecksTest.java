@@ -55,7 +55,7 @@ final class CorruptionChecksTest {
     @Test
     void nobodyIsBlamedForBeingAheadOfAMachineThatWasReopened() {
         compareWith(machineAfter(5));
-        member.machineState().opened = machineAfter(2);
+        member.machineState().machineOpened(machineAfter(2));
         assertThat(verdict()).isEmpty();
 
         compareWith(machineAfter(6));
@@ -116,9 +116,9 @@ final class CorruptionChecksTest {
     }
 
     private void begin(Machine own) {
-        member.machineState().machine = own;
-        member.machineState().opened = own;
-        member.raftState().view = new RaftView(1, SELF, 0, 0, 0, false);
+        member.machineState().publishMachine(own);
+        member.machineState().machineOpened(own);
+        member.raftState().publishView(new RaftView(1, SELF, 0, 0, 0, false));
         checks.run(CorruptionChecks.Timer.COMPARE);
         hash();
     }

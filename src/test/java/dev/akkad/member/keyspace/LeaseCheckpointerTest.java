@@ -125,7 +125,7 @@ final class LeaseCheckpointerTest {
 
     @Test
     void aRenewalIsNotAnsweredInATermThatTheManagerHasNotHeardOf() {
-        member.raftState().view = new RaftView(term + 2, SELF, 0, 0, 0, false);
+        member.raftState().publishView(new RaftView(term + 2, SELF, 0, 0, 0, false));
         renew();
         assertThat(renewals).isEmpty();
     }
@@ -175,9 +175,9 @@ final class LeaseCheckpointerTest {
         var upkeep = new MemberSettings.Maintenance(false, Duration.ZERO, Duration.ZERO, 1, Duration.ZERO, 0, interval);
         member = MemberContexts.of(SELF, new ArrayList<>(), clock, upkeep);
         machine.skip(machine.appliedIndex() + 1, ++term);
-        member.machineState().machine = machine;
-        member.machineState().appliedIndex = machine.appliedIndex();
-        member.raftState().view = new RaftView(term, SELF, 0, 0, 0, false);
+        member.machineState().publishMachine(machine);
+        member.machineState().publishApplied(machine.appliedIndex());
+        member.raftState().publishView(new RaftView(term, SELF, 0, 0, 0, false));
         restartManager(established);
     }
 
@@ -227,7 +227,7 @@ final class LeaseCheckpointerTest {
         EntryCodec.Decoded entry = EntryCodec.decode(payload);
         Outcome outcome =
                 machine.apply(machine.appliedIndex() + 1, term, entry.request()).outcome();
-        member.machineState().appliedIndex = machine.appliedIndex();
+        member.machineState().publishApplied(machine.appliedIndex());
         member.inFlight().pending.complete(entry.requestId(), outcome);
         settle();
     }

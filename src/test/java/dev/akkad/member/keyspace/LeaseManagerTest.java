@@ -79,7 +79,7 @@ final class LeaseManagerTest {
     }
 
     private void leads(boolean established) {
-        member.raftState().view = new RaftView(TERM, SELF, 0, 0, 0, false);
+        member.raftState().publishView(new RaftView(TERM, SELF, 0, 0, 0, false));
         leases.tell(new LeaseCommand.LeadershipChanged(TERM, true, established));
     }
 
@@ -246,7 +246,7 @@ final class LeaseManagerTest {
         renew();
         Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         machine.apply(1, TERM, Principal.NOBODY, new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false));
-        member.machineState().machine = machine;
+        member.machineState().publishMachine(machine);
         assertThat(member.machineState().revision()).isEqualTo(2);
 
         confirm();

@@ -57,7 +57,7 @@ final class MachineHistoryTest {
     void revisionsThatTheMachineHasNotReachedAreNotSkipped() throws Exception {
         Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
         machine.apply(1, 1, new Request.Put(KEY, Bytes.EMPTY, 0, false, false, false));
-        member.machineState().machine = machine;
+        member.machineState().publishMachine(machine);
 
         assertThat(read(2, 9)).isInstanceOfSatisfying(HistoryReader.Read.class, found -> {
             assertThat(found.events()).hasSize(1);
@@ -74,7 +74,7 @@ final class MachineHistoryTest {
             machine.apply(2 * i + 1, 1, new Request.Put(KEY, Bytes.wrap(new byte[400_000]), 0, false, false, false));
             machine.apply(2 * i + 2, 1, new Request.DeleteRange(KeyRange.single(KEY), false));
         }
-        member.machineState().machine = machine;
+        member.machineState().publishMachine(machine);
         EventSelection deletions = new EventSelection(KeyRange.single(KEY), true, false, true);
 
         assertThat(read(deletions, 2, 12))

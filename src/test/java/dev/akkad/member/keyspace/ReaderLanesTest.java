@@ -46,7 +46,7 @@ final class ReaderLanesTest {
 
     @BeforeEach
     void list() throws Exception {
-        member.machineState().machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
+        member.machineState().publishMachine(Machine.open(new MemoryStore(), MachineSettings.DEFAULT));
         CompletableFuture<Readers> spawned = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             spawned.complete(Readers.spawn(

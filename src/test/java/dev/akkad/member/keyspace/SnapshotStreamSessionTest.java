@@ -49,7 +49,7 @@ final class SnapshotStreamSessionTest {
     @Test
     void anUnreadableStoreFailsTheCopyWithAnError() {
         List<EtcdError> told = new ArrayList<>();
-        member.machineState().store(unreadable());
+        member.machineState().storeOpened(unreadable());
         SnapshotStreamHandle copy = new SnapshotStreamHandle(
                 new Nobody() {
                     @Override

@@ -90,7 +90,7 @@ final class OpeningTest {
         node.submit(GET, answers::add);
         member.inFlight().pending.expire(0, waiting -> EtcdError.TIMEOUT);
         node.submit(GET, answers::add);
-        member.inFlight().stopping = true;
+        member.inFlight().beginStop();
         member.inFlight().pending.failAll(EtcdError.STOPPED);
         node.submit(GET, answers::add);
         open(false);

@@ -24,7 +24,7 @@ final class TimeoutsTest {
     private final MemberContext member = MemberContexts.of(SELF, new ArrayList<>());
 
     private void lead() {
-        member.raftState().view = new RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false);
+        member.raftState().publishView(new RaftView(2, SELF, 1, 1, ELECTED_AT_MILLIS, false));
     }
 
     private EtcdError reason(PendingRequests.Kind kind, long startedMillis) {

@@ -1,0 +1,121 @@
+package dev.akkad.member.state;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.store.CheckpointStore;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The writer's side of {@link MachineState}. KeyspaceActor makes the transitions; the guardian does so only between two
+ * incarnations, to adopt a snapshot, and the member's host when it stops.
+ */
+public final class MutableMachineState implements MachineState {
+    public final StartupTask initialCorruptionCheck = new StartupTask();
+    public final StartupTask bootstrapDefragmentation = new StartupTask();
+
+    private final BooleanSupplier spaceLow;
+    private final CompletableFuture<Void> lastWrite = new CompletableFuture<>();
+
+    private volatile @Nullable Machine machine;
+    private volatile @Nullable Machine opened;
+    private volatile long appliedIndex;
+
+    /** Closed when the next store is opened. */
+    private volatile @Nullable CheckpointStore store;
+
+    private volatile boolean storeReplaced;
+    private volatile Runnable hurryStore = () -> {};
+    private volatile long lastWanted = Long.MAX_VALUE;
+
+    public MutableMachineState(BooleanSupplier spaceLow) {
+        this.spaceLow = spaceLow;
+    }
+
+    public void storeOpened(CheckpointStore next) {
+        store = next;
+        storeReplaced = false;
+    }
+
+    /** Marks the store as stale: a snapshot has replaced it on disk and is not open yet. */
+    public void storeReplaced() {
+        storeReplaced = true;
+    }
+
+    public void closeStore() throws IOException {
+        CheckpointStore open = store;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    public void machineOpened(Machine next) {
+        opened = next;
+    }
+
+    /** Call only once {@code next} has reached {@link #appliedIndex}, so that no reader sees the revision go back. */
+    public void publishMachine(Machine next) {
+        machine = next;
+    }
+
+    /** Call last: whoever reads the index relies on all effects of its entries having been announced. */
+    public void publishApplied(long index) {
+        appliedIndex = index;
+    }
+
+    /** @param hurry tells the current KeyspaceActor of {@link #storeSoon} */
+    public void onStoreSoon(Runnable hurry) {
+        hurryStore = hurry;
+    }
+
+    /** For a member that stops: completes when what is applied now is in the store; never, if the store is stuck. */
+    public CompletableFuture<Void> storeBeforeStop() {
+        lastWanted = appliedIndex;
+        storeSoon();
+        stored();
+        return lastWrite;
+    }
+
+    /** Call after each write to the store. */
+    public void stored() {
+        if (durableIndex() >= lastWanted) {
+            lastWrite.complete(null);
+        }
+    }
+
+    @Override
+    public @Nullable Machine machine() {
+        return machine;
+    }
+
+    @Override
+    public @Nullable Machine opened() {
+        return opened;
+    }
+
+    @Override
+    public long appliedIndex() {
+        return appliedIndex;
+    }
+
+    @Override
+    public @Nullable CheckpointStore store() {
+        return storeReplaced ? null : store;
+    }
+
+    @Override
+    public boolean awaitsInitialCorruptionCheck() {
+        return initialCorruptionCheck.isPending();
+    }
+
+    @Override
+    public boolean spaceLow() {
+        return spaceLow.getAsBoolean();
+    }
+
+    @Override
+    public void storeSoon() {
+        hurryStore.run();
+    }
+}
