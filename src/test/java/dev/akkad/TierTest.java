@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Every test runs in some tier of {@code bin/check}. */
 final class TierTest {
-    private static final Pattern HAS_TESTS =
-            Pattern.compile("(?m)^\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|EtcdWorlds)\\b");
+    private static final Pattern HAS_TESTS = Pattern.compile(
+            "(?m)^\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|EtcdWorlds|BothDrivers)\\b");
     private static final Pattern DISABLED = Pattern.compile("(?m)^\\s*@(Disabled|EnabledIf)");
 
     /** The classes that Maven does not find by their names, and the file that runs each. */
@@ -43,14 +43,15 @@ final class TierTest {
 
     @Test
     void everyClassWithTestsIsRun() {
-        assertThat(SOURCES.keySet()).allSatisfy(file -> {
-            String name = file.getFileName().toString().replace(".java", "");
-            if (RUN_BY_NAME.containsKey(name)) {
-                assertThat(RUN_BY_NAME.get(name)).content().contains(name);
-            } else if (!SOURCES.get(file).contains("abstract class " + name)) {
-                assertThat(name).as("a name that Maven runs").matches(".*(Test|IT)");
-            }
-        });
+        assertThat(SOURCES.keySet().stream().filter(file -> !isRun(file))).isEmpty();
+        RUN_BY_NAME.forEach((name, runner) -> assertThat(runner).content().contains(name));
+    }
+
+    private static boolean isRun(Path file) {
+        String name = file.getFileName().toString().replace(".java", "");
+        return name.matches(".*(Test|IT)")
+                || RUN_BY_NAME.containsKey(name)
+                || Stream.of("abstract class " + name, "@interface " + name).anyMatch(SOURCES.get(file)::contains);
     }
 
     @Test
