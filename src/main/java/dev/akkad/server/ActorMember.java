@@ -40,7 +40,7 @@ public final class ActorMember implements RunningMember {
     private final long memberId;
     private final MemberSystem member;
     private final Vertx vertx;
-    /** Closes the lab and the page. */
+    /** Closes the lab, the page and the metrics. */
     private final Runnable closeExtras;
 
     private final CompletableFuture<ClientPort> port = new CompletableFuture<>();
@@ -111,7 +111,8 @@ public final class ActorMember implements RunningMember {
                 metrics.bindMailboxes(member::mailboxes);
                 Vertx vertx = ClientPort.vertx(api.eventLoops());
                 Runnable closePage = PageHook.start(settings, member.inspection(), certificates.client(), lab);
-                Runnable closeExtras = () -> List.of(closePage, lab.close()).forEach(Runnable::run);
+                Runnable closeExtras = () -> List.<Runnable>of(closePage, lab.close(), metrics::close)
+                        .forEach(Runnable::run);
                 ActorMember running = new ActorMember(identity.memberId(), member, vertx, closeExtras, termination);
                 running.serve(api, metrics);
                 return running;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
+import dev.akkad.it.cluster.Form;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
@@ -17,8 +19,10 @@ import org.junit.jupiter.api.Test;
  * rounds run a whole server in this JVM, the next third an embedded cluster, and the last round a process.
  */
 @SharesTheMachine
+@Tier.Check
+@Tier.Judges
 final class DifferentialIT {
-    private static final long REQUESTS = Long.getLong("akkad.differ.requests", 20_000);
+    private static final long REQUESTS = Long.getLong("akkad.differ.requests", Tier.size(5_000, 20_000));
     private static final long SEED = Long.getLong("akkad.differ.seed", 1);
     /** From this many requests on, coverage must be complete. */
     private static final long ENOUGH = 20_000;
@@ -30,9 +34,9 @@ final class DifferentialIT {
 
     @Test
     void akkadAnswersAsEtcdDoes() {
-        Sweep here = new Sweep(Sweep.akkadHere());
+        Sweep here = new Sweep(Sweep.akkadIn(Form.THIS_JVM));
         Sweep embedded = new Sweep(Sweep.akkadEmbedded());
-        Sweep process = new Sweep(Sweep.akkadProcess());
+        Sweep process = new Sweep(Sweep.akkadIn(Form.PROCESS));
 
         long apart = REQUESTS >= 2 * Sweep.ROUND_REQUESTS ? Sweep.ROUND_REQUESTS : 0;
         long inMemory = REQUESTS / Sweep.ROUND_REQUESTS / 3 * Sweep.ROUND_REQUESTS;

@@ -1,7 +1,8 @@
 package dev.akkad.differ;
 
 import dev.akkad.Judges;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 
 /** The reference etcd. */
 enum Judge {
@@ -10,6 +11,9 @@ enum Judge {
 
     /** Between two progress messages of an idle watch; the same for akkad. */
     static final String NOTIFY_INTERVAL = "300ms";
+
+    /** For servers that are never restarted: requests come one at a time, and each would wait for the disk. */
+    static final String NO_FSYNC = "--unsafe-no-fsync";
 
     private final String notifyFlag;
 
@@ -22,7 +26,7 @@ enum Judge {
         return Judges.isEtcd35() ? ETCD_3_5 : ETCD_3_7;
     }
 
-    SingleMember start() {
-        return SingleMember.etcd(notifyFlag + NOTIFY_INTERVAL);
+    ServerHandle start() {
+        return ServerHandle.of(TestCluster.of(Program.ETCD, 1, notifyFlag + NOTIFY_INTERVAL, NO_FSYNC));
     }
 }

@@ -3,7 +3,6 @@ package dev.akkad.differ;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.akkad.Judges;
-import dev.akkad.it.cluster.SingleMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -41,7 +40,7 @@ final class Round implements AutoCloseable {
     private final LeaseSteps leases;
     private int hashedCompactions;
 
-    Round(Supplier<SingleMember> akkad, Tampering tampering, Coverage coverage) {
+    Round(Supplier<ServerHandle> akkad, Tampering tampering, Coverage coverage) {
         this.coverage = coverage;
         this.tampering = tampering;
         CompletableFuture<Side> judgeStarted = CompletableFuture.supplyAsync(

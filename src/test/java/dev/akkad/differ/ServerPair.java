@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.Form;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetResponse;
@@ -20,8 +22,8 @@ import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutResponse;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
@@ -32,22 +34,21 @@ final class ServerPair implements AutoCloseable {
     private static final String JAVA_OPTIONS = "-Xmx512m -XX:TieredStopAtLevel=1";
 
     private static final String CHEAP_PASSWORDS = "--bcrypt-cost=4";
-    private static final int LOG_CHARS = 4000;
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
-    private final Side etcd;
+    // etcd holds its log in memory until it takes a snapshot.
+    private final TestCluster etcdCluster =
+            TestCluster.of(Program.ETCD, 1, CHEAP_PASSWORDS, "--snapshot-count=1000", Judge.NO_FSYNC);
+    private final TestCluster akkadCluster =
+            TestCluster.create(Program.AKKAD, 1, CHEAP_PASSWORDS).in(Form.PROCESS);
+    private final Side etcd = new Side("etcd", ServerHandle.of(etcdCluster));
     private Side akkad;
     private int restarts;
     private long comparedRevision;
 
     ServerPair() {
-        // etcd holds its log in memory until it takes a snapshot.
-        etcd = new Side("etcd", SingleMember.etcdOnDisk(CHEAP_PASSWORDS, "--snapshot-count=1000", "--unsafe-no-fsync"));
-        try {
-            akkad = new Side("akkad", SingleMember.akkadOnDisk(JAVA_OPTIONS, CHEAP_PASSWORDS));
-        } catch (RuntimeException | AssertionError e) {
-            etcd.close();
-            throw e;
-        }
+        akkadCluster.member(0).environment("AKKAD_JAVA_OPTS", JAVA_OPTIONS);
+        akkad = new Side("akkad", ServerHandle.of(akkadCluster.started()));
     }
 
     Side etcd() {
@@ -116,12 +117,18 @@ final class ServerPair implements AutoCloseable {
     /** Restarts akkad, with SIGTERM and SIGKILL in turn. */
     void restart() {
         requireNoErrorLogged();
-        akkad = akkad.restarted(restarts++ % 2 == 0);
+        if (restarts++ % 2 == 0) {
+            akkadCluster.member(0).terminate(STOP_LIMIT);
+        } else {
+            akkadCluster.member(0).kill();
+        }
+        akkadCluster.start(0);
+        akkad = akkad.reconnected();
     }
 
     /** A failed actor is restarted, which the responses may not reveal. */
     private void requireNoErrorLogged() {
-        assertThat(akkad.member().log().lines().filter(line -> line.contains("\"level\":\"error\"")))
+        assertThat(akkadCluster.member(0).log().lines().filter(line -> line.contains("\"level\":\"error\"")))
                 .isEmpty();
     }
 
@@ -155,14 +162,6 @@ final class ServerPair implements AutoCloseable {
 
     private Message list(String path) {
         return given(both(new RawCall(path, ByteString.EMPTY)));
-    }
-
-    /** The ends of both logs, which are deleted on closing. */
-    void printLogs() {
-        for (Side side : List.of(etcd, akkad)) {
-            String log = side.member().log();
-            System.out.printf("log of %s:%n%s%n", side.name(), log.substring(Math.max(0, log.length() - LOG_CHARS)));
-        }
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.Message;
-import dev.akkad.it.cluster.SingleMember;
 import dev.akkad.wire.pb.etcdserverpb.HashRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
@@ -57,13 +56,13 @@ final class Side implements AutoCloseable {
             RangeStreamResponse.getDefaultInstance());
 
     private final String name;
-    private final SingleMember member;
+    private final ServerHandle member;
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final KeepAlives keepAlives = new KeepAlives();
     private final long clusterId;
     private final long memberId;
 
-    Side(String name, SingleMember member) {
+    Side(String name, ServerHandle member) {
         this.name = name;
         this.member = member;
         for (int i = 0; i < CLIENTS; i++) {
@@ -90,10 +89,9 @@ final class Side implements AutoCloseable {
                 .build();
     }
 
-    /** The same member in a new process, with new connections; it replaces this side. */
-    Side restarted(boolean isOrderly) {
+    /** The same member after its restart, with new connections; it replaces this side. */
+    Side reconnected() {
         channels.forEach(ManagedChannel::shutdownNow);
-        member.restart(isOrderly);
         return new Side(name, member);
     }
 
@@ -101,7 +99,7 @@ final class Side implements AutoCloseable {
         return name;
     }
 
-    SingleMember member() {
+    ServerHandle member() {
         return member;
     }
 
@@ -192,6 +190,6 @@ final class Side implements AutoCloseable {
     @Override
     public void close() {
         channels.forEach(ManagedChannel::shutdownNow);
-        member.close();
+        member.stop().run();
     }
 }

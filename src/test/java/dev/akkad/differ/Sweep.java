@@ -3,7 +3,9 @@ package dev.akkad.differ;
 import static java.util.stream.Collectors.joining;
 
 import dev.akkad.Judges;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.Form;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -12,23 +14,24 @@ import org.jspecify.annotations.Nullable;
 /** Rounds one after the other, each with the next seed; a failure is shrunk and reported as text. */
 final class Sweep {
     static final int ROUND_REQUESTS = 2_000;
+    private static final String NOTIFY_FLAG = "--watch-progress-notify-interval=" + Judge.NOTIFY_INTERVAL;
     private static final int SHRINK_TRIES_MAX = 250;
     private static final int PROGRESS_ROUNDS = 10;
     /** The judge may crash at most once in this many rounds, or too little would be compared. */
     private static final int ROUNDS_OF_A_MORTAL_JUDGE = 20;
 
-    private final Supplier<SingleMember> akkad;
+    private final Supplier<ServerHandle> akkad;
     private final Tampering tampering;
     private final int shrinkTries;
     private final Coverage coverage = new Coverage();
     private int judgesEnded;
 
     /** @param akkad starts a member */
-    Sweep(Supplier<SingleMember> akkad) {
+    Sweep(Supplier<ServerHandle> akkad) {
         this(akkad, Tampering.NONE, SHRINK_TRIES_MAX);
     }
 
-    private Sweep(Supplier<SingleMember> akkad, Tampering tampering, int shrinkTries) {
+    private Sweep(Supplier<ServerHandle> akkad, Tampering tampering, int shrinkTries) {
         this.akkad = akkad;
         this.tampering = tampering;
         this.shrinkTries = shrinkTries;
@@ -39,16 +42,14 @@ final class Sweep {
         return new Sweep(akkadEmbedded(), tampering, 0);
     }
 
-    static Supplier<SingleMember> akkadEmbedded() {
-        return () -> SingleMember.akkadEmbedded("--watch-progress-notify-interval=" + Judge.NOTIFY_INTERVAL);
+    static Supplier<ServerHandle> akkadEmbedded() {
+        return () -> ServerHandle.embedded(NOTIFY_FLAG);
     }
 
-    static Supplier<SingleMember> akkadHere() {
-        return () -> SingleMember.akkadHere("--watch-progress-notify-interval=" + Judge.NOTIFY_INTERVAL);
-    }
-
-    static Supplier<SingleMember> akkadProcess() {
-        return () -> SingleMember.akkadProcess("--watch-progress-notify-interval=" + Judge.NOTIFY_INTERVAL);
+    static Supplier<ServerHandle> akkadIn(Form form) {
+        return () -> ServerHandle.of(TestCluster.create(Program.AKKAD, 1, NOTIFY_FLAG, Judge.NO_FSYNC)
+                .in(form)
+                .started());
     }
 
     Coverage coverage() {

@@ -11,10 +11,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Jetcd;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.PutOption;
 import java.io.IOException;
@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,13 +38,13 @@ final class AuthClusterIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String RANGE_A = "{\"key\":\"YQ==\"}";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static ProcessCluster cluster;
+    private static TestCluster cluster;
     /** Determined before authentication is enabled. */
     private static int follower;
 
     @BeforeAll
     static void startClusterWithUsers() {
-        cluster = ProcessCluster.of(3, "--bcrypt-cost=4");
+        cluster = TestCluster.of(3, "--bcrypt-cost=4");
         follower = cluster.follower();
         admin("user", "add", "root:" + ROOT_PASSWORD);
         admin("user", "grant-role", "root", "root");
@@ -54,12 +53,6 @@ final class AuthClusterIT {
         admin("role", "grant-permission", "r", "readwrite", "a", "c");
         admin("user", "grant-role", "alice", "r");
         cluster.etcdctl(0).run("auth", "enable").ok();
-    }
-
-    @AfterAll
-    static void stopCluster() {
-        cluster.passed();
-        cluster.close();
     }
 
     private static void admin(String... arguments) {
@@ -100,7 +93,7 @@ final class AuthClusterIT {
     private static Client jetcd(String user, String password) {
         return Client.builder()
                 .endpoints(
-                        cluster.members().stream().map(MemberProcess::clientUrl).toArray(String[]::new))
+                        cluster.members().stream().map(ClusterMember::clientUrl).toArray(String[]::new))
                 .user(bytes(user))
                 .password(bytes(password))
                 .build();
@@ -261,7 +254,7 @@ final class AuthClusterIT {
         assertThat(filesWith("alice")).as("the search finds what is there").isNotEmpty();
         assertThat(filesWith(ALICE_PASSWORD)).isEmpty();
         assertThat(filesWith(ROOT_PASSWORD)).isEmpty();
-        for (MemberProcess member : cluster.members()) {
+        for (ClusterMember member : cluster.members()) {
             assertThat(member.log()).doesNotContain("$2a$");
         }
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,19 +29,13 @@ final class AuthIT {
     @TempDir
     private static Path directory;
 
-    private static SingleMember akkad;
-    private static SingleMember etcd;
+    private static ClusterMember akkad;
+    private static ClusterMember etcd;
 
     @BeforeAll
     static void startBoth() {
-        akkad = SingleMember.akkadEmbedded("--bcrypt-cost=4");
-        etcd = SingleMember.etcd("--bcrypt-cost=4");
-    }
-
-    @AfterAll
-    static void stopBoth() {
-        akkad.close();
-        etcd.close();
+        akkad = TestCluster.single(Program.AKKAD, "--bcrypt-cost=4");
+        etcd = TestCluster.single(Program.ETCD, "--bcrypt-cost=4");
     }
 
     /** Runs one line on both; words are separated by single blanks, {@code ''} is an empty one. */
@@ -54,7 +49,7 @@ final class AuthIT {
         assertThat(ours).as("%s", line).isEqualTo(judged);
     }
 
-    private static Shell.Result run(SingleMember member, String stdin, String line) {
+    private static Shell.Result run(ClusterMember member, String stdin, String line) {
         List<String> command =
                 new ArrayList<>(List.of(Judges.etcdctl().toString(), "--endpoints=" + member.endpoint()));
         for (String word : line.split(" ", -1)) {

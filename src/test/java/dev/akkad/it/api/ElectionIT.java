@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Jetcd;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Election;
@@ -32,7 +32,7 @@ final class ElectionIT {
     @ParameterizedTest
     @EnumSource(Program.class)
     void candidatesLeadInTurnAndObserversSeeIt(Program program) throws InterruptedException {
-        try (ProcessCluster cluster = ProcessCluster.of(program, 3);
+        try (TestCluster cluster = TestCluster.of(program, 3);
                 Client one = Jetcd.client(cluster, 0);
                 Client two = Jetcd.client(cluster, 1);
                 Client watching = Jetcd.client(cluster, 2)) {
@@ -74,7 +74,6 @@ final class ElectionIT {
             assertThat(campaign(one, lease, "f").getRevision()).isGreaterThan(second.getRevision());
             assertThat(seen.next()).isEqualTo("f");
             assertThat(seen.ended).isFalse();
-            cluster.passed();
         }
     }
 

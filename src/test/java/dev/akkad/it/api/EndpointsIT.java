@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watching;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,17 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class EndpointsIT {
-    private static ProcessCluster cluster;
+    private static TestCluster cluster;
 
     @BeforeAll
     static void startCluster() {
-        cluster = ProcessCluster.of(3);
-    }
-
-    @AfterAll
-    static void stopCluster() {
-        cluster.passed();
-        cluster.close();
+        cluster = TestCluster.of(3);
     }
 
     @Test

@@ -7,9 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
-import dev.akkad.it.cluster.ProcessCluster;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.machine.EtcdError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ final class ErrorTextsIT {
 
     private final Set<EtcdError> reached = EnumSet.noneOf(EtcdError.class);
 
-    private static Curl.Answer ask(SingleMember member, String token, String path, String json) {
+    private static Curl.Answer ask(ClusterMember member, String token, String path, String json) {
         return ask(member.clientUrl(), token, path, json);
     }
 
@@ -54,14 +55,14 @@ final class ErrorTextsIT {
                 : curl.run("/v3/" + path, "-d", json, "-H", "Authorization: " + token);
     }
 
-    private static void done(SingleMember member, String token, String path, String json) {
+    private static void done(ClusterMember member, String token, String path, String json) {
         Curl.Answer answer = ask(member, token, path, json);
         assertThat(answer.status()).as("%s %s: %s", path, json, answer.body()).isEqualTo(200);
     }
 
     /** @param code of gRPC */
     private void refused(
-            SingleMember member, String token, String path, String json, int status, int code, String text) {
+            ClusterMember member, String token, String path, String json, int status, int code, String text) {
         assertThat(ask(member, token, path, json)).isEqualTo(refusal(status, code, text));
         reach(text);
     }
@@ -77,7 +78,7 @@ final class ErrorTextsIT {
                 .orElseThrow());
     }
 
-    private static String login(SingleMember member, String user) throws JsonProcessingException {
+    private static String login(ClusterMember member, String user) throws JsonProcessingException {
         String json = "{\"name\":\"" + user + "\",\"password\":\"pw\"}";
         return JSON.readTree(ask(member, NOBODY, "auth/authenticate", json).body())
                 .path("token")
@@ -87,8 +88,10 @@ final class ErrorTextsIT {
     @Test
     void everyErrorOfTheAuthServiceOccurs() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "a shared secret");
-        try (SingleMember member = SingleMember.akkadEmbedded(
-                "--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,priv-key=" + secret + ",ttl=2m")) {
+        try (ClusterMember member = TestCluster.single(
+                Program.AKKAD,
+                "--bcrypt-cost=4",
+                "--auth-token=jwt,sign-method=HS256,priv-key=" + secret + ",ttl=2m")) {
             whileItIsOff(member);
             done(member, NOBODY, "auth/enable", "{}");
             whileItIsOn(member);
@@ -99,7 +102,7 @@ final class ErrorTextsIT {
         assertThat(reached).containsAll(all);
     }
 
-    private void whileItIsOff(SingleMember member) {
+    private void whileItIsOff(ClusterMember member) {
         refused(member, NOBODY, "auth/enable", "{}", 400, 9, "etcdserver: root user does not exist");
         String login = "{\"name\":\"root\",\"password\":\"pw\"}";
         refused(member, NOBODY, "auth/authenticate", login, 400, 9, "etcdserver: authentication is not enabled");
@@ -135,7 +138,7 @@ final class ErrorTextsIT {
         refused(member, NOBODY, "auth/user/revoke", role, 400, 9, "etcdserver: role is not granted to the user");
     }
 
-    private void whileItIsOn(SingleMember member) throws JsonProcessingException {
+    private void whileItIsOn(ClusterMember member) throws JsonProcessingException {
         String wrong = "{\"name\":\"root\",\"password\":\"no\"}";
         String failed = "etcdserver: authentication failed, invalid user ID or password";
         refused(member, NOBODY, "auth/authenticate", wrong, 400, 3, failed);
@@ -160,8 +163,8 @@ final class ErrorTextsIT {
         Path open = directory.resolve("open.pem");
         Pki.openssl("genrsa", "-out", key.toString(), "2048");
         Pki.openssl("rsa", "-in", key.toString(), "-pubout", "-out", open.toString());
-        try (SingleMember member = SingleMember.akkadEmbedded(
-                "--bcrypt-cost=4", "--auth-token=jwt,sign-method=RS256,pub-key=" + open + ",ttl=2m")) {
+        try (ClusterMember member = TestCluster.single(
+                Program.AKKAD, "--bcrypt-cost=4", "--auth-token=jwt,sign-method=RS256,pub-key=" + open + ",ttl=2m")) {
             String root = "{\"name\":\"root\",\"password\":\"pw\"}";
             done(member, NOBODY, "auth/user/add", root);
             done(member, NOBODY, "auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
@@ -173,7 +176,7 @@ final class ErrorTextsIT {
 
     @Test
     void theErrorsOfTheMaintenanceServiceOccur() {
-        try (SingleMember member = SingleMember.akkadEmbedded()) {
+        try (ClusterMember member = TestCluster.single(Program.AKKAD)) {
             String put = "{\"key\":\"YQ==\",\"value\":\"YQ==\"}";
             done(member, NOBODY, "kv/put", put);
             done(member, NOBODY, "kv/put", put);
@@ -195,7 +198,7 @@ final class ErrorTextsIT {
     /** All but a duplicate id, which no client can request, and a leader transfer that times out. */
     @Test
     void theErrorsOfTheClusterServiceOccur() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             int leader = cluster.leader();
             int follower = cluster.follower();
             String url = cluster.member(leader).clientUrl();
@@ -240,12 +243,11 @@ final class ErrorTextsIT {
                             .filter(error -> error.compareTo(EtcdError.MEMBER_URLS_INVALID) >= 0
                                     && error.compareTo(EtcdError.TOO_MANY_LEARNERS) <= 0)
                             .toList());
-            cluster.passed();
         }
     }
 
     /** The member that receives the request decides whether the strict check applies; here it is one that was down. */
-    private void whoIsNotStrictLetsItThrough(ProcessCluster cluster, int leader, int lax) {
+    private void whoIsNotStrictLetsItThrough(TestCluster cluster, int leader, int lax) {
         cluster.member(lax).flags("--strict-reconfig-check=false");
         cluster.start(lax);
         int third = 3 - leader - lax;

@@ -3,15 +3,14 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.SharesTheMachine;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,22 +22,17 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 final class EtcdctlOutputIT {
-    private static SideBySide sideBySide;
+    private static Map<Program, TestCluster> clusters;
 
     @BeforeAll
     static void startAll() {
-        sideBySide = SideBySide.start(1, Program.AKKAD, Program.ETCD);
-    }
-
-    @AfterAll
-    static void stopAll() {
-        sideBySide.close();
+        clusters = TestCluster.ofEachProgram(1);
     }
 
     /** Runs a command on both and compares how it ended and what it printed. */
     private static Shell.Result same(String stdin, String... arguments) {
-        Shell.Result judged = sideBySide.etcd().etcdctl().runWithInput(stdin, arguments);
-        Shell.Result ours = sideBySide.akkad().etcdctl().runWithInput(stdin, arguments);
+        Shell.Result judged = clusters.get(Program.ETCD).etcdctl().runWithInput(stdin, arguments);
+        Shell.Result ours = clusters.get(Program.AKKAD).etcdctl().runWithInput(stdin, arguments);
         assertThat(shown(ours)).as("%s", String.join(" ", arguments)).isEqualTo(shown(judged));
         return ours;
     }
@@ -75,13 +69,11 @@ final class EtcdctlOutputIT {
             same(stdin, plus(arguments, "-w", format));
         }
         // Its bytes hold the ids.
-        assertThat(sideBySide
-                        .akkad()
+        assertThat(clusters.get(Program.AKKAD)
                         .etcdctl()
                         .runWithInput(stdin, plus(arguments, "-w", "protobuf"))
                         .exit())
-                .isEqualTo(sideBySide
-                        .etcd()
+                .isEqualTo(clusters.get(Program.ETCD)
                         .etcdctl()
                         .runWithInput(stdin, plus(arguments, "-w", "protobuf"))
                         .exit());
@@ -141,7 +133,7 @@ final class EtcdctlOutputIT {
         inEveryFormat("", "lease", "timetolive", "404");
         inEveryFormat("", "lease", "keep-alive", "--once", "404");
         inEveryFormat("", "put", "leased", "x", "--lease=404");
-        for (ProcessCluster cluster : List.of(sideBySide.akkad(), sideBySide.etcd())) {
+        for (TestCluster cluster : List.of(clusters.get(Program.AKKAD), clusters.get(Program.ETCD))) {
             String lease = cluster.etcdctl().run("lease", "grant", "100").ok().split(" ", -1)[1];
             cluster.etcdctl().run("put", "leased", "x", "--lease=" + lease).ok();
             assertThat(cluster.etcdctl()
@@ -166,12 +158,15 @@ final class EtcdctlOutputIT {
         for (String format : List.of("json", "fields")) {
             same("", "endpoint", "hashkv", "-w", format);
         }
-        assertThat(sideBySide.akkad().etcdctl().run("endpoint", "hashkv").ok())
+        assertThat(clusters.get(Program.AKKAD)
+                        .etcdctl()
+                        .run("endpoint", "hashkv")
+                        .ok())
                 .matches("127\\.0\\.0\\.1:\\d+, \\d+(, \\d+)?");
-        assertThat(sideBySide.akkad().etcdctl().run("endpoint", "status", "-w", "fields").lines().stream()
+        assertThat(clusters.get(Program.AKKAD).etcdctl().run("endpoint", "status", "-w", "fields").lines().stream()
                         .map(line -> line.split(" : ", -1)[0]))
                 .containsExactlyElementsOf(
-                        sideBySide.etcd().etcdctl().run("endpoint", "status", "-w", "fields").lines().stream()
+                        clusters.get(Program.ETCD).etcdctl().run("endpoint", "status", "-w", "fields").lines().stream()
                                 .map(line -> line.split(" : ", -1)[0])
                                 .toList());
         same("", "alarm", "list");

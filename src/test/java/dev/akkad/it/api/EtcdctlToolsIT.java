@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,27 +21,23 @@ import org.junit.jupiter.api.Timeout;
 final class EtcdctlToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private static SideBySide sideBySide;
+    private static Map<Program, TestCluster> clusters;
 
     @BeforeAll
     static void startAll() {
-        sideBySide = SideBySide.start(1, Program.AKKAD, Program.ETCD);
-    }
-
-    @AfterAll
-    static void stopAll() {
-        sideBySide.close();
+        clusters = TestCluster.ofEachProgram(1);
     }
 
     @Test
     void watches() {
         for (String format : List.of("simple", "json", "fields")) {
-            List<String> seen = List.of(watched(sideBySide.akkad(), format), watched(sideBySide.etcd(), format));
+            List<String> seen =
+                    List.of(watched(clusters.get(Program.AKKAD), format), watched(clusters.get(Program.ETCD), format));
             assertThat(seen.get(0)).as(format).isEqualTo(seen.get(1)).isNotEmpty();
         }
     }
 
-    private static String watched(ProcessCluster cluster, String format) {
+    private static String watched(TestCluster cluster, String format) {
         String key = "watched/" + format;
         Etcdctl etcdctl = cluster.etcdctl();
         etcdctl.run("put", key, "1").ok();
@@ -63,7 +58,7 @@ final class EtcdctlToolsIT {
 
     @Test
     void aLockIsHeldWhileACommandRunsAndReleasedAfterwards() {
-        for (ProcessCluster cluster : List.of(sideBySide.akkad(), sideBySide.etcd())) {
+        for (TestCluster cluster : List.of(clusters.get(Program.AKKAD), clusters.get(Program.ETCD))) {
             assertThat(cluster.etcdctl().run("lock", "mutex", "echo", "held").ok())
                     .isEqualTo("held");
             assertThat(seats(cluster, "mutex/")).isZero();
@@ -84,7 +79,7 @@ final class EtcdctlToolsIT {
 
     @Test
     void candidatesAreElectedAndObserved() {
-        for (ProcessCluster cluster : List.of(sideBySide.akkad(), sideBySide.etcd())) {
+        for (TestCluster cluster : List.of(clusters.get(Program.AKKAD), clusters.get(Program.ETCD))) {
             try (Etcdctl.Running listener = cluster.etcdctl().start("elect", "--listen", "office");
                     Etcdctl.Running first = cluster.etcdctl().start("elect", "office", "one")) {
                 Eventually.holds("one leads", LIMIT, () -> first.output().contains("one"));
@@ -100,7 +95,7 @@ final class EtcdctlToolsIT {
         }
     }
 
-    private static long seats(ProcessCluster cluster, String prefix) {
+    private static long seats(TestCluster cluster, String prefix) {
         return cluster.etcdctl().run("get", "--prefix", prefix, "--keys-only").lines().stream()
                 .filter(line -> !line.isEmpty())
                 .count();
@@ -109,11 +104,11 @@ final class EtcdctlToolsIT {
     /** A mirror from akkad to etcd, and one back. */
     @Test
     void mirrorsGoBothWays() {
-        assertMirrors(sideBySide.akkad(), sideBySide.etcd(), "there/");
-        assertMirrors(sideBySide.etcd(), sideBySide.akkad(), "back/");
+        assertMirrors(clusters.get(Program.AKKAD), clusters.get(Program.ETCD), "there/");
+        assertMirrors(clusters.get(Program.ETCD), clusters.get(Program.AKKAD), "back/");
     }
 
-    private static void assertMirrors(ProcessCluster source, ProcessCluster target, String prefix) {
+    private static void assertMirrors(TestCluster source, TestCluster target, String prefix) {
         source.etcdctl().run("put", prefix + "before", "1").ok();
         try (Etcdctl.Running mirror = source.etcdctl()
                 .start("make-mirror", target.member(0).endpoint(), "--prefix=" + prefix, "--no-dest-prefix")) {
@@ -134,7 +129,7 @@ final class EtcdctlToolsIT {
         target.etcdctl().run("del", "after").ok();
     }
 
-    private static String value(ProcessCluster cluster, String key) {
+    private static String value(TestCluster cluster, String key) {
         return cluster.etcdctl().run("get", key, "--print-value-only").ok();
     }
 }

@@ -10,15 +10,14 @@ import dev.akkad.Judges;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Curl;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,17 +28,11 @@ import org.junit.jupiter.api.Timeout;
 final class GatewayIT {
     private static final Path SCRIPTS = Path.of("src/test/python").toAbsolutePath();
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static ProcessCluster cluster;
+    private static TestCluster cluster;
 
     @BeforeAll
     static void startCluster() {
-        cluster = ProcessCluster.of(1);
-    }
-
-    @AfterAll
-    static void stopCluster() {
-        cluster.passed();
-        cluster.close();
+        cluster = TestCluster.of(1);
     }
 
     private static Curl curl() {
@@ -214,13 +207,12 @@ final class GatewayIT {
 
     @Test
     void theGatewayCanBeSwitchedOff() {
-        try (ProcessCluster other = ProcessCluster.of(1, "--enable-grpc-gateway=false")) {
+        try (TestCluster other = TestCluster.of(1, "--enable-grpc-gateway=false")) {
             Curl.Answer answer = new Curl(other.member(0).clientUrl()).post("/v3/kv/range", "{\"key\":\"YQ==\"}");
 
             assertThat(answer.status()).isEqualTo(404);
             assertThat(answer.body()).isEqualTo("404 page not found\n");
             other.etcdctl().run("put", "k", "v").ok();
-            other.passed();
         }
     }
 }

@@ -9,9 +9,9 @@ import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.FileTree;
-import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,16 +33,16 @@ final class GatewayJudgeIT {
     private static final int PUTS_SINCE = 4;
 
     private static Path directory;
-    private static MemberProcess akkad;
-    private static MemberProcess etcd;
+    private static ClusterMember akkad;
+    private static ClusterMember etcd;
 
     @BeforeAll
     static void startBoth() throws IOException {
         directory = Files.createTempDirectory("akkad-gateway-");
         List<Integer> ports = Ports.free(4);
-        akkad = new MemberProcess(Program.AKKAD, "m1", directory, ports.get(0), ports.get(1));
-        etcd = new MemberProcess(Program.ETCD, "e1", directory, ports.get(2), ports.get(3));
-        for (MemberProcess member : List.of(akkad, etcd)) {
+        akkad = new ClusterMember(Program.AKKAD, "m1", directory, ports.get(0), ports.get(1));
+        etcd = new ClusterMember(Program.ETCD, "e1", directory, ports.get(2), ports.get(3));
+        for (ClusterMember member : List.of(akkad, etcd)) {
             member.start(member.name() + "=" + member.peerUrl());
         }
         akkad.awaitReady();
@@ -121,7 +121,7 @@ final class GatewayJudgeIT {
                 + "\"prev_kv\":true,\"filters\":[\"NODELETE\"]}}";
         List<String> created = new ArrayList<>();
         List<List<String>> events = new ArrayList<>();
-        for (MemberProcess member : List.of(akkad, etcd)) {
+        for (ClusterMember member : List.of(akkad, etcd)) {
             try (RawHttp http = new RawHttp(member.clientPort())) {
                 RawHttp.Head head = http.post("/v3/watch", create).head();
                 assertThat(head.status()).isEqualTo(200);

@@ -6,10 +6,12 @@ import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Which certificates and tokens are accepted: each case on akkad, and on etcd 3.7 if that is the judge. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@AsProcesses
 final class GuardsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -44,7 +47,7 @@ final class GuardsIT {
     }
 
     /** With authentication on; the certificate is one that the JDK alone would not accept. */
-    private SingleMember start(Program program, String flag) {
+    private ClusterMember start(Program program, String flag) {
         authority = new Pki(directory, "authority");
         root = authority.issue("root");
         Pki.Pair server = authority.issueAs(
@@ -61,7 +64,9 @@ final class GuardsIT {
             "--trusted-ca-file=" + authority.certificate(),
             flag
         };
-        SingleMember member = program == Program.AKKAD ? SingleMember.akkadProcess(flags) : SingleMember.etcd(flags);
+        ClusterMember member = program == Program.AKKAD
+                ? TestCluster.single(Program.AKKAD, flags)
+                : TestCluster.single(Program.ETCD, flags);
         ctl(new Etcdctl(url).akkadctl(), server, "user add root:secret").ok();
         ctl(new Etcdctl(url), server, "auth enable").ok();
         return member;
@@ -91,7 +96,7 @@ final class GuardsIT {
     @ParameterizedTest
     @MethodSource("programs")
     void authenticationByCertificate(Program program) throws IOException {
-        SingleMember member = start(program, "--client-cert-auth");
+        ClusterMember member = start(program, "--client-cert-auth");
         try (member) {
             Pki.Pair stranger = authority.issue("no-user");
             Etcdctl etcdctl = new Etcdctl(url);
@@ -144,7 +149,7 @@ final class GuardsIT {
     void authenticationByToken(Program program) {
         Path key = directory.resolve("jwt.key");
         Pki.openssl("ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key.toString());
-        SingleMember member = start(program, "--auth-token=jwt,sign-method=ES256,priv-key=" + key);
+        ClusterMember member = start(program, "--auth-token=jwt,sign-method=ES256,priv-key=" + key);
         try (member) {
             String login = curl("/v3/auth/authenticate", "-d{\"name\":\"root\",\"password\":\"secret\"}");
             assertThat(login).contains("\"token\"");

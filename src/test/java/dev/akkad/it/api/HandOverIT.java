@@ -3,10 +3,11 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the pre-stop hook {@code deploy/hand-over}. It uses the gateway, so it works with etcd as well. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@SharesTheMachine
 final class HandOverIT {
     /** Ten seconds for all its calls, and a busy machine. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -25,7 +27,7 @@ final class HandOverIT {
     @ParameterizedTest
     @EnumSource(Program.class)
     void aLeaderHandsOverAndKeepsServing(Program program) {
-        try (ProcessCluster cluster = ProcessCluster.of(program, 3)) {
+        try (TestCluster cluster = TestCluster.of(program, 3)) {
             int leader = cluster.leader();
             int follower = cluster.others(leader)[0];
 
@@ -37,7 +39,6 @@ final class HandOverIT {
 
             assertThat(cluster.leader()).isNotEqualTo(leader);
             cluster.client(leader).execute(Action.Write.put("k", "v"), LIMIT);
-            cluster.passed();
         }
     }
 

@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Jetcd;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
@@ -27,13 +26,13 @@ import io.etcd.jetcd.options.PutOption;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,21 +44,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class JetcdIT {
     private static final ByteSequence PREFIX = Jetcd.bytes("k/");
 
-    private static SideBySide sideBySide;
+    private static Map<Program, TestCluster> clusters;
 
     @BeforeAll
     static void startAll() {
-        sideBySide = SideBySide.start(3);
-    }
-
-    @AfterAll
-    static void stopAll() {
-        sideBySide.close();
+        clusters = TestCluster.ofEachProgram(3);
     }
 
     /** A client of a follower, so that every request is forwarded. */
     private static Client client(Program program) {
-        ProcessCluster cluster = sideBySide.cluster(program);
+        TestCluster cluster = clusters.get(program);
         return Jetcd.client(cluster, cluster.follower());
     }
 
@@ -250,7 +244,7 @@ final class JetcdIT {
     @ParameterizedTest
     @EnumSource(Program.class)
     void membersAndMaintenance(Program program) {
-        ProcessCluster cluster = sideBySide.cluster(program);
+        TestCluster cluster = clusters.get(program);
         try (Client client = client(program)) {
             put(client.getKVClient(), "x", "y");
             assertThat(Jetcd.await(client.getClusterClient().listMember()).getMembers())
@@ -267,7 +261,7 @@ final class JetcdIT {
         }
     }
 
-    private static long hashes(ProcessCluster cluster, Client client) {
+    private static long hashes(TestCluster cluster, Client client) {
         Stream<Integer> hashes = cluster.members().stream()
                 .map(member -> Jetcd.await(client.getMaintenanceClient().hashKV(member.clientUrl(), 0))
                         .getHash());

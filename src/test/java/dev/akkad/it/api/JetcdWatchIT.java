@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Jetcd;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
@@ -18,11 +17,11 @@ import io.etcd.jetcd.watch.WatchResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,22 +71,17 @@ final class JetcdWatchIT {
         }
     }
 
-    private static SideBySide sideBySide;
+    private static Map<Program, TestCluster> clusters;
 
     @BeforeAll
     static void startAll() {
-        sideBySide = SideBySide.start(3);
-    }
-
-    @AfterAll
-    static void stopAll() {
-        sideBySide.close();
+        clusters = TestCluster.ofEachProgram(3);
     }
 
     @ParameterizedTest
     @EnumSource(Program.class)
     void aWatcherSeesWhatItAskedFor(Program program) {
-        try (Client client = Jetcd.client(sideBySide.cluster(program), 0)) {
+        try (Client client = Jetcd.client(clusters.get(program), 0)) {
             long begin = put(client, "w/a", "1");
             Told all = new Told();
             Told puts = new Told();
@@ -148,7 +142,7 @@ final class JetcdWatchIT {
     @ParameterizedTest
     @EnumSource(Program.class)
     void aWatcherMissesAndRepeatsNothingWhenItsMemberDies(Program program) {
-        ProcessCluster cluster = sideBySide.cluster(program);
+        TestCluster cluster = clusters.get(program);
         int victim = cluster.follower();
         int other = cluster.others(victim)[0];
         Told told = new Told();
@@ -181,7 +175,7 @@ final class JetcdWatchIT {
     @ParameterizedTest
     @EnumSource(Program.class)
     void progressIsReportedOnRequest(Program program) {
-        try (Client client = Jetcd.client(sideBySide.cluster(program), 0)) {
+        try (Client client = Jetcd.client(clusters.get(program), 0)) {
             long begin = put(client, "p", "1");
             Told told = new Told();
             WatchOption option = WatchOption.builder().withRevision(begin).build();

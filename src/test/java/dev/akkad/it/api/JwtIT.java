@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +53,7 @@ final class JwtIT {
                 + pem("private", "PRIVATE KEY", keys.getPrivate().getEncoded());
     }
 
-    private static void withUsers(SingleMember member) {
+    private static void withUsers(ClusterMember member) {
         Curl curl = new Curl(member.clientUrl());
         for (String user : List.of("root", "alice")) {
             post(curl, "/v3/auth/user/add", "{\"name\":\"" + user + "\",\"password\":\"pw\"}");
@@ -68,14 +70,14 @@ final class JwtIT {
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
     }
 
-    private static String token(SingleMember member) throws JsonProcessingException {
+    private static String token(ClusterMember member) throws JsonProcessingException {
         String body = new Curl(member.clientUrl())
                 .post("/v3/auth/authenticate", "{\"name\":\"alice\",\"password\":\"pw\"}")
                 .body();
         return JSON.readTree(body).path("token").asText();
     }
 
-    private static Curl.Answer read(SingleMember member, String key, String token) {
+    private static Curl.Answer read(ClusterMember member, String key, String token) {
         return new Curl(member.clientUrl())
                 .run("/v3/kv/range", "-d", "{\"key\":\"" + key + "\"}", "-H", "Authorization: " + token);
     }
@@ -84,15 +86,15 @@ final class JwtIT {
     @ValueSource(strings = {"HS256", "RS256", "PS384", "ES256"})
     void eachAcceptsTheOthersTokens(String method) throws IOException, GeneralSecurityException {
         String flag = "--auth-token=jwt,sign-method=" + method + "," + keys(method) + ",ttl=2m";
-        try (SingleMember akkad = SingleMember.akkadEmbedded("--bcrypt-cost=4", flag);
-                SingleMember etcd = SingleMember.etcd("--bcrypt-cost=4", flag)) {
+        try (ClusterMember akkad = TestCluster.single(Program.AKKAD, "--bcrypt-cost=4", flag);
+                ClusterMember etcd = TestCluster.single(Program.ETCD, "--bcrypt-cost=4", flag)) {
             withUsers(akkad);
             withUsers(etcd);
             String ours = token(akkad);
             String theirs = token(etcd);
 
             for (String token : List.of(ours, theirs)) {
-                for (SingleMember member : List.of(akkad, etcd)) {
+                for (ClusterMember member : List.of(akkad, etcd)) {
                     assertThat(read(member, "YQ==", token).status()).isEqualTo(200);
                     assertThat(read(member, "Yg==", token).body()).contains("etcdserver: permission denied");
                     assertThat(read(member, "YQ==", token.substring(0, token.length() - 6))

@@ -3,9 +3,9 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.KubeStorage;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.TxnResponse;
 import java.time.Duration;
@@ -47,9 +47,9 @@ final class KubeControllers implements AutoCloseable {
     private KubeControllers() {}
 
     /** As many clients as prefixes at each member; each has keys of its own, and one that it shares with the others. */
-    static KubeControllers start(ProcessCluster cluster, String... prefixes) {
+    static KubeControllers start(TestCluster cluster, String... prefixes) {
         KubeControllers controllers = new KubeControllers();
-        for (MemberProcess member : cluster.members()) {
+        for (ClusterMember member : cluster.members()) {
             KubeStorage storage = new KubeStorage(member.endpoint());
             controllers.storages.add(storage);
             for (String prefix : prefixes) {

@@ -8,8 +8,8 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.KubeChunk;
 import dev.akkad.it.cluster.KubeStorage;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Status;
@@ -34,20 +34,18 @@ final class KubeListIT {
     private static final int PAGE = 7;
     private static final int ROUNDS = 10;
 
-    private static ProcessCluster cluster;
+    private static TestCluster cluster;
     private static final List<KubeStorage> STORAGES = new ArrayList<>();
 
     @BeforeAll
     static void startCluster() {
-        cluster = ProcessCluster.of(3);
+        cluster = TestCluster.of(3);
         cluster.members().forEach(member -> STORAGES.add(new KubeStorage(member.endpoint())));
     }
 
     @AfterAll
     static void stopCluster() {
         STORAGES.forEach(KubeStorage::close);
-        cluster.passed();
-        cluster.close();
     }
 
     /**

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,10 +44,10 @@ final class KubeProgressIT {
         List<KubeWatch> streams = new ArrayList<>();
         List<KubeStorage> storages = new ArrayList<>();
         ScheduledExecutorService principal = Executors.newSingleThreadScheduledExecutor();
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 KubeControllers controllers = KubeControllers.start(cluster, PODS, LEASES)) {
             controllers.awaitMore(300);
-            for (MemberProcess member : cluster.members()) {
+            for (ClusterMember member : cluster.members()) {
                 KubeStorage storage = new KubeStorage(member.endpoint());
                 storages.add(storage);
                 for (int i = 0; i < 2; i++) {
@@ -75,7 +75,6 @@ final class KubeProgressIT {
                         .hasSizeGreaterThan(PROGRESS_MIN);
             }
             principal.shutdownNow();
-            cluster.passed();
         } finally {
             principal.shutdownNow();
             streams.forEach(KubeWatch::close);
@@ -121,7 +120,7 @@ final class KubeProgressIT {
         Random random = new Random(7);
         long[] nanos = new long[3 * SAMPLES];
         ScheduledExecutorService principal = Executors.newSingleThreadScheduledExecutor();
-        try (ProcessCluster cluster = ProcessCluster.of(program, 3);
+        try (TestCluster cluster = TestCluster.of(program, 3);
                 KubeControllers controllers = KubeControllers.start(cluster, PODS)) {
             controllers.awaitMore(100);
             for (int member = 0; member < 3; member++) {
@@ -146,7 +145,6 @@ final class KubeProgressIT {
             }
             NavigableMap<Long, KubeControllers.Change> written = controllers.stop();
             assertThat(written).as("others wrote meanwhile").hasSizeGreaterThan(SAMPLES);
-            cluster.passed();
             return Waits.of(nanos);
         } finally {
             principal.shutdownNow();

@@ -7,8 +7,8 @@ import com.google.protobuf.ByteString;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
@@ -42,20 +42,18 @@ final class KubeStorageIT {
     /** The largest object that kube-apiserver sends, with room for its key. */
     private static final int OBJECT_BYTES_MAX = 1_500_000;
 
-    private static ProcessCluster cluster;
+    private static TestCluster cluster;
     private static final List<KubeStorage> STORAGES = new ArrayList<>();
 
     @BeforeAll
     static void startCluster() {
-        cluster = ProcessCluster.of(MEMBERS);
+        cluster = TestCluster.of(MEMBERS);
         cluster.members().forEach(member -> STORAGES.add(new KubeStorage(member.endpoint())));
     }
 
     @AfterAll
     static void stopCluster() {
         STORAGES.forEach(KubeStorage::close);
-        cluster.passed();
-        cluster.close();
     }
 
     @ParameterizedTest

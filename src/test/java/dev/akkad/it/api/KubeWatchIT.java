@@ -6,8 +6,8 @@ import com.google.protobuf.ByteString;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchResponse;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class KubeWatchIT {
 
     private static final int LEASED = 100;
 
-    private static ProcessCluster cluster;
+    private static TestCluster cluster;
     private static final List<KubeStorage> STORAGES = new ArrayList<>();
 
     @BeforeAll
@@ -46,15 +46,13 @@ final class KubeWatchIT {
         String flag = Program.isEtcd35UnderTest()
                 ? "--experimental-watch-progress-notify-interval=200ms"
                 : "--watch-progress-notify-interval=200ms";
-        cluster = ProcessCluster.of(3, flag);
+        cluster = TestCluster.of(3, flag);
         cluster.members().forEach(member -> STORAGES.add(new KubeStorage(member.endpoint())));
     }
 
     @AfterAll
     static void stopCluster() {
         STORAGES.forEach(KubeStorage::close);
-        cluster.passed();
-        cluster.close();
     }
 
     /** Every change after the list arrives as an event, once and in order, for many clients that start at any time. */

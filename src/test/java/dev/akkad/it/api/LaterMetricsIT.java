@@ -7,14 +7,14 @@ import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.Changes;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
-import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.MetricsPage;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,14 +135,14 @@ final class LaterMetricsIT {
 
     @Test
     void eachMetricHasItsFormAndCountsItsEvents() {
-        try (ProcessCluster cluster = ProcessCluster.of(
+        try (TestCluster cluster = TestCluster.of(
                 Program.AKKAD,
                 1,
                 "--snapshot-count=50",
                 "--snapshot-catchup-entries=10",
                 "--watch-progress-notify-interval=200ms",
                 "--feature-gates=LeaseCheckpoint=true")) {
-            MemberProcess member = cluster.member(0);
+            ClusterMember member = cluster.member(0);
             MetricsPage fresh = MetricsPage.of(member);
             assertShown(fresh, ALWAYS);
             assertGates(fresh);
@@ -156,7 +156,6 @@ final class LaterMetricsIT {
             assertShown(MetricsPage.of(member), ALWAYS);
 
             giveASnapshot(cluster, learner);
-            cluster.passed();
         }
     }
 
@@ -169,7 +168,7 @@ final class LaterMetricsIT {
         assertThat(shown).containsAllEntriesOf(GATES).containsEntry("LeaseCheckpoint", true);
     }
 
-    private static void checkHealth(MemberProcess member) {
+    private static void checkHealth(ClusterMember member) {
         double before = sum(MetricsPage.of(member), "etcd_server_healthchecks_total", "status", "success");
         HttpPage.get(member.clientUrl() + "/livez");
 
@@ -179,7 +178,7 @@ final class LaterMetricsIT {
         assertThat(sum(page, "etcd_server_healthcheck", "type", "livez")).isPositive();
     }
 
-    private static void readAndWrite(ProcessCluster cluster) {
+    private static void readAndWrite(TestCluster cluster) {
         MetricsPage before = MetricsPage.of(cluster.member(0));
         for (int i = 0; i < 4; i++) {
             cluster.etcdctl().run("put", "k", "v" + i).ok();
@@ -202,7 +201,7 @@ final class LaterMetricsIT {
     }
 
     /** One watch that gets four past events at once and one new event, and then stays idle. */
-    private static void watch(MemberProcess member) {
+    private static void watch(ClusterMember member) {
         MetricsPage before = MetricsPage.of(member);
         try (KubeStorage storage = new KubeStorage(member.endpoint());
                 KubeWatch watch = storage.watch()) {
@@ -238,7 +237,7 @@ final class LaterMetricsIT {
     }
 
     /** Sends a malformed request on a watch stream. */
-    private static void misbehave(MemberProcess member) {
+    private static void misbehave(ClusterMember member) {
         try (KubeStorage storage = new KubeStorage(member.endpoint());
                 KubeWatch watch = storage.watch()) {
             watch.sendMalformed();
@@ -250,7 +249,7 @@ final class LaterMetricsIT {
         }
     }
 
-    private static void raiseAnAlarm(MemberProcess member) {
+    private static void raiseAnAlarm(ClusterMember member) {
         Curl curl = new Curl(member.clientUrl());
         String alarm = "{\"action\":\"%s\",\"memberID\":\"255\",\"alarm\":\"NOSPACE\"}";
         assertThat(curl.post("/v3/maintenance/alarm", alarm.formatted("ACTIVATE"))
@@ -271,8 +270,8 @@ final class LaterMetricsIT {
     }
 
     /** @return etcdctl's error for the learner, which does not run yet */
-    private static String refuseToPromote(ProcessCluster cluster) {
-        MemberProcess learner = cluster.enlarge();
+    private static String refuseToPromote(TestCluster cluster) {
+        ClusterMember learner = cluster.enlarge();
         Changes changes = new Changes(cluster);
         String added =
                 changes.insist(0, "member", "add", learner.name(), "--peer-urls=" + learner.peerUrl(), "--learner");
@@ -285,12 +284,12 @@ final class LaterMetricsIT {
     }
 
     /** Adds a learner after the log has been compacted. */
-    private static void giveASnapshot(ProcessCluster cluster, String added) {
-        MemberProcess member = cluster.member(0);
+    private static void giveASnapshot(TestCluster cluster, String added) {
+        ClusterMember member = cluster.member(0);
         for (int i = 0; i < 100; i++) {
             cluster.client(0).execute(Action.Write.put("k", "w" + i), LIMIT);
         }
-        MemberProcess learner = cluster.member(1);
+        ClusterMember learner = cluster.member(1);
         learner.start(Changes.initialCluster(added));
         learner.awaitReady();
         Eventually.holds("the snapshot is through", LIMIT, () -> {

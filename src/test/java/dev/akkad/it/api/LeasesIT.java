@@ -2,39 +2,37 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.it.cluster.LocalCluster;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Member;
+import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A lease response is already true for a request sent at once, from the thread that delivered the response. */
+@SharesTheMachine
 final class LeasesIT {
     private static final int ROUNDS = 300;
     private static final int DEATHS = 40;
     private static final long TTL_SECONDS = 600;
 
-    private LocalCluster cluster;
+    private final ActorKiller killer = new ActorKiller(ActorKiller.Plan.NONE);
     private Member member;
 
     @BeforeEach
-    void start(@TempDir Path directory) {
-        cluster = LocalCluster.start(1, directory);
-        member = cluster.member(0);
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
+    void start() {
+        TestCluster cluster = TestCluster.create(Program.AKKAD, 1);
+        cluster.member(0).decoratedBy(PortDecorator.of(killer));
+        member = cluster.started().member(0).node();
     }
 
     @Test
@@ -53,12 +51,12 @@ final class LeasesIT {
     void noLeaseAppearsMissingWhileItsActorRestarts() {
         leasesAfter(new Request.LeaseGrant(7, TTL_SECONDS));
         for (int i = 0; i < DEATHS; i++) {
-            cluster.kill(0, ActorKind.LEASE_MANAGER);
+            assertThat(killer.kill(ActorKind.LEASE_MANAGER)).isTrue();
             CompletableFuture<Outcome> listed = new CompletableFuture<>();
             member.leases(listed::complete);
             assertThat(ids(await(listed))).as("after death %d", i).containsExactly(7L);
         }
-        cluster.kill(0, ActorKind.LEASE_MANAGER);
+        assertThat(killer.kill(ActorKind.LEASE_MANAGER)).isTrue();
         CompletableFuture<Outcome> kept = new CompletableFuture<>();
         member.keepAlive(7, kept::complete);
         assertThat(await(kept))

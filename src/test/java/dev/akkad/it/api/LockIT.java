@@ -9,7 +9,7 @@ import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.Program;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.api.lock.LockGrpc;
@@ -23,10 +23,10 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,20 +41,15 @@ final class LockIT {
     private static final long TTL_SECONDS = 120;
     private static final int CROWD = 1_000;
 
-    private static SideBySide sideBySide;
+    private static Map<Program, TestCluster> clusters;
 
     @BeforeAll
     static void startAll() {
-        sideBySide = SideBySide.start(1);
-    }
-
-    @AfterAll
-    static void stopAll() {
-        sideBySide.close();
+        clusters = TestCluster.ofEachProgram(1);
     }
 
     private static Client client(Program program) {
-        return Jetcd.client(sideBySide.cluster(program), 0);
+        return Jetcd.client(clusters.get(program), 0);
     }
 
     @ParameterizedTest
@@ -190,7 +185,7 @@ final class LockIT {
 
     private static ManagedChannel channel(Program program) {
         return NettyChannelBuilder.forTarget(
-                        "dns:///" + sideBySide.cluster(program).member(0).endpoint())
+                        "dns:///" + clusters.get(program).member(0).endpoint())
                 .usePlaintext()
                 .build();
     }
@@ -231,7 +226,7 @@ final class LockIT {
     }
 
     private static int threads() {
-        List<String> lines = HttpPage.get(sideBySide.akkad().member(0).clientUrl() + "/metrics")
+        List<String> lines = HttpPage.get(clusters.get(Program.AKKAD).member(0).clientUrl() + "/metrics")
                 .lines("jvm_threads_current");
         return (int) Double.parseDouble(lines.get(0).split(" ", -1)[1]);
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.it.cluster.MemberProcess;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,49 +67,48 @@ final class MemberCommandsIT {
     @ParameterizedTest
     @EnumSource
     void memberCommandsPrintTheSame(Pairing pairing) {
-        try (SideBySide sideBySide = SideBySide.start(1, Program.AKKAD, Program.ETCD)) {
-            Session session = new Session(sideBySide, pairing);
-            session.same("member", "list");
-            session.same("member", "list", "-w", "table");
-            session.same("member", "add", "x", "--peer-urls=http://");
-            session.same("member", "add", "x", "--peer-urls=ftp://127.0.0.1:1");
-            session.same("member", "add", "x", "--peer-urls=http://127.0.0.1:1/path");
-            session.same("member", "add", "x");
-            session.same("member", "add", "x", "--peer-urls=SELF_URL");
-            session.same("member", "remove", "7b");
-            session.same("member", "remove", "SELF");
-            session.same("member", "update", "7b", "--peer-urls=http://127.0.0.1:1");
-            session.same("member", "promote", "SELF");
-            session.same("member", "add", "learner", "--learner", "--peer-urls=LEARNER_URL");
-            session.learn("LEARNER", "LEARNER_URL");
-            session.same("member", "list");
-            session.same("member", "add", "second", "--learner", "--peer-urls=http://127.0.0.1:1");
-            session.same("member", "promote", "LEARNER");
-            session.same("member", "update", "LEARNER", "--peer-urls=SELF_URL");
-            session.same("member", "update", "LEARNER", "--peer-urls=http://127.0.0.1:2");
-            session.same("move-leader", "SELF");
-            // etcd 3.5 tries, until the client gives up.
-            assertThat(session.shown(Program.AKKAD, List.of("move-leader", "LEARNER")))
-                    .isEqualTo("exit 1\n\nError: etcdserver: bad leader transferee");
-            session.same("move-leader", "7b");
-            session.same("member", "remove", "LEARNER");
-            session.same("member", "remove", "LEARNER");
-            session.same("member", "list", "-w", "json");
-        }
+        Map<Program, TestCluster> clusters = TestCluster.ofEachProgram(1);
+        Session session = new Session(clusters, pairing);
+        session.same("member", "list");
+        session.same("member", "list", "-w", "table");
+        session.same("member", "add", "x", "--peer-urls=http://");
+        session.same("member", "add", "x", "--peer-urls=ftp://127.0.0.1:1");
+        session.same("member", "add", "x", "--peer-urls=http://127.0.0.1:1/path");
+        session.same("member", "add", "x");
+        session.same("member", "add", "x", "--peer-urls=SELF_URL");
+        session.same("member", "remove", "7b");
+        session.same("member", "remove", "SELF");
+        session.same("member", "update", "7b", "--peer-urls=http://127.0.0.1:1");
+        session.same("member", "promote", "SELF");
+        session.same("member", "add", "learner", "--learner", "--peer-urls=LEARNER_URL");
+        session.learn("LEARNER", "LEARNER_URL");
+        session.same("member", "list");
+        session.same("member", "add", "second", "--learner", "--peer-urls=http://127.0.0.1:1");
+        session.same("member", "promote", "LEARNER");
+        session.same("member", "update", "LEARNER", "--peer-urls=SELF_URL");
+        session.same("member", "update", "LEARNER", "--peer-urls=http://127.0.0.1:2");
+        session.same("move-leader", "SELF");
+        // etcd 3.5 tries, until the client gives up.
+        assertThat(session.shown(Program.AKKAD, List.of("move-leader", "LEARNER")))
+                .isEqualTo("exit 1\n\nError: etcdserver: bad leader transferee");
+        session.same("move-leader", "7b");
+        session.same("member", "remove", "LEARNER");
+        session.same("member", "remove", "LEARNER");
+        session.same("member", "list", "-w", "json");
     }
 
     private static final class Session {
         private static final String INITIAL_CLUSTER = "ETCD_INITIAL_CLUSTER=\"";
 
-        private final SideBySide sideBySide;
+        private final Map<Program, TestCluster> clusters;
         private final Pairing pairing;
         private final Map<Program, Words> words = new EnumMap<>(Program.class);
 
-        Session(SideBySide sideBySide, Pairing pairing) {
-            this.sideBySide = sideBySide;
+        Session(Map<Program, TestCluster> clusters, Pairing pairing) {
+            this.clusters = clusters;
             this.pairing = pairing;
             for (Program program : PROGRAMS) {
-                MemberProcess member = sideBySide.cluster(program).member(0);
+                ClusterMember member = clusters.get(program).member(0);
                 Map<String, String> byWord = new java.util.LinkedHashMap<>();
                 byWord.put("SELF_URL", member.peerUrl());
                 byWord.put("CLIENT_URL", member.clientUrl());
@@ -171,7 +170,7 @@ final class MemberCommandsIT {
         private Shell.Result run(Program program, List<String> arguments) {
             List<String> command = new ArrayList<>(List.of(
                     pairing.program(program).toString(),
-                    "--endpoints=" + sideBySide.cluster(program).endpoints()));
+                    "--endpoints=" + clusters.get(program).endpoints()));
             command.addAll(arguments);
             return Shell.run(LIMIT, Map.of(), command);
         }

@@ -8,8 +8,8 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.MetricsPage;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -62,13 +62,13 @@ final class MetricsJudgeIT {
 
     private static final String REQUESTS = "etcd_server_request_duration_seconds";
 
-    private static final Map<Program, ProcessCluster> CLUSTERS = new EnumMap<>(Program.class);
+    private static final Map<Program, TestCluster> CLUSTERS = new EnumMap<>(Program.class);
     private static final Map<Program, MetricsPage> PAGES = new EnumMap<>(Program.class);
 
     @BeforeAll
     static void askTheSameOfAll() {
         for (Program program : Program.values()) {
-            ProcessCluster cluster = ProcessCluster.of(program, 1, "--metrics=extensive");
+            TestCluster cluster = TestCluster.of(program, 1, "--metrics=extensive");
             CLUSTERS.put(program, cluster);
             ask(cluster);
             PAGES.put(program, MetricsPage.of(cluster.member(0)));
@@ -78,12 +78,11 @@ final class MetricsJudgeIT {
     @AfterAll
     static void stop() {
         CLUSTERS.values().forEach(cluster -> {
-            cluster.passed();
             cluster.close();
         });
     }
 
-    private static void ask(ProcessCluster cluster) {
+    private static void ask(TestCluster cluster) {
         Etcdctl etcdctl = cluster.etcdctl();
         for (int i = 0; i < 20; i++) {
             etcdctl.run("put", "k" + i % 5, "value" + i).ok();

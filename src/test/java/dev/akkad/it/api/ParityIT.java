@@ -7,8 +7,8 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Tree;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.member.MemberIds;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -62,8 +62,8 @@ final class ParityIT {
     @EnumSource
     void theSameLinesPrintTheSame(Program server) {
         List<String> differences = new ArrayList<>();
-        try (ProcessCluster one = withLongId(server);
-                ProcessCluster other = withLongId(server)) {
+        try (TestCluster one = withLongId(server);
+                TestCluster other = withLongId(server)) {
             one.startAll();
             other.startAll();
             ParitySide judge = new ParitySide(one, Judges.etcdctl());
@@ -71,22 +71,19 @@ final class ParityIT {
             for (ParityLine line : ParityLine.all()) {
                 compare(line, judge.run(line), ours.run(line), differences);
             }
-            one.passed();
-            other.passed();
         }
         assertThat(differences).as("%d lines differ", differences.size()).isEmpty();
         allRan |= server == Program.AKKAD;
     }
 
     /** Tables are as wide as their ids, so no member id may begin with zeros, which are not printed. */
-    private static ProcessCluster withLongId(Program program) {
+    private static TestCluster withLongId(Program program) {
         while (true) {
-            ProcessCluster cluster = ProcessCluster.create(program, 1);
+            TestCluster cluster = TestCluster.create(program, 1);
             long id = MemberIds.founder(List.of(cluster.member(0).peerUrl()), "etcd-cluster");
             if (Long.toHexString(id).length() == ID_DIGITS) {
                 return cluster;
             }
-            cluster.passed();
             cluster.close();
         }
     }

@@ -5,8 +5,8 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.akkad.ctl.Akkadctl;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.it.cluster.Etcdctl;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -27,14 +27,14 @@ final class ParitySide {
     private static final Pattern LEASE = Pattern.compile("\"id\":(-?\\d+)");
     private static final Pattern MEMBER = Pattern.compile("\"cluster_id\":(\\d+),\"member_id\":(\\d+)");
 
-    private final ProcessCluster server;
+    private final TestCluster server;
     private final @Nullable Path tool;
     private final List<Long> leases = new ArrayList<>();
     private final long cluster;
     private final long member;
 
     /** @param tool null = akkadctl, in this process */
-    ParitySide(ProcessCluster server, @Nullable Path tool) {
+    ParitySide(TestCluster server, @Nullable Path tool) {
         this.server = server;
         this.tool = tool;
         Matcher ids = MEMBER.matcher(new Etcdctl(server.endpoints())

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.it.cluster.MemberProcess;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.MetricsPage;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -30,19 +30,19 @@ final class PeerMetricsJudgeIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String FAMILIES = "etcd_network_";
 
-    private final Map<Program, ProcessCluster> clusters = new EnumMap<>(Program.class);
+    private final Map<Program, TestCluster> clusters = new EnumMap<>(Program.class);
     private final Map<Program, MetricsPage> pages = new EnumMap<>(Program.class);
 
     @AfterEach
     void stop() {
-        clusters.values().forEach(ProcessCluster::close);
+        clusters.values().forEach(TestCluster::close);
     }
 
     @Test
     void everyFamilyByPeerHasTheLabelsAndBucketsOfEtcd() {
         // etcd's first: its members measure round trips half a minute after their start.
         for (Program program : List.of(Program.ETCD, Program.AKKAD)) {
-            ProcessCluster cluster = ProcessCluster.of(program, 2, "--metrics=extensive");
+            TestCluster cluster = TestCluster.of(program, 2, "--metrics=extensive");
             clusters.put(program, cluster);
             cluster.etcdctl().run("put", "k", "v").ok();
         }
@@ -56,13 +56,12 @@ final class PeerMetricsJudgeIT {
         assertThat(families).hasSizeGreaterThan(5);
         families.forEach(family -> compare(Program.ETCD, family, differences));
         assertThat(differences).isEmpty();
-        clusters.values().forEach(ProcessCluster::passed);
     }
 
     /** Exchanges messages in both directions, then stops one of the two members. */
-    private void meetAndPart(Program program, ProcessCluster cluster) {
+    private void meetAndPart(Program program, TestCluster cluster) {
         int leader = cluster.leader();
-        MemberProcess member = cluster.member(leader);
+        ClusterMember member = cluster.member(leader);
         Eventually.holds(
                 program + " times its round trips",
                 LIMIT,

@@ -2,9 +2,10 @@ package dev.akkad.it.api;
 
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +17,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Python clients, unmodified, on akkad and on etcd alike. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Judges
 final class PythonIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @ParameterizedTest
     @EnumSource(Program.class)
     void etcd3IsServed(Program program) {
-        try (ProcessCluster cluster = ProcessCluster.of(program, 1)) {
+        try (TestCluster cluster = TestCluster.of(program, 1)) {
             List<String> command = List.of(
                     Judges.python().toString(),
                     "src/test/python/etcd3_client.py",
@@ -30,7 +32,6 @@ final class PythonIT {
                     Integer.toString(cluster.member(0).clientPort()),
                     program.version());
             Shell.run(LIMIT, Map.of(), command).ok();
-            cluster.passed();
         }
     }
 }

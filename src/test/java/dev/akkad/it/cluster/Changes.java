@@ -17,26 +17,26 @@ public final class Changes {
             "etcdserver: can only promote a learner member which is in sync with leader",
             "context deadline exceeded");
 
-    private final ProcessCluster cluster;
+    private final TestCluster cluster;
 
-    public Changes(ProcessCluster cluster) {
+    public Changes(TestCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Adds a member through {@code index} and starts it as etcdctl says; returns its process, which is ready. */
-    public MemberProcess add(int index, String... flags) {
-        MemberProcess member = begin(index, flags);
+    public ClusterMember add(int index, String... flags) {
+        ClusterMember member = begin(index, flags);
         member.awaitReady();
         return member;
     }
 
     /** The same without waiting until it is ready. */
-    public MemberProcess begin(int index, String... flags) {
+    public ClusterMember begin(int index, String... flags) {
         return begin(cluster.enlarge(), index, flags);
     }
 
-    /** The same for a member that {@link ProcessCluster#enlarge} returned. */
-    public MemberProcess begin(MemberProcess member, int index, String... flags) {
+    /** The same for a member that {@link TestCluster#enlarge} returned. */
+    public ClusterMember begin(ClusterMember member, int index, String... flags) {
         String[] command = new String[4 + flags.length];
         command[0] = "member";
         command[1] = "add";
@@ -47,7 +47,7 @@ public final class Changes {
         return member;
     }
 
-    public void remove(int index, MemberProcess member) {
+    public void remove(int index, ClusterMember member) {
         insist(index, "member", "remove", id(index, member.name()));
     }
 

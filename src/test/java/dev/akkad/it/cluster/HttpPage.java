@@ -33,4 +33,12 @@ public record HttpPage(int status, String body) {
     public List<String> lines(String beginning) {
         return body.lines().filter(line -> line.startsWith(beginning)).toList();
     }
+
+    /** The value of a metric without labels. */
+    public static double metric(String clientUrl, String name) {
+        return get(clientUrl + "/metrics").lines(name + " ").stream()
+                .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no metric " + name));
+    }
 }

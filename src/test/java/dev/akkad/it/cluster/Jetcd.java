@@ -16,15 +16,15 @@ public final class Jetcd {
     private Jetcd() {}
 
     /** A client of one member only. */
-    public static Client client(ProcessCluster cluster, int index) {
+    public static Client client(TestCluster cluster, int index) {
         return Client.builder().endpoints(cluster.member(index).clientUrl()).build();
     }
 
     /** A client of all members. */
-    public static Client client(ProcessCluster cluster) {
+    public static Client client(TestCluster cluster) {
         return Client.builder()
                 .endpoints(
-                        cluster.members().stream().map(MemberProcess::clientUrl).toArray(String[]::new))
+                        cluster.members().stream().map(ClusterMember::clientUrl).toArray(String[]::new))
                 .build();
     }
 

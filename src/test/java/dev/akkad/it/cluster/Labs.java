@@ -24,7 +24,7 @@ import java.util.Map;
  * @param lab the address of each lab
  * @param gofail the address of each gofail listener
  */
-public record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofail) implements AutoCloseable {
+public record Labs(TestCluster cluster, List<Integer> lab, List<Integer> gofail) implements AutoCloseable {
     /** Exit code after a panic, as of a Go program. */
     public static final int CRASHED = 2;
 
@@ -36,13 +36,13 @@ public record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofa
     /** A running cluster. */
     public static Labs start(int size, String... flags) {
         Labs labs = create(size, flags);
-        labs.cluster().startedOrClosed();
+        labs.cluster().started();
         return labs;
     }
 
     /** A cluster that is not started yet. */
     public static Labs create(int size, String... flags) {
-        ProcessCluster cluster = ProcessCluster.create(size, flags);
+        TestCluster cluster = TestCluster.create(size, flags).in(Form.PROCESS);
         Labs labs = new Labs(cluster, Ports.free(size), Ports.free(size));
         for (int i = 0; i < size; i++) {
             cluster.member(i)
@@ -108,7 +108,7 @@ public record Labs(ProcessCluster cluster, List<Integer> lab, List<Integer> gofa
 
     /** Waits for the process to exit and log the reason, then restarts it. */
     public void awaitEndAndRestart(int index, int exitCode, String lastWords) {
-        MemberProcess member = cluster.member(index);
+        ClusterMember member = cluster.member(index);
         assertThat(member.awaitEnd(LIMIT)).isEqualTo(exitCode);
         assertThat(member.log()).contains(lastWords);
         cluster.start(index);

@@ -23,7 +23,7 @@ public record MetricsPage(Map<String, String> types, List<Sample> samples) {
     /** One line. */
     public record Sample(String name, Map<String, String> labels, double value) {}
 
-    public static MetricsPage of(MemberProcess member) {
+    public static MetricsPage of(ClusterMember member) {
         return get(member.clientUrl() + "/metrics");
     }
 

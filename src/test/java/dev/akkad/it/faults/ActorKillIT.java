@@ -12,13 +12,16 @@ import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.Deaths;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.LocalCluster;
 import dev.akkad.it.cluster.MortalCluster;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.mvcc.KeyRange;
 import java.io.IOException;
@@ -239,13 +242,19 @@ final class ActorKillIT {
 
     @Test
     void leasesOutliveTheirManager() {
-        try (LocalCluster cluster = LocalCluster.start(3, directory)) {
+        try (TestCluster cluster = TestCluster.create(Program.AKKAD, 3)) {
+            List<ActorKiller> killers = Stream.generate(() -> new ActorKiller(ActorKiller.Plan.NONE))
+                    .limit(3)
+                    .toList();
+            IntStream.range(0, 3)
+                    .forEach(index -> cluster.member(index).decoratedBy(PortDecorator.of(killers.get(index))));
+            cluster.startAll();
             Leases leases = new Leases(cluster);
             leases.grant(1, 120);
             leases.grant(2, 5);
             leases.grant(3, 5);
             for (int kill = 0; kill < LEASE_MANAGER_KILLS; kill++) {
-                cluster.kill(kill % cluster.size(), ActorKind.LEASE_MANAGER);
+                assertThat(killers.get(kill % 3).kill(ActorKind.LEASE_MANAGER)).isTrue();
                 leases.renew(2);
                 Eventually.pass(Duration.ofMillis(300));
             }
@@ -259,14 +268,14 @@ final class ActorKillIT {
     }
 
     /** A few leases, each with the key {@code leased/ID}, through whichever member answers. */
-    private record Leases(LocalCluster cluster) {
+    private record Leases(TestCluster cluster) {
         void grant(long id, long ttlSeconds) {
             submit(new Request.LeaseGrant(id, ttlSeconds));
             submit(new Request.Put(key(id), Bytes.utf8("x"), id, false, false, false));
         }
 
         void renew(long id) {
-            ask((index, reply) -> cluster.member(index).keepAlive(id, reply::complete));
+            ask((index, reply) -> cluster.member(index).node().keepAlive(id, reply::complete));
         }
 
         boolean holdsKey(long id) {
@@ -279,7 +288,7 @@ final class ActorKillIT {
         }
 
         private Response submit(Request request) {
-            return ask((index, reply) -> cluster.member(index).submit(request, reply::complete));
+            return ask((index, reply) -> cluster.member(index).node().submit(request, reply::complete));
         }
 
         /** Tries the members in turn until one succeeds. */

@@ -2,7 +2,7 @@ package dev.akkad.it.faults;
 
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,7 +45,7 @@ final class Cables implements Wires {
         }
     }
 
-    private final ProcessCluster cluster;
+    private final TestCluster cluster;
     private final List<ServerSocket> doors = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Cable> cables = ConcurrentHashMap.newKeySet();
@@ -53,12 +53,12 @@ final class Cables implements Wires {
     private volatile long delayNanos;
     private volatile boolean closed;
 
-    private Cables(ProcessCluster cluster) {
+    private Cables(TestCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Call before any member is first started. */
-    static Cables lay(ProcessCluster cluster) {
+    static Cables lay(TestCluster cluster) {
         Cables cables = new Cables(cluster);
         for (int member = 0; member < cluster.size(); member++) {
             int to = member;
@@ -77,7 +77,7 @@ final class Cables implements Wires {
     }
 
     @Override
-    public ProcessCluster cluster() {
+    public TestCluster cluster() {
         return cluster;
     }
 

@@ -6,13 +6,14 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Leftovers;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class CapacityIT {
     private static final boolean FULL = "full".equals(System.getProperty("akkad.it.capacity"));
     private static final int KEYS = FULL ? 1_000_000 : 20_000;
@@ -57,8 +59,8 @@ final class CapacityIT {
 
     @Test
     void aMillionKeysFitInOneGibibyteAndRestartQuickly() {
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
-            MemberProcess member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
+        try (TestCluster cluster = TestCluster.create(1)) {
+            ClusterMember member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
             cluster.startAll();
             long begin = System.nanoTime();
             try (Bulk bulk = new Bulk(member.endpoint())) {
@@ -89,17 +91,16 @@ final class CapacityIT {
             assertThat(cluster.client(0).count("key/", "key0")).isEqualTo(KEYS);
             assertThat(cluster.client(0).hash()).isEqualTo(hash);
             assertThat(starting).isLessThan(RESTART_LIMIT);
-            cluster.passed();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"revision, 1000", "periodic, 1m"})
     void theDirectoryStaysSmallWhileHistoryIsCompacted(String mode, String retention) {
-        try (ProcessCluster cluster = ProcessCluster.create(
+        try (TestCluster cluster = TestCluster.create(
                         1, "--auto-compaction-mode=" + mode, "--auto-compaction-retention=" + retention);
                 Peak peak = new Peak(cluster.member(0).dataDirectory())) {
-            MemberProcess member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
+            ClusterMember member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
             cluster.startAll();
             long begin = System.nanoTime();
             try (Bulk bulk = new Bulk(member.endpoint())) {
@@ -118,15 +119,14 @@ final class CapacityIT {
                     mebibytes(peak.bytes()),
                     mebibytes(FileTree.bytes(member.dataDirectory())));
             assertThat(peak.bytes()).isLessThan(DISK_BYTES_MAX);
-            cluster.passed();
         }
     }
 
     @Test
     void aSnapshotLargerThanTheHeapIsSavedInspectedAndRestored() throws IOException {
-        try (ProcessCluster cluster = ProcessCluster.create(1);
-                ProcessCluster restored = ProcessCluster.create(1)) {
-            MemberProcess member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx256m");
+        try (TestCluster cluster = TestCluster.create(1);
+                TestCluster restored = TestCluster.create(1)) {
+            ClusterMember member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx256m");
             cluster.startAll();
             byte[] value = new byte[SNAPSHOT_VALUE_BYTES];
             try (Bulk bulk = new Bulk(member.endpoint())) {
@@ -149,7 +149,7 @@ final class CapacityIT {
             member.kill();
 
             long status = peakOf("status", file.toString());
-            MemberProcess next = restored.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx256m");
+            ClusterMember next = restored.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx256m");
             long restoring = peakOf(
                     "restore",
                     file.toString(),
@@ -168,13 +168,11 @@ final class CapacityIT {
             assertThat(Files.size(file)).isGreaterThan(256L << 20);
             restored.startAll();
             assertThat(hash(restored)).isEqualTo(hash);
-            cluster.passed();
-            restored.passed();
         }
     }
 
     /** Reads all the data. */
-    private static String hash(ProcessCluster cluster) {
+    private static String hash(TestCluster cluster) {
         return new Etcdctl(cluster.endpoints())
                 .run(SNAPSHOT_LIMIT, "endpoint", "hashkv", "--command-timeout=" + SNAPSHOT_LIMIT.toSeconds() + "s")
                 .ok()
@@ -192,7 +190,7 @@ final class CapacityIT {
         Leftovers.watch(process);
         AtomicLong peak = new AtomicLong();
         Eventually.holds("it is done: " + command, SNAPSHOT_LIMIT, () -> {
-            peak.accumulateAndGet(MemberProcess.peakResidentBytes(process.pid()), Math::max);
+            peak.accumulateAndGet(ClusterMember.peakResidentBytes(process.pid()), Math::max);
             return !process.isAlive();
         });
         assertThat(process.exitValue()).as("%s", command).isZero();

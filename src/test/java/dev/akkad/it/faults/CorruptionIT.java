@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.HttpPage;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.store.Tampering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -21,13 +24,16 @@ import org.junit.jupiter.api.Timeout;
 
 /** Hashes equal etcd's, and detect a member whose data differs from the others'. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Check
+@Tier.Faults
 final class CorruptionIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int STEPS = 120;
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
     /** The hashes to compare with etcd's; each request names its revision. */
-    private static List<String> hashes(ProcessCluster cluster, int member, long from, long to) {
+    private static List<String> hashes(TestCluster cluster, int member, long from, long to) {
         List<String> hashes = new ArrayList<>();
         for (long revision = from; revision <= to; revision++) {
             hashes.add(revision + ": " + cluster.client(member).hashKv(revision));
@@ -36,7 +42,7 @@ final class CorruptionIT {
     }
 
     /** Puts, deletes and transactions over few keys, the same for every cluster. @return the revision afterwards */
-    private static long write(ProcessCluster cluster, long seed) {
+    private static long write(TestCluster cluster, long seed) {
         Random random = new Random(seed);
         long revision = 0;
         for (int i = 0; i < STEPS; i++) {
@@ -54,37 +60,36 @@ final class CorruptionIT {
 
     @Test
     void theSameHistoryHasTheSameHashesAsInEtcdAlsoAfterCompactions() {
-        try (SideBySide sideBySide = SideBySide.start(1)) {
-            ProcessCluster akkad = sideBySide.akkad();
-            ProcessCluster etcd = sideBySide.etcd();
-            List<ProcessCluster> all = List.of(akkad, etcd);
-            long revision = 0;
-            for (long seed = 1; seed <= 2; seed++) {
-                for (ProcessCluster cluster : all) {
-                    revision = write(cluster, seed);
-                }
-                assertThat(hashes(akkad, 0, revision - STEPS / 2, revision))
-                        .isEqualTo(hashes(etcd, 0, revision - STEPS / 2, revision));
-                for (long compacted : List.of(revision - 20, revision - 7, revision - 1)) {
-                    all.forEach(cluster -> cluster.etcdctl()
-                            .run("compaction", "--physical", Long.toString(compacted))
-                            .ok());
-                    assertThat(hashes(akkad, 0, 1, revision)).isEqualTo(hashes(etcd, 0, 1, revision));
-                }
+        Map<Program, TestCluster> clusters = TestCluster.ofEachProgram(1);
+        TestCluster akkad = clusters.get(Program.AKKAD);
+        TestCluster etcd = clusters.get(Program.ETCD);
+        List<TestCluster> all = List.of(akkad, etcd);
+        long revision = 0;
+        for (long seed = 1; seed <= 2; seed++) {
+            for (TestCluster cluster : all) {
+                revision = write(cluster, seed);
             }
-            assertThat(akkad.client(0).hashKv(revision - 21)).isEqualTo(COMPACTED);
-            // As in etcd, the hashes of compactions are lost on restart.
-            for (ProcessCluster cluster : List.of(akkad, etcd)) {
-                cluster.member(0).terminate(LIMIT);
-                cluster.start(0);
+            assertThat(hashes(akkad, 0, revision - STEPS / 2, revision))
+                    .isEqualTo(hashes(etcd, 0, revision - STEPS / 2, revision));
+            for (long compacted : List.of(revision - 20, revision - 7, revision - 1)) {
+                all.forEach(cluster -> cluster.etcdctl()
+                        .run("compaction", "--physical", Long.toString(compacted))
+                        .ok());
+                assertThat(hashes(akkad, 0, 1, revision)).isEqualTo(hashes(etcd, 0, 1, revision));
             }
-            assertThat(hashes(akkad, 0, 1, revision)).isEqualTo(hashes(etcd, 0, 1, revision));
         }
+        assertThat(akkad.client(0).hashKv(revision - 21)).isEqualTo(COMPACTED);
+        // As in etcd, the hashes of compactions are lost on restart.
+        for (TestCluster cluster : List.of(akkad, etcd)) {
+            cluster.member(0).terminate(LIMIT);
+            cluster.start(0);
+        }
+        assertThat(hashes(akkad, 0, 1, revision)).isEqualTo(hashes(etcd, 0, 1, revision));
     }
 
     @Test
     void thePeriodicCheckNamesTheCorruptMemberAndStopsWrites() {
-        try (ProcessCluster cluster = ProcessCluster.of(3, "--corrupt-check-time=1s")) {
+        try (TestCluster cluster = TestCluster.of(3, "--corrupt-check-time=1s")) {
             int wrong = cluster.follower();
             String id = memberId(cluster, wrong);
             corrupt(cluster, wrong);
@@ -108,14 +113,13 @@ final class CorruptionIT {
             // The alarm is raised again as long as the member's data differs.
             cluster.etcdctl().run("alarm", "disarm").ok();
             assertNamed(cluster, id);
-            cluster.passed();
         }
     }
 
     @Test
     void theCompactionCheckAndTheInitialCheckFindCorruption() {
-        try (ProcessCluster cluster = ProcessCluster.of(
-                3, "--experimental-compact-hash-check-enabled=true", "--compact-hash-check-time=1s")) {
+        try (TestCluster cluster =
+                TestCluster.of(3, "--experimental-compact-hash-check-enabled=true", "--compact-hash-check-time=1s")) {
             int wrong = cluster.follower();
             String id = memberId(cluster, wrong);
             long revision = write(cluster, 3);
@@ -148,15 +152,14 @@ final class CorruptionIT {
             cluster.member(right).flags("--feature-gates=InitialCorruptCheck=true");
             cluster.start(right);
             assertThat(cluster.member(right).log()).contains("initial corruption checking passed");
-            cluster.passed();
         }
     }
 
-    private static String memberId(ProcessCluster cluster, int member) {
+    private static String memberId(TestCluster cluster, int member) {
         return Long.toUnsignedString(cluster.client(member).status().getHeader().getMemberId());
     }
 
-    private static void assertNamed(ProcessCluster cluster, String id) {
+    private static void assertNamed(TestCluster cluster, String id) {
         Eventually.holds(
                 "the alarm names " + id,
                 LIMIT,
@@ -169,7 +172,7 @@ final class CorruptionIT {
     }
 
     /** Changes the value of one key in the member's store, in a way that no checksum detects. */
-    private static void corrupt(ProcessCluster cluster, int wrong) {
+    private static void corrupt(TestCluster cluster, int wrong) {
         cluster.client(wrong).execute(Action.Write.put("k", "right"), LIMIT);
         awaitStored(cluster, wrong);
         cluster.member(wrong).terminate(LIMIT);
@@ -178,7 +181,7 @@ final class CorruptionIT {
     }
 
     /** Waits for two more store writes, because the first may have begun earlier. */
-    private static void awaitStored(ProcessCluster cluster, int member) {
+    private static void awaitStored(TestCluster cluster, int member) {
         double before = commits(cluster, member);
         Eventually.holds("it is in the store", LIMIT, () -> {
             cluster.client(member).execute(Action.Write.put("filler", "x"), LIMIT);
@@ -186,7 +189,7 @@ final class CorruptionIT {
         });
     }
 
-    private static double commits(ProcessCluster cluster, int member) {
+    private static double commits(TestCluster cluster, int member) {
         String name = "etcd_disk_backend_commit_duration_seconds_count ";
         return HttpPage.get(cluster.member(member).clientUrl() + "/metrics").lines(name).stream()
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))

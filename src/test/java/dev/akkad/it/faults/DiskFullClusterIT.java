@@ -8,12 +8,13 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.Changes;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class DiskFullClusterIT {
     /** The member with the small volume. */
     private static final int FULL = 2;
@@ -47,9 +49,9 @@ final class DiskFullClusterIT {
     @ParameterizedTest
     @ValueSource(strings = "native")
     void aFollowerWaitsForSpaceWhileTheOthersServeAndThenCatchesUp(String driver) {
-        try (ProcessCluster cluster = ProcessCluster.create(3, "--snapshot-count=50", "--snapshot-catchup-entries=10");
+        try (TestCluster cluster = TestCluster.create(3, "--snapshot-count=50", "--snapshot-catchup-entries=10");
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(FULL))) {
-            MemberProcess follower = FullDisk.under(cluster.member(FULL), volume, driver);
+            ClusterMember follower = FullDisk.under(cluster.member(FULL), volume, driver);
             cluster.startAll();
             lead(cluster, 0);
             List<String> acknowledged = new ArrayList<>();
@@ -81,16 +83,15 @@ final class DiskFullClusterIT {
             for (int i = 0; i < cluster.size(); i++) {
                 FullDisk.assertAllThere(cluster.client(i), acknowledged);
             }
-            cluster.passed();
         }
     }
 
     /** The remedy for an operator who cannot free space at once. */
     @Test
     void theOthersTakeWritesAgainWhenTheMemberWithTheFullDiskIsStopped() {
-        try (ProcessCluster cluster = ProcessCluster.create(3);
+        try (TestCluster cluster = TestCluster.create(3);
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(FULL))) {
-            MemberProcess full = FullDisk.under(cluster.member(FULL), volume, "native");
+            ClusterMember full = FullDisk.under(cluster.member(FULL), volume, "native");
             cluster.startAll();
             lead(cluster, FULL);
             cluster.client(0).execute(Action.Write.put("before", "x"), LIMIT);
@@ -107,7 +108,6 @@ final class DiskFullClusterIT {
             cluster.start(FULL);
             cluster.awaitSameHash(LIMIT);
             FullDisk.assertAllThere(cluster.client(FULL), List.of("before", "meanwhile"));
-            cluster.passed();
         }
     }
 
@@ -115,9 +115,9 @@ final class DiskFullClusterIT {
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     void theLeadersDiskRunsFullUnderLoadAndNothingAcknowledgedIsLost(String driver) {
-        try (ProcessCluster cluster = ProcessCluster.create(3);
+        try (TestCluster cluster = TestCluster.create(3);
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(FULL))) {
-            MemberProcess leader = FullDisk.under(cluster.member(FULL), volume, driver);
+            ClusterMember leader = FullDisk.under(cluster.member(FULL), volume, driver);
             cluster.startAll();
             lead(cluster, FULL);
             try (Watchers watchers = Watchers.start(cluster);
@@ -148,7 +148,6 @@ final class DiskFullClusterIT {
                 Evidence.judge(cluster, ops, watchers);
                 cluster.awaitSameHash(LIMIT);
             }
-            cluster.passed();
         }
     }
 
@@ -156,9 +155,9 @@ final class DiskFullClusterIT {
     @ParameterizedTest
     @ValueSource(strings = "java")
     void aNewMemberWithoutRoomForTheSnapshotWaitsAndThenJoins(String driver) {
-        try (ProcessCluster cluster = ProcessCluster.of(1, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
+        try (TestCluster cluster = TestCluster.of(1, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
             FullDisk.fill(cluster.member(0).endpoint());
-            MemberProcess joiner = cluster.enlarge();
+            ClusterMember joiner = cluster.enlarge();
             try (SmallVolume volume = FullDisk.volume(cluster, joiner)) {
                 FullDisk.under(joiner, volume, driver);
                 volume.leave(FullDisk.NEARLY_FULL_BYTES);
@@ -176,11 +175,10 @@ final class DiskFullClusterIT {
                 cluster.awaitSameHash(LIMIT);
                 assertThat(joiner.log()).contains("received snapshot at");
             }
-            cluster.passed();
         }
     }
 
-    private static void lead(ProcessCluster cluster, int index) {
+    private static void lead(TestCluster cluster, int index) {
         String id = id(cluster, cluster.member(index));
         Eventually.holds("the leadership moves", LIMIT, () -> {
             int leader = cluster.leader();
@@ -189,11 +187,11 @@ final class DiskFullClusterIT {
         });
     }
 
-    private static String id(ProcessCluster cluster, MemberProcess member) {
+    private static String id(TestCluster cluster, ClusterMember member) {
         return new Changes(cluster).id(0, member.name());
     }
 
-    private static void assertAlarmOf(ProcessCluster cluster, MemberProcess member) {
+    private static void assertAlarmOf(TestCluster cluster, ClusterMember member) {
         String id = Long.toUnsignedString(Long.parseUnsignedLong(id(cluster, member), 16));
         Eventually.holds(
                 "the alarm",
@@ -205,7 +203,7 @@ final class DiskFullClusterIT {
                         .contains("memberID:" + id + " alarm:NOSPACE"));
     }
 
-    private static void assertRefused(ProcessCluster cluster, int index) {
+    private static void assertRefused(TestCluster cluster, int index) {
         assertThatThrownBy(() -> cluster.client(index).execute(Action.Write.put("refused", "x"), LIMIT))
                 .isInstanceOfSatisfying(
                         CallFailedException.class,

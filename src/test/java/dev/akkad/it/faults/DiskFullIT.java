@@ -9,12 +9,13 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.config.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,15 +33,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class DiskFullIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     void aMemberRefusesWritesWhileItsDiskIsFullAndGoesOnWhenThereIsSpace(String driver) {
-        try (ProcessCluster cluster = ProcessCluster.create(1);
+        try (TestCluster cluster = TestCluster.create(1);
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(0))) {
-            MemberProcess member = start(cluster, volume, driver);
+            ClusterMember member = start(cluster, volume, driver);
             List<String> acknowledged = new ArrayList<>();
             volume.leave(FullDisk.NEARLY_FULL_BYTES);
 
@@ -78,7 +80,6 @@ final class DiskFullIT {
             member.kill();
             cluster.start(0);
             assertThat(cluster.client(0).hash()).isEqualTo(hash);
-            cluster.passed();
         }
     }
 
@@ -86,9 +87,9 @@ final class DiskFullIT {
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     void aPendingWriteCompletesWhenSpaceIsFreed(String driver) {
-        try (ProcessCluster cluster = ProcessCluster.create(1);
+        try (TestCluster cluster = TestCluster.create(1);
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(0))) {
-            MemberProcess member = start(cluster, volume, driver);
+            ClusterMember member = start(cluster, volume, driver);
             cluster.client(0).execute(Action.Write.put("k", "before"), LIMIT);
             volume.awaitRest(LIMIT);
             volume.leave(0);
@@ -108,16 +109,15 @@ final class DiskFullIT {
                     .as("a put and a delete, each once")
                     .startsWith("3:");
             FullDisk.disarm(cluster, 0);
-            cluster.passed();
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"native", "java"})
     void aMemberDoesNotStartOnAFullDiskAndLosesNothing(String driver) {
-        try (ProcessCluster cluster = ProcessCluster.create(1);
+        try (TestCluster cluster = TestCluster.create(1);
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(0))) {
-            MemberProcess member = start(cluster, volume, driver);
+            ClusterMember member = start(cluster, volume, driver);
             cluster.client(0).execute(Action.Write.put("k", "before"), LIMIT);
             member.kill();
             volume.leave(0);
@@ -129,7 +129,6 @@ final class DiskFullIT {
             volume.free();
             cluster.start(0);
             assertThat(found(cluster, "k", false)).isEqualTo(1);
-            cluster.passed();
         }
     }
 
@@ -139,10 +138,10 @@ final class DiskFullIT {
         Path file = directory.resolve("backup.db");
         List<Integer> ports = Ports.free(2);
         Path small = directory.resolve("small");
-        try (ProcessCluster cluster = ProcessCluster.of(1);
+        try (TestCluster cluster = TestCluster.of(1);
                 SmallVolume volume = FullDisk.volume(cluster, small);
-                MemberProcess restored = FullDisk.under(
-                        new MemberProcess(Program.AKKAD, "r1", small, ports.get(0), ports.get(1)), volume, "native")) {
+                ClusterMember restored = FullDisk.under(
+                        new ClusterMember(Program.AKKAD, "r1", small, ports.get(0), ports.get(1)), volume, "native")) {
             FullDisk.fill(cluster.member(0).endpoint());
             cluster.etcdctl().run(LIMIT, "snapshot", "save", file.toString()).ok();
             for (long left : List.of(FullDisk.MIB, FullDisk.NEARLY_FULL_BYTES)) {
@@ -162,11 +161,10 @@ final class DiskFullIT {
             try (EtcdClient client = new EtcdClient(restored.endpoint())) {
                 assertThat(client.hash()).isEqualTo(cluster.client(0).hash());
             }
-            cluster.passed();
         }
     }
 
-    private static Shell.Result restore(SmallVolume volume, Path file, MemberProcess member) {
+    private static Shell.Result restore(SmallVolume volume, Path file, ClusterMember member) {
         List<String> command = new ArrayList<>(volume.entering());
         command.addAll(List.of(
                 Program.AKKAD.executable().toString(),
@@ -180,20 +178,20 @@ final class DiskFullIT {
         return Shell.run(LIMIT, Map.of(), command);
     }
 
-    private static MemberProcess start(ProcessCluster cluster, SmallVolume volume, String driver) {
-        MemberProcess member = FullDisk.under(cluster.member(0), volume, driver);
+    private static ClusterMember start(TestCluster cluster, SmallVolume volume, String driver) {
+        ClusterMember member = FullDisk.under(cluster.member(0), volume, driver);
         cluster.startAll();
         return member;
     }
 
     /** Defragmentation needs space before it frees any. */
-    private static void assertNotDefragmented(ProcessCluster cluster) {
+    private static void assertNotDefragmented(TestCluster cluster) {
         Shell.Result defrag = cluster.etcdctl().run("defrag");
         assertThat(defrag.exit()).as("%s", defrag).isEqualTo(1);
         assertThat(defrag.stderr()).contains("etcdserver: mvcc: database space exceeded");
     }
 
-    private static void assertRefused(ProcessCluster cluster) {
+    private static void assertRefused(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.client(0).execute(Action.Write.put("refused", FullDisk.VALUE), LIMIT))
                 .isInstanceOfSatisfying(
                         CallFailedException.class,
@@ -202,7 +200,7 @@ final class DiskFullIT {
         assertThat(found(cluster, "refused", true)).isZero();
     }
 
-    private static int found(ProcessCluster cluster, String key, boolean serializable) {
+    private static int found(TestCluster cluster, String key, boolean serializable) {
         Result.Found found =
                 (Result.Found) cluster.client(0).execute(new Action.Read(key, key + '\0', 0, serializable), LIMIT);
         return found.versions().size();

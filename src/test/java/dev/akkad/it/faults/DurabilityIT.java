@@ -8,9 +8,10 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.SystemCalls;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SharesTheMachine
 @Tier.Check
 @Tier.Faults
+@AsProcesses
 final class DurabilityIT {
     private static final int MEMBERS = 3;
     private static final int QUORUM = 2;
@@ -62,7 +64,7 @@ final class DurabilityIT {
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void noPutIsAnsweredBeforeAQuorumHasSyncedItsJournal(String driver) throws Exception {
         assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
-        try (ProcessCluster cluster = ProcessCluster.create(MEMBERS, PATIENT)) {
+        try (TestCluster cluster = TestCluster.create(MEMBERS, PATIENT)) {
             for (int i = 0; i < MEMBERS; i++) {
                 cluster.member(i)
                         .tracedBy(tracer(trace(cluster, i)))
@@ -77,7 +79,6 @@ final class DurabilityIT {
             for (int i = 1; i < PUTS; i++) {
                 checkPut(i, calls);
             }
-            cluster.passed();
         }
     }
 
@@ -87,7 +88,7 @@ final class DurabilityIT {
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void unsafeNoFsyncAnswersWithoutSyncing(String driver) throws Exception {
         assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
-        try (ProcessCluster cluster = ProcessCluster.create(1, "--unsafe-no-fsync")) {
+        try (TestCluster cluster = TestCluster.create(1, "--unsafe-no-fsync")) {
             cluster.member(0)
                     .tracedBy(tracer(trace(cluster, 0)))
                     .environment("AKKAD_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1 -Dakkad.leveldb=" + driver);
@@ -99,12 +100,11 @@ final class DurabilityIT {
             double answered = carrying(client, WRITES, value(PUTS - 2)).begin();
             assertThat(answered).isGreaterThan(asked);
             assertThat(calls).noneMatch(call -> isSync(call, asked, answered));
-            cluster.passed();
         }
     }
 
     /** The tracer writes its last lines after the member is gone. */
-    private static List<SystemCalls.Call> endAndRead(MemberProcess member, Path trace) {
+    private static List<SystemCalls.Call> endAndRead(ClusterMember member, Path trace) {
         String ended = member.pid() + " ";
         member.terminate(Duration.ofSeconds(20));
         Eventually.holds("the trace is complete", Duration.ofSeconds(20), () -> {
@@ -129,7 +129,7 @@ final class DurabilityIT {
                 .isGreaterThanOrEqualTo(QUORUM);
     }
 
-    private static Path trace(ProcessCluster cluster, int member) {
+    private static Path trace(TestCluster cluster, int member) {
         return cluster.directory().resolve("trace-" + member);
     }
 

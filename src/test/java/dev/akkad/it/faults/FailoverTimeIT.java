@@ -6,8 +6,8 @@ import dev.akkad.Tier;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Stalls;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class FailoverTimeIT {
      */
     @Test
     void writesResumeWithinThreeElectionTimeoutsOfALeaderCrash() {
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
@@ -52,7 +52,6 @@ final class FailoverTimeIT {
 
             cluster.awaitSameHash(PROGRESS_LIMIT);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
@@ -61,7 +60,7 @@ final class FailoverTimeIT {
      *
      * @return by how much the first acknowledgement of a later write exceeded the promised time
      */
-    private static Duration killLeader(ProcessCluster cluster, Load load) {
+    private static Duration killLeader(TestCluster cluster, Load load) {
         int leader = cluster.leader();
         long termBefore = cluster.client(leader).status().getRaftTerm();
         int survivor = cluster.others(leader)[0];

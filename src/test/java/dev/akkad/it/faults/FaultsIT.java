@@ -9,15 +9,16 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.config.ExitCode;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class FaultsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WARM_UP_WRITES = Tier.size(100, 300);
@@ -39,7 +41,7 @@ final class FaultsIT {
     @Test
     @Tier.Check
     void everyAcknowledgedWriteSurvivesTheDeathOfTheLeader() {
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
@@ -54,19 +56,18 @@ final class FaultsIT {
             assertHashesEqualSaysEtcdctl(cluster);
             assertAllUp(cluster);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
     @Test
     @Tier.Check
     void everyAcknowledgedWriteSurvivesTheDeathOfAllMembersAtOnce() {
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             for (int round = 0; round < Tier.size(1, 2); round++) {
                 load.awaitProgress(WARM_UP_WRITES, LIMIT);
-                cluster.members().parallelStream().forEach(MemberProcess::kill);
+                cluster.members().parallelStream().forEach(ClusterMember::kill);
                 cluster.startAll();
             }
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
@@ -75,13 +76,12 @@ final class FaultsIT {
             cluster.awaitSameHash(LIMIT);
             assertAllUp(cluster);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
     @Test
     void withOneMemberGoneForGoodAnotherMayRestart() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
             cluster.member(2).kill();
 
@@ -93,13 +93,12 @@ final class FaultsIT {
             cluster.member(0).kill();
             cluster.start(0);
             awaitWrite(cluster, 0);
-            cluster.passed();
         }
     }
 
     @Test
     void aPausedLeaderServesNoStaleRead() {
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
@@ -120,18 +119,17 @@ final class FaultsIT {
 
             cluster.awaitSameHash(LIMIT);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
     /** It would vote a second time and forget what it acknowledged. */
     @Test
     void aMemberThatLostItsDirectoryIsRejected() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
             int leader = cluster.leader();
             int lost = cluster.others(leader)[0];
-            MemberProcess member = cluster.member(lost);
+            ClusterMember member = cluster.member(lost);
             String id =
                     Long.toHexString(cluster.client(lost).status().getHeader().getMemberId());
             member.kill();
@@ -150,7 +148,6 @@ final class FaultsIT {
                 }
             }
             awaitWrite(cluster, leader);
-            cluster.passed();
         }
     }
 
@@ -158,12 +155,12 @@ final class FaultsIT {
     @Test
     void aMemberThatLostItsDirectoryWaitsUntilTheOthersAnswer() {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd goes on, and may vote a second time");
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
             cluster.awaitSameHash(LIMIT);
             int leader = cluster.leader();
             int[] followers = cluster.others(leader);
-            MemberProcess member = cluster.member(followers[0]);
+            ClusterMember member = cluster.member(followers[0]);
             member.kill();
             FileTree.delete(member.dataDirectory());
             cluster.member(leader).pause();
@@ -184,12 +181,11 @@ final class FaultsIT {
             assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.STARTUP);
             assertThat(member.log()).contains("has already been bootstrapped").doesNotContain("raft recovered");
             awaitWrite(cluster, leader);
-            cluster.passed();
         }
     }
 
     /** The first response of the paused member must include what was written meanwhile. */
-    private static void readAtOnce(ProcessCluster cluster, int old) {
+    private static void readAtOnce(TestCluster cluster, int old) {
         long known = cluster.client(cluster.others(old)[0])
                 .execute(Action.Read.of("k0"))
                 .revision();
@@ -204,14 +200,14 @@ final class FaultsIT {
         }
     }
 
-    private static void awaitOtherLeader(ProcessCluster cluster, int old) {
+    private static void awaitOtherLeader(TestCluster cluster, int old) {
         Eventually.holds("another leader", LIMIT, () -> {
             OptionalInt leader = cluster.leaderAmong(cluster.others(old));
             return leader.isPresent();
         });
     }
 
-    private static void awaitWrite(ProcessCluster cluster, int member) {
+    private static void awaitWrite(TestCluster cluster, int member) {
         EtcdClient client = cluster.client(member);
         Eventually.holds("a write through " + cluster.member(member).name(), LIMIT, () -> {
             try {
@@ -224,13 +220,13 @@ final class FaultsIT {
         });
     }
 
-    private static void assertAllUp(ProcessCluster cluster) {
+    private static void assertAllUp(TestCluster cluster) {
         if (Program.underTest() == Program.AKKAD) {
             cluster.awaitAllUp(LIMIT);
         }
     }
 
-    private static void assertHashesEqualSaysEtcdctl(ProcessCluster cluster) {
+    private static void assertHashesEqualSaysEtcdctl(TestCluster cluster) {
         List<String> lines =
                 cluster.etcdctl().run("endpoint", "hashkv", "--cluster").lines();
 

@@ -9,9 +9,9 @@ import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.CallFailedException;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,21 +37,20 @@ final class FullDisk {
     private FullDisk() {}
 
     /** A volume of its own for a member's data. */
-    static SmallVolume volume(ProcessCluster cluster, MemberProcess member) {
+    static SmallVolume volume(TestCluster cluster, ClusterMember member) {
         return volume(cluster, member.dataDirectory());
     }
 
-    static SmallVolume volume(ProcessCluster cluster, Path directory) {
+    static SmallVolume volume(TestCluster cluster, Path directory) {
         try {
             return SmallVolume.mount(directory, VOLUME_MEBIBYTES);
         } catch (IOException e) {
-            cluster.passed();
             return abort("this machine lets us mount nothing, some containers forbid it: " + e.getMessage());
         }
     }
 
     /** The member sees the volume from its next start on. */
-    static MemberProcess under(MemberProcess member, SmallVolume volume, String driver) {
+    static ClusterMember under(ClusterMember member, SmallVolume volume, String driver) {
         return member.tracedBy(volume.entering()).environment("AKKAD_JAVA_OPTS", "-Xmx256m -Dakkad.leveldb=" + driver);
     }
 
@@ -94,7 +93,7 @@ final class FullDisk {
     }
 
     /** Waiting for space must be idle: a polling thread would use a whole processor. */
-    static void assertRests(MemberProcess member) {
+    static void assertRests(ClusterMember member) {
         Eventually.holds("what was under way at first has ended", LIMIT, () -> {
             Duration before = processorTime(member);
             Eventually.pass(LOOK);
@@ -103,14 +102,14 @@ final class FullDisk {
         assertThat(member.isAlive()).isTrue();
     }
 
-    private static Duration processorTime(MemberProcess member) {
+    private static Duration processorTime(ClusterMember member) {
         return ProcessHandle.of(member.pid())
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow();
     }
 
     /** The member raises its alarm again until it has noticed the free space. */
-    static void disarm(ProcessCluster cluster, int index) {
+    static void disarm(TestCluster cluster, int index) {
         Eventually.holds("the alarm stays away", LIMIT, () -> {
             cluster.etcdctl(index).run("alarm", "disarm").ok();
             try {

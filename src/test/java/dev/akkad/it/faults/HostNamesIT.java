@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class HostNamesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -30,7 +32,7 @@ final class HostNamesIT {
     @Test
     void membersConnectByNamesWithAnUnderscore() throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost db_1 db_2 db_3 later_2\n");
-        try (ProcessCluster cluster = ProcessCluster.create(3)) {
+        try (TestCluster cluster = TestCluster.create(3)) {
             for (int i = 0; i < cluster.size(); i++) {
                 cluster.member(i)
                         .knownAs("db_" + (i + 1))
@@ -45,7 +47,6 @@ final class HostNamesIT {
                     .contains(String.join(",", cluster.member(1).peerUrls()));
 
             MembershipIT.movesWithoutAnyRestart(cluster, "later_2");
-            cluster.passed();
         }
     }
 }

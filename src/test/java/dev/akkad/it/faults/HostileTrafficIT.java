@@ -7,10 +7,11 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class HostileTrafficIT {
     private static final int RANDOM_BYTES = 1_000_000;
     private static final int CONNECTIONS = 200;
@@ -48,11 +50,11 @@ final class HostileTrafficIT {
 
     @Test
     void malformedTrafficChangesNothing() {
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             load.awaitProgress(WRITES, PROGRESS_LIMIT);
-            for (MemberProcess member : cluster.members()) {
+            for (ClusterMember member : cluster.members()) {
                 randomBytes(member.clientPort());
                 randomBytes(member.peerPort());
                 load.awaitProgress(WRITES, PROGRESS_LIMIT);
@@ -64,10 +66,9 @@ final class HostileTrafficIT {
             load.awaitProgress(WRITES, PROGRESS_LIMIT);
             List<Op> ops = load.stop();
 
-            assertThat(cluster.members()).allMatch(MemberProcess::isAlive);
+            assertThat(cluster.members()).allMatch(ClusterMember::isAlive);
             cluster.awaitSameHash(PROGRESS_LIMIT);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
@@ -124,7 +125,7 @@ final class HostileTrafficIT {
         }
     }
 
-    private static void tooLarge(ProcessCluster cluster) {
+    private static void tooLarge(TestCluster cluster) {
         String twoMegabytes = "x".repeat(2 * 1024 * 1024 - 100);
         String fourMegabytes = twoMegabytes + twoMegabytes;
 

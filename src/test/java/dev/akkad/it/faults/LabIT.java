@@ -9,14 +9,15 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Labs;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class LabIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME_WRITES = 60;
@@ -46,7 +48,7 @@ final class LabIT {
     @Test
     void withoutTheFlagThereIsNoLab() throws IOException {
         int gofail = Ports.free(1).get(0);
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.create(1)) {
             Path classes = cluster.directory().resolve("classes.log");
             cluster.member(0)
                     .environment("GOFAIL_HTTP", "127.0.0.1:" + gofail)
@@ -61,19 +63,17 @@ final class LabIT {
             assertThat(Files.readString(classes))
                     .contains("dev.akkad.member.node.MemberSystem")
                     .doesNotContain("dev.akkad.lab.");
-            cluster.passed();
         }
     }
 
     @Test
     void anEnvironmentVariableDoesNotEnableTheLab() {
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.create(1)) {
             cluster.member(0).environment("ETCD_LAB", "true");
             cluster.launch(0);
 
             assertThat(cluster.member(0).awaitEnd(LIMIT)).isEqualTo(ExitCode.FLAGS);
             assertThat(cluster.member(0).log()).contains("--lab: only on the command line");
-            cluster.passed();
         }
     }
 
@@ -82,7 +82,7 @@ final class LabIT {
         try (Labs labs = Labs.start(3);
                 Watchers watchers = Watchers.start(labs.cluster());
                 Load load = Load.start(labs.cluster())) {
-            ProcessCluster cluster = labs.cluster();
+            TestCluster cluster = labs.cluster();
             load.awaitProgress(SOME_WRITES, LIMIT);
             String notice = "lab: faults can be injected at http://" + labs.endpoint(0);
             assertThat(cluster.client(0).status().getErrorsList()).contains(notice);
@@ -112,7 +112,7 @@ final class LabIT {
     }
 
     private static void disturbLinks(Labs labs, Load load) {
-        ProcessCluster cluster = labs.cluster();
+        TestCluster cluster = labs.cluster();
         int alone = cluster.follower();
 
         labs.ask(alone, "link", "cut", "--peer", "all");
@@ -151,7 +151,7 @@ final class LabIT {
         labs.ask(slow, "heal");
     }
 
-    private static double fsyncSeconds(ProcessCluster cluster, int index) {
+    private static double fsyncSeconds(TestCluster cluster, int index) {
         String line = HttpPage.get(cluster.member(index).clientUrl() + "/metrics")
                 .lines(FSYNC_SUM)
                 .get(0);
@@ -179,7 +179,7 @@ final class LabIT {
         try (Labs labs = Labs.start(3, "--snapshot-count=100", "--snapshot-catchup-entries=10");
                 Watchers watchers = Watchers.start(labs.cluster());
                 Load load = Load.start(labs.cluster())) {
-            ProcessCluster cluster = labs.cluster();
+            TestCluster cluster = labs.cluster();
             load.awaitProgress(SOME_WRITES, LIMIT);
 
             int leader = cluster.leader();
@@ -224,10 +224,9 @@ final class LabIT {
         }
     }
 
-    private static void judge(ProcessCluster cluster, List<Op> ops, Watchers watchers) {
+    private static void judge(TestCluster cluster, List<Op> ops, Watchers watchers) {
         cluster.awaitSameHash(LIMIT);
         Evidence.judge(cluster, ops, watchers);
-        cluster.passed();
     }
 
     @Test
@@ -238,7 +237,6 @@ final class LabIT {
             refused(labs.tried(0, "crash", "--at", "tea"), "fail to set failpoint: failpoint: ");
             assertThat(labs.ask(0, "points")).contains("raftBeforeSave", "defragBeforeCopy");
             assertThat(labs.ask(0, "point", "beforeCommit", "1*print")).isEqualTo("beforeCommit=1*print");
-            labs.cluster().passed();
         }
     }
 

@@ -9,11 +9,12 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.Eventually;
 import dev.akkad.Tier;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;
-import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.MetricsPage;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Runs alone: a large put must not delay heartbeats until the election time-out.
  */
 @Tier.Faults
+@AsProcesses
 final class LargeRequestIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MIB = 1 << 20;
@@ -55,7 +57,7 @@ final class LargeRequestIT {
     void theLargestPutIsReplicatedSentInASnapshotAndKept(int limit) {
         ByteString first = random(limit - ENVELOPE_BYTES);
         ByteString second = random(limit - ENVELOPE_BYTES - 1);
-        try (ProcessCluster cluster = ProcessCluster.create(
+        try (TestCluster cluster = TestCluster.create(
                 3, "--max-request-bytes=" + limit, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
             cluster.members().forEach(member -> fitHeap(member, limit));
             // Three members copy and sync the put on one machine, within the request timeout that follows from this.
@@ -83,17 +85,16 @@ final class LargeRequestIT {
             assertThat(MetricsPage.of(cluster.member(absent)).sum("etcd_network_snapshot_receive_success"))
                     .isPositive();
 
-            cluster.members().forEach(MemberProcess::kill);
+            cluster.members().forEach(ClusterMember::kill);
             cluster.startAll();
             for (int index = 0; index < 3; index++) {
                 assertHolds(cluster, index, "a", first);
                 assertHolds(cluster, index, "b", second);
             }
-            cluster.passed();
         }
     }
 
-    private static void awaitSnapshotNeeded(ProcessCluster cluster, int leader) {
+    private static void awaitSnapshotNeeded(TestCluster cluster, int leader) {
         int before = cluster.member(leader).log().length();
         Eventually.holds("the leader compacts its log", LIMIT, () -> {
             put(cluster, leader, "c", random(1));
@@ -104,7 +105,7 @@ final class LargeRequestIT {
     @Test
     void theSmallestHeapSetsTheLimitOnceItIsKnownAndASmallerFlagDoesNot() {
         ByteString value = random(33 * MIB);
-        try (ProcessCluster cluster = ProcessCluster.create(3)) {
+        try (TestCluster cluster = TestCluster.create(3)) {
             fitHeap(cluster.member(0).flags("--max-request-bytes=" + 256 * MIB), 40 * MIB);
             fitHeap(cluster.member(1), 40 * MIB);
             fitHeap(cluster.member(2), 18 * MIB);
@@ -125,19 +126,18 @@ final class LargeRequestIT {
             assertThatThrownBy(() -> put(cluster, 0, "b", value))
                     .hasMessageContaining("etcdserver: request is too large");
             assertThat(cluster.member(0).log()).contains("give it a larger heap");
-            cluster.passed();
         }
     }
 
     /** The echo that makes a peer active also announces its limit. */
-    private static void awaitPeers(MemberProcess member, int count) {
+    private static void awaitPeers(ClusterMember member, int count) {
         Eventually.holds(
                 member.name() + " hears " + count + " peers",
                 () -> MetricsPage.of(member).sum("etcd_network_active_peers") == count);
     }
 
     /** The least heap for requests of this size; the collector keeps a part of it from the program. */
-    private static void fitHeap(MemberProcess member, int limit) {
+    private static void fitHeap(ClusterMember member, int limit) {
         long mebibytes = (long) limit * SizeLimits.HEAP_SHARE / MIB * 9 / 8 + 64;
         member.environment("AKKAD_JAVA_OPTS", "-Xmx" + mebibytes + "m -XX:TieredStopAtLevel=1");
     }
@@ -148,11 +148,11 @@ final class LargeRequestIT {
         return UnsafeByteOperations.unsafeWrap(bytes);
     }
 
-    private static KVGrpc.KVBlockingStub kv(ProcessCluster cluster, int index) {
+    private static KVGrpc.KVBlockingStub kv(TestCluster cluster, int index) {
         return cluster.client(index).kv(LIMIT).withWaitForReady().withMaxInboundMessageSize(Integer.MAX_VALUE);
     }
 
-    private static void put(ProcessCluster cluster, int index, String key, ByteString value) {
+    private static void put(TestCluster cluster, int index, String key, ByteString value) {
         kv(cluster, index)
                 .put(PutRequest.newBuilder()
                         .setKey(EtcdClient.bytes(key))
@@ -160,7 +160,7 @@ final class LargeRequestIT {
                         .build());
     }
 
-    private static void assertHolds(ProcessCluster cluster, int index, String key, ByteString value) {
+    private static void assertHolds(TestCluster cluster, int index, String key, ByteString value) {
         // A read would time out while the member is still receiving or applying the value.
         long applied = cluster.client(cluster.leader()).applied();
         Eventually.holds(

@@ -6,8 +6,8 @@ import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Jetcd;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class LockFaultIT {
     @ParameterizedTest
     @EnumSource(Program.class)
     void oneHoldsAtATimeInTheOrderOfTheQueue(Program program) throws InterruptedException {
-        try (ProcessCluster cluster = ProcessCluster.of(program, 3);
+        try (TestCluster cluster = TestCluster.of(program, 3);
                 Client client = Jetcd.client(cluster)) {
             List<Thread> lockers = IntStream.range(0, LOCKERS)
                     .mapToObj(i -> new Thread(() -> lockAndUnlock(cluster), "locker" + i))
@@ -69,11 +69,10 @@ final class LockFaultIT {
             assertThat(wrongs).isEmpty();
             assertThat(List.copyOf(served)).hasSize(LOCKERS).isSorted();
             cluster.awaitSameHash(LIMIT);
-            cluster.passed();
         }
     }
 
-    private void lockAndUnlock(ProcessCluster cluster) {
+    private void lockAndUnlock(TestCluster cluster) {
         try (Client client = Jetcd.client(cluster)) {
             long lease = insist(() -> Jetcd.lease(client, TTL_SECONDS));
             ByteSequence key =

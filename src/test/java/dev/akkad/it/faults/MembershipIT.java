@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Changes;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
@@ -34,13 +36,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members join and leave while clients write and read, and nothing that was acknowledged is lost. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Check
+@Tier.Faults
 final class MembershipIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String REMOVED = "the member has been permanently removed from the cluster";
 
     @Test
     void growsFromOneToFiveAndShrinksAgainUnderLoad() {
-        try (ProcessCluster cluster = ProcessCluster.of(1);
+        try (TestCluster cluster = TestCluster.of(1);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
@@ -54,7 +59,7 @@ final class MembershipIT {
             assertThat(changes.list(0)).hasSize(5).allMatch(line -> line.contains(", started, "));
 
             for (int last = 4; last > 0; last--) {
-                MemberProcess leaving = cluster.member(last);
+                ClusterMember leaving = cluster.member(last);
                 if (last == 2) {
                     String heir = changes.id(0, leaving.name());
                     Eventually.holds(
@@ -75,23 +80,22 @@ final class MembershipIT {
 
             assertThat(changes.list(0)).hasSize(1);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
     @Test
     void aDeadMemberIsReplacedAndStaysOut() {
-        try (ProcessCluster cluster = ProcessCluster.of(3, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
+        try (TestCluster cluster = TestCluster.of(3, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
             Changes changes = new Changes(cluster);
             cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
-            MemberProcess dead = cluster.member(2);
+            ClusterMember dead = cluster.member(2);
             dead.kill();
 
             changes.remove(0, dead);
             for (int i = 0; i < 100; i++) {
                 cluster.client(0).execute(Action.Write.put("k", "v" + i), LIMIT);
             }
-            MemberProcess heir = changes.add(1);
+            ClusterMember heir = changes.add(1);
 
             assertThat(HttpPage.get(heir.clientUrl() + "/metrics").lines("etcd_network_snapshot_receive_success"))
                     .as("the log does not reach back to what it lacks")
@@ -106,15 +110,14 @@ final class MembershipIT {
                     .as("its data directory is of no use any more")
                     .isZero();
             cluster.client(3).execute(Action.Write.put("k", "v2"), LIMIT);
-            cluster.passed();
         }
     }
 
     /** It logs the commands that bring it back, whatever a refused start has left in its directory. */
     @Test
     void aMemberThatLostItsDataCannotRejoinUnderItsOldId() throws IOException {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
-            MemberProcess member = cluster.member(2);
+        try (TestCluster cluster = TestCluster.of(3)) {
+            ClusterMember member = cluster.member(2);
             long id = Long.parseUnsignedLong(
                     found("local-member-id\":\"([0-9a-f]+)", member).get(0), 16);
             member.kill();
@@ -135,18 +138,17 @@ final class MembershipIT {
             }
             cluster.start(2);
             cluster.client(2).execute(Action.Write.put("k", "v"), LIMIT);
-            cluster.passed();
         }
     }
 
     /** The others' connections lead to the original, so it must be answered on its own. */
     @Test
     void aSecondEmptyProcessOfARunningMemberIsRefused(@TempDir Path directory) {
-        try (ProcessCluster cluster = ProcessCluster.of(2)) {
-            MemberProcess original = cluster.member(1);
+        try (TestCluster cluster = TestCluster.of(2)) {
+            ClusterMember original = cluster.member(1);
             List<Integer> ports = Ports.free(2);
-            MemberProcess second =
-                    new MemberProcess(Program.underTest(), original.name(), directory, ports.get(0), ports.get(1));
+            ClusterMember second =
+                    new ClusterMember(Program.underTest(), original.name(), directory, ports.get(0), ports.get(1));
             second.advertise(original.peerPort());
 
             Shell.Result result =
@@ -156,11 +158,10 @@ final class MembershipIT {
             assertThat(result.stderr()).contains("has already been bootstrapped");
             cluster.client(1).execute(Action.Write.put("k", "v"), LIMIT);
             assertThat(original.log()).doesNotContain("rebuilding the actor system");
-            cluster.passed();
         }
     }
 
-    private static List<String> found(String pattern, MemberProcess member) {
+    private static List<String> found(String pattern, ClusterMember member) {
         return Pattern.compile(pattern)
                 .matcher(member.log())
                 .results()
@@ -170,10 +171,10 @@ final class MembershipIT {
 
     @Test
     void aLearnerFollowsAndIsPromoted() {
-        try (ProcessCluster cluster = ProcessCluster.of(1)) {
+        try (TestCluster cluster = TestCluster.of(1)) {
             Changes changes = new Changes(cluster);
             cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
-            MemberProcess learner = changes.add(0, "--learner");
+            ClusterMember learner = changes.add(0, "--learner");
             assertThat(cluster.etcdctl(1).run("put", "k", "w").stderr())
                     .contains("etcdserver: rpc not supported for learner");
             assertThat(cluster.etcdctl(1).run("get", "k", "--consistency=s").ok())
@@ -187,7 +188,6 @@ final class MembershipIT {
                     () -> cluster.etcdctl(1).run("get", "k").exit() == 0);
             cluster.client(1).execute(Action.Write.put("k", "w"), LIMIT);
             assertThat(changes.list(1)).hasSize(2).allMatch(line -> line.endsWith(", false"));
-            cluster.passed();
         }
     }
 
@@ -195,7 +195,7 @@ final class MembershipIT {
     @Test
     void leadersDieWhileTheMembershipChanges() {
         Random random = new Random(1);
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
@@ -221,7 +221,6 @@ final class MembershipIT {
 
             Eventually.holds("three are left", LIMIT, () -> changes.list(0).size() == 3);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
@@ -229,13 +228,12 @@ final class MembershipIT {
     @Test
     void aJoiningMemberDiesWhileTheMembershipChanges() {
         Random random = new Random(2);
-        try (ProcessCluster cluster =
-                        ProcessCluster.create(3, "--snapshot-count=100").startedOrClosed();
+        try (TestCluster cluster = TestCluster.create(3, "--snapshot-count=100").started();
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
             load.awaitProgress(300, LIMIT);
-            MemberProcess joiner = changes.begin(0, "--learner");
+            ClusterMember joiner = changes.begin(0, "--learner");
             for (int life = 0; life < 3; life++) {
                 Eventually.pass(Duration.ofMillis(1_000 + random.nextInt(2_000)));
                 joiner.kill();
@@ -274,17 +272,16 @@ final class MembershipIT {
 
             Eventually.holds("three are left", LIMIT, () -> changes.list(0).size() == 3);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
-    private static CompletableFuture<Shell.Result> later(ProcessCluster cluster, String change, String id) {
+    private static CompletableFuture<Shell.Result> later(TestCluster cluster, String change, String id) {
         return CompletableFuture.supplyAsync(
                 () -> cluster.etcdctl().run("member", change, id, "--command-timeout=15s"));
     }
 
     /** Waits until all members agree about the member with this address, and returns that. */
-    private static Optional<String> agreed(ProcessCluster cluster, Changes changes, String url) {
+    private static Optional<String> agreed(TestCluster cluster, Changes changes, String url) {
         return Eventually.find("all members name the same members", LIMIT, () -> {
             List<Optional<String>> said = IntStream.range(0, cluster.size())
                     .mapToObj(index -> changes.find(index, url))
@@ -297,25 +294,24 @@ final class MembershipIT {
     /** After a later restart, it finds its own address and the others' in its store. */
     @Test
     void anAddressChangesWithoutAnyRestart() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             movesWithoutAnyRestart(cluster, "localhost");
-            MemberProcess renamed = cluster.member(2);
+            ClusterMember renamed = cluster.member(2);
             renamed.terminate(LIMIT);
             renamed.start("");
             renamed.awaitReady();
-            cluster.passed();
         }
     }
 
     /** The change replaces its actor system; without a hand-over, clients would have to wait for an election. */
     @Test
     void aLeaderHandsOverBeforeItsAddressChanges() {
-        try (ProcessCluster cluster = ProcessCluster.of(3);
+        try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
             load.awaitProgress(20, LIMIT);
-            MemberProcess leader = cluster.member(cluster.leader());
+            ClusterMember leader = cluster.member(cluster.leader());
             String id = changes.id(0, leader.name());
             String url = "http://localhost:" + leader.peerPort();
 
@@ -331,14 +327,13 @@ final class MembershipIT {
                     .asString()
                     .contains("(was " + id);
             Evidence.judge(cluster, ops, watchers);
-            cluster.passed();
         }
     }
 
     /** Moves the third member to another host name, also while one of the other two is down. */
-    static void movesWithoutAnyRestart(ProcessCluster cluster, String host) {
+    static void movesWithoutAnyRestart(TestCluster cluster, String host) {
         Changes changes = new Changes(cluster);
-        MemberProcess renamed = cluster.member(2);
+        ClusterMember renamed = cluster.member(2);
         String url = "http://" + host + ":" + renamed.peerPort();
 
         changes.insist(0, "member", "update", changes.id(0, renamed.name()), "--peer-urls=" + url);
@@ -353,13 +348,13 @@ final class MembershipIT {
 
     @Test
     void oneOfThreeContinuesAloneWithItsData() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             Changes changes = new Changes(cluster);
             cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
             cluster.awaitSameHash(LIMIT);
-            cluster.members().forEach(MemberProcess::kill);
+            cluster.members().forEach(ClusterMember::kill);
 
-            MemberProcess survivor = cluster.member(1).environment("ETCD_FORCE_NEW_CLUSTER", "true");
+            ClusterMember survivor = cluster.member(1).environment("ETCD_FORCE_NEW_CLUSTER", "true");
             cluster.start(1);
 
             assertThat(cluster.etcdctl(1).run("get", "k", "--print-value-only").ok())
@@ -372,15 +367,14 @@ final class MembershipIT {
             cluster.launch(0);
             assertThat(cluster.member(0).awaitEnd(LIMIT)).isZero();
             assertThat(cluster.member(0).log()).contains(REMOVED);
-            cluster.passed();
         }
     }
 
     @Test
     void anAddressChangesWithoutARestartOfTheOthers() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             Changes changes = new Changes(cluster);
-            MemberProcess moving = cluster.member(2);
+            ClusterMember moving = cluster.member(2);
             String id = changes.id(0, moving.name());
             moving.terminate(LIMIT);
             moving.moveTo(Ports.free(1).get(0));
@@ -395,7 +389,6 @@ final class MembershipIT {
                     () -> cluster.etcdctl(2).run("put", "k", "v").exit() == 0);
             assertThat(changes.list(2)).anyMatch(line -> line.contains(moving.peerUrl()));
             assertThat(moving.log()).containsOnlyOnce("keyspace open");
-            cluster.passed();
         }
     }
 }

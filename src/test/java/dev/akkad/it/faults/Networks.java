@@ -1,9 +1,9 @@
 package dev.akkad.it.faults;
 
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Leftovers;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,21 +27,20 @@ final class Networks implements Wires {
 
     private record Way(int from, int to) {}
 
-    private final ProcessCluster cluster;
+    private final TestCluster cluster;
     private final List<Relay> relays = new ArrayList<>();
     private final List<Process> holders = new ArrayList<>();
     private final Set<Way> lost = new HashSet<>();
     private final List<String> intoTheMiddle;
 
-    private Networks(ProcessCluster cluster) throws IOException {
+    private Networks(TestCluster cluster) throws IOException {
         this.cluster = cluster;
         intoTheMiddle = into(hold(List.of(), IS_ROOT ? List.of() : List.of("--user", "--map-root-user")));
     }
 
     /** Whether this machine lets a test create network namespaces. */
     static boolean areAllowed() {
-        try (ProcessCluster nobody = ProcessCluster.create(1)) {
-            nobody.passed();
+        try (TestCluster nobody = TestCluster.create(1)) {
             lay(nobody).close();
             return true;
         } catch (UncheckedIOException e) {
@@ -50,7 +49,7 @@ final class Networks implements Wires {
     }
 
     /** Call before any member is first started. */
-    static Networks lay(ProcessCluster cluster) {
+    static Networks lay(TestCluster cluster) {
         try {
             Networks networks = new Networks(cluster);
             try {
@@ -80,7 +79,7 @@ final class Networks implements Wires {
             run(inside, "ip", "link", "set", "eth0", "up");
             run(inside, "ip", "route", "add", "default", "via", gateway(member));
 
-            MemberProcess process = cluster.member(member);
+            ClusterMember process = cluster.member(member);
             Path socket = cluster.directory().resolve(process.name() + ".sock");
             process.livesAt(address(member), socket).tracedBy(inside);
             relays.add(Relay.open(process.clientPort(), socket));
@@ -136,7 +135,7 @@ final class Networks implements Wires {
     }
 
     @Override
-    public ProcessCluster cluster() {
+    public TestCluster cluster() {
         return cluster;
     }
 

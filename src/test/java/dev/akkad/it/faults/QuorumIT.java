@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.HttpPage;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** More than half must be up: one of one, two of two or three, three of four or five. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Check
+@Tier.Faults
 final class QuorumIT {
     private static final Duration ELECTION = Duration.ofSeconds(30);
     private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(2);
@@ -36,7 +41,7 @@ final class QuorumIT {
     @ParameterizedTest(name = "{0} members tolerate {1} deaths")
     @CsvSource({"1, 0", "2, 0", "4, 1", "5, 2"})
     void quorumIsMoreThanHalf(int size, int tolerated) {
-        try (ProcessCluster cluster = ProcessCluster.of(size)) {
+        try (TestCluster cluster = TestCluster.of(size)) {
             for (int deaths = 0; deaths < tolerated; deaths++) {
                 cluster.member(cluster.leader()).kill();
             }
@@ -49,14 +54,13 @@ final class QuorumIT {
                 awaitWrite(cluster, "all back");
                 cluster.awaitSameHash(ELECTION);
             }
-            cluster.passed();
         }
     }
 
     /** Clients and probes get etcd's error texts from the last of three, once it knows that there is no leader. */
     @Test
     void theLastOfThreeReportsThatThereIsNoLeader() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             awaitWrite(cluster, "with all");
             cluster.awaitSameHash(ELECTION);
             int leader = cluster.leader();
@@ -76,7 +80,6 @@ final class QuorumIT {
                     () -> assertMembersOfTheMinority(cluster.member(survivor).clientUrl()),
                     () -> assertPagesOfTheMinority(cluster.member(survivor).clientUrl()));
             assertThat(((Result.Found) client.execute(LOCAL_READ)).versions()).hasSize(1);
-            cluster.passed();
         }
     }
 
@@ -127,7 +130,7 @@ final class QuorumIT {
     }
 
     /** Kills one more, first making sure that a survivor has applied the last write. */
-    private static int loseQuorum(ProcessCluster cluster) {
+    private static int loseQuorum(TestCluster cluster) {
         cluster.awaitSameHash(ELECTION);
         int victim = cluster.leader();
         cluster.member(victim).kill();
@@ -150,7 +153,7 @@ final class QuorumIT {
     }
 
     /** Writes through any member that takes it and returns the revision. */
-    private static long awaitWrite(ProcessCluster cluster, String value) {
+    private static long awaitWrite(TestCluster cluster, String value) {
         long[] revision = new long[1];
         Eventually.holds(
                 "a write",

@@ -6,14 +6,15 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.KubeChunk;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.SleepingClient;
 import dev.akkad.it.cluster.Stalls;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Clients that request a lot and read slowly or never do not affect other clients. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @Tier.Faults
+@AsProcesses
 final class SlowClientsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String LIST = "/l/";
@@ -52,7 +54,7 @@ final class SlowClientsIT {
 
     @Test
     void putsGoOnWhileAllIsListed() {
-        try (ProcessCluster cluster = filled(HEAP);
+        try (TestCluster cluster = filled(HEAP);
                 KubeStorage storage = new KubeStorage(cluster.member(0).endpoint());
                 Stalls stalls = Stalls.watch()) {
             Duration alone = slowestPut(cluster, CompletableFuture.runAsync(() -> Eventually.pass(STALL)));
@@ -67,7 +69,6 @@ final class SlowClientsIT {
                     machine.toMillis(),
                     cluster.member(0).peakResidentBytes() >> 20);
             assertThat(during).isLessThan(STALL.plus(alone).plus(machine));
-            cluster.passed();
         }
     }
 
@@ -83,7 +84,7 @@ final class SlowClientsIT {
     }
 
     /** Puts sequentially until the concurrent work is done. */
-    private static Duration slowestPut(ProcessCluster cluster, CompletableFuture<Void> work) {
+    private static Duration slowestPut(TestCluster cluster, CompletableFuture<Void> work) {
         long slowest = 0;
         for (int i = 0; !work.isDone(); i++) {
             long begin = System.nanoTime();
@@ -98,7 +99,7 @@ final class SlowClientsIT {
     @Test
     void largeUnreadResponsesAreRefusedAndTheMemberSurvives() {
         List<SleepingClient> sleepers = new ArrayList<>();
-        try (ProcessCluster cluster = filled(HEAP);
+        try (TestCluster cluster = filled(HEAP);
                 KubeStorage storage = new KubeStorage(cluster.member(0).endpoint())) {
             for (int i = 0; i < SLEEPERS; i++) {
                 SleepingClient sleeper = new SleepingClient(cluster.member(0).endpoint());
@@ -125,7 +126,6 @@ final class SlowClientsIT {
             sleepers.forEach(SleepingClient::close);
             Eventually.holds("a long list is served again", LIMIT, () -> listed(storage));
             assertThat(cluster.member(0).log()).doesNotContain("OutOfMemory", "LEAK");
-            cluster.passed();
         } finally {
             sleepers.forEach(SleepingClient::close);
         }
@@ -149,7 +149,7 @@ final class SlowClientsIT {
     @Test
     void watchersThatDoNotReadCostLittleAndBlockNoOthers() {
         List<SleepingClient> sleepers = new ArrayList<>();
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.create(1)) {
             cluster.member(0).environment("AKKAD_JAVA_OPTS", HEAP);
             cluster.startAll();
             putAndBeTold(cluster); // warms up
@@ -171,13 +171,12 @@ final class SlowClientsIT {
                     cluster.member(0).peakResidentBytes() >> 20);
             assertThat(cluster.member(0).log()).doesNotContain("OutOfMemory", "OutOfDirectMemory", "LEAK");
             assertThat(sleepers).allMatch(sleeper -> sleeper.refusals().isEmpty());
-            cluster.passed();
         } finally {
             sleepers.forEach(SleepingClient::close);
         }
     }
 
-    private Duration putAndBeTold(ProcessCluster cluster) {
+    private Duration putAndBeTold(TestCluster cluster) {
         try (Bulk bulk = new Bulk(cluster.member(0).endpoint());
                 KubeStorage storage = new KubeStorage(cluster.member(0).endpoint());
                 KubeWatch watch = storage.watch()) {
@@ -196,8 +195,8 @@ final class SlowClientsIT {
         }
     }
 
-    private ProcessCluster filled(String heap) {
-        ProcessCluster cluster = ProcessCluster.create(1);
+    private TestCluster filled(String heap) {
+        TestCluster cluster = TestCluster.create(1);
         try {
             cluster.member(0).environment("AKKAD_JAVA_OPTS", heap);
             cluster.startAll();

@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.WatchRecord;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watching;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +34,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A member that lags behind the compacted log gets a snapshot, whichever member dies meanwhile. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Tier.Check
+@Tier.Faults
 final class SnapshotIT {
     private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(3);
     private static final Duration MOMENT_LIMIT = Duration.ofMinutes(2);
@@ -44,52 +50,52 @@ final class SnapshotIT {
         assumeTrue(Program.underTest() == Program.AKKAD, "the moments are those of akkad's log and directories");
     }
 
-    private static ProcessCluster cluster() {
-        return ProcessCluster.of(3, "--snapshot-count=500", "--snapshot-catchup-entries=100");
+    private static TestCluster cluster() {
+        return TestCluster.of(3, "--snapshot-count=500", "--snapshot-catchup-entries=100");
     }
 
     /** Moments of an installation, as its log and its directory show them. */
     enum Moment {
         FIRST_PIECES {
             @Override
-            boolean isReached(MemberProcess follower) {
+            boolean isReached(ClusterMember follower) {
                 return !entries(follower, "incoming-\\d+\\.part").isEmpty();
             }
         },
         HALF_RECEIVED {
             @Override
-            boolean isReached(MemberProcess follower) {
+            boolean isReached(ClusterMember follower) {
                 return entries(follower, "incoming-\\d+\\.part").stream()
                         .anyMatch(part -> FileTree.bytes(part) > 4L << 20);
             }
         },
         RECEIVED {
             @Override
-            boolean isReached(MemberProcess follower) {
+            boolean isReached(ClusterMember follower) {
                 return !entries(follower, "incoming-\\d+").isEmpty();
             }
         },
         INSTALLED {
             @Override
-            boolean isReached(MemberProcess follower) {
+            boolean isReached(ClusterMember follower) {
                 return follower.log().contains(ADOPTING);
             }
         },
         ADOPTED {
             @Override
-            boolean isReached(MemberProcess follower) {
+            boolean isReached(ClusterMember follower) {
                 return entries(follower, "store-\\d+").size() > 1
                         || follower.log().contains(ADOPTING)
                                 && entries(follower, "incoming-\\d+").isEmpty();
             }
         };
 
-        abstract boolean isReached(MemberProcess follower);
+        abstract boolean isReached(ClusterMember follower);
     }
 
     @Test
     void aMemberThatIsBehindTheLogIsGivenASnapshot() {
-        try (ProcessCluster cluster = cluster()) {
+        try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
             cluster.member(follower).kill();
             long compacted = writeALot(cluster, cluster.leader());
@@ -109,17 +115,17 @@ final class SnapshotIT {
             awaitSame(cluster);
             cluster.member(cluster.others(follower)[0]).kill();
             assertServes(cluster, follower);
-            cluster.passed();
         }
     }
 
     /** Its store is replaced under its open watches and sessions. */
     @Test
+    @AsProcesses
     void aPausedMemberGetsASnapshotAndItsWatchersMissNothing() {
-        try (ProcessCluster cluster = cluster()) {
+        try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
             int leader = cluster.leader();
-            MemberProcess sleeper = cluster.member(follower);
+            ClusterMember sleeper = cluster.member(follower);
             cluster.client(follower).execute(Action.Write.put("first", "seen"));
             try (Watching watch = cluster.client(follower).watch("awake", "a", "~", 2);
                     Bulk bulk = new Bulk(cluster.member(leader).endpoint())) {
@@ -145,13 +151,12 @@ final class SnapshotIT {
                 assertThat(seen(watch)).isEqualTo(all);
             }
             assertNothingLeft(sleeper);
-            cluster.passed();
         }
     }
 
     @Test
     void aMemberCatchesUpThoughTheLogIsTrimmedAllTheTime() {
-        try (ProcessCluster cluster = cluster()) {
+        try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
             int leader = cluster.leader();
             cluster.member(follower).kill();
@@ -173,16 +178,15 @@ final class SnapshotIT {
             }
             awaitSame(cluster);
             assertThat(count(cluster.member(follower).log(), ADOPTING)).isEqualTo(1);
-            cluster.passed();
         }
     }
 
     @ParameterizedTest
     @EnumSource(Moment.class)
     void aMemberThatDiesDuringTheInstallationCatchesUp(Moment moment) {
-        try (ProcessCluster cluster = cluster()) {
+        try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
-            MemberProcess victim = cluster.member(follower);
+            ClusterMember victim = cluster.member(follower);
             for (int tries = 0; ; tries++) {
                 assertThat(tries).as("tries to hit this moment").isLessThan(TRIES);
                 victim.kill();
@@ -198,7 +202,6 @@ final class SnapshotIT {
                     break;
                 }
             }
-            cluster.passed();
         }
     }
 
@@ -207,7 +210,7 @@ final class SnapshotIT {
             value = Moment.class,
             names = {"FIRST_PIECES", "HALF_RECEIVED"})
     void aLeaderMayDieWhileItSends(Moment moment) {
-        try (ProcessCluster cluster = cluster()) {
+        try (TestCluster cluster = cluster()) {
             for (int tries = 0; ; tries++) {
                 assertThat(tries).as("tries to hit this moment").isLessThan(TRIES);
                 int follower = cluster.follower();
@@ -226,12 +229,11 @@ final class SnapshotIT {
                     break;
                 }
             }
-            cluster.passed();
         }
     }
 
     /** Polls as fast as it can; false if the installation finished first. */
-    private static boolean watchFor(Moment moment, MemberProcess follower) {
+    private static boolean watchFor(Moment moment, ClusterMember follower) {
         long deadline = System.nanoTime() + MOMENT_LIMIT.toNanos();
         while (System.nanoTime() < deadline) {
             boolean over = moment != Moment.ADOPTED && follower.log().contains(ADOPTING);
@@ -247,7 +249,7 @@ final class SnapshotIT {
     }
 
     /** Some 20 MB in some 2,000 entries: small keys, large values, leases, deletes; returns what was compacted. */
-    private long writeALot(ProcessCluster cluster, int leader) {
+    private long writeALot(TestCluster cluster, int leader) {
         try (Bulk bulk = new Bulk(cluster.member(leader).endpoint())) {
             long middle = write(bulk);
             bulk.compact(middle - 100);
@@ -282,7 +284,7 @@ final class SnapshotIT {
         return ByteString.copyFrom(value);
     }
 
-    private static void awaitSame(ProcessCluster cluster) {
+    private static void awaitSame(TestCluster cluster) {
         cluster.awaitSameHash(CATCH_UP_LIMIT);
         assertThat(cluster.etcdctl().run("endpoint", "hashkv", "--cluster").lines())
                 .hasSize(3)
@@ -291,7 +293,7 @@ final class SnapshotIT {
     }
 
     /** Every event from a revision on, as a watch on this member reports it. */
-    private static List<WatchRecord.Seen> history(ProcessCluster cluster, int member, long from) {
+    private static List<WatchRecord.Seen> history(TestCluster cluster, int member, long from) {
         long revision = cluster.client(member).status().getHeader().getRevision();
         try (Watching watch = cluster.client(member).watch("history", "a", "~", from)) {
             Eventually.holds("the history of " + member, CATCH_UP_LIMIT, () -> watch.lastRevision() >= revision);
@@ -306,7 +308,7 @@ final class SnapshotIT {
                 .toList();
     }
 
-    private static void assertServes(ProcessCluster cluster, int member) {
+    private static void assertServes(TestCluster cluster, int member) {
         Etcdctl etcdctl = cluster.etcdctl(member);
         Eventually.holds(
                 "a write through it",
@@ -317,7 +319,7 @@ final class SnapshotIT {
     }
 
     /** One store, and no part of any other. */
-    private static void assertNothingLeft(MemberProcess member) {
+    private static void assertNothingLeft(ClusterMember member) {
         Eventually.holds(
                 "one store",
                 CATCH_UP_LIMIT,
@@ -325,7 +327,7 @@ final class SnapshotIT {
                         && entries(member, "incoming.*").isEmpty());
     }
 
-    private static List<Path> entries(MemberProcess member, String name) {
+    private static List<Path> entries(ClusterMember member, String name) {
         try (Stream<Path> files = Files.list(member.dataDirectory().resolve("member"))) {
             return files.filter(file -> file.getFileName().toString().matches(name))
                     .toList();

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Labs;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.config.ExitCode;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class SoakIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int SOME_WRITES = 100;
@@ -76,7 +78,6 @@ final class SoakIT {
                 labs.cluster().awaitSameHash(LIMIT);
                 Evidence.judge(labs.cluster(), ops, watchers);
             }
-            labs.cluster().passed();
         }
     }
 
@@ -117,12 +118,12 @@ final class SoakIT {
         }
 
         private void killAll() {
-            cluster().members().parallelStream().forEach(MemberProcess::kill);
+            cluster().members().parallelStream().forEach(ClusterMember::kill);
             cluster().startAll();
         }
 
         private void freezeOne() {
-            MemberProcess victim =
+            ClusterMember victim =
                     cluster().member(random.nextBoolean() ? cluster().leader() : anyone());
             victim.pause();
             progress();
@@ -244,7 +245,7 @@ final class SoakIT {
         /** One member loses its disk, and a new one joins under its name and addresses. */
         private void replaceOne() {
             int dead = anyone();
-            MemberProcess member = cluster().member(dead);
+            ClusterMember member = cluster().member(dead);
             member.kill();
             FileTree.delete(member.dataDirectory());
             int other = cluster().others(dead)[0];
@@ -256,7 +257,7 @@ final class SoakIT {
             cluster().start(dead);
         }
 
-        private ProcessCluster cluster() {
+        private TestCluster cluster() {
             return labs.cluster();
         }
 

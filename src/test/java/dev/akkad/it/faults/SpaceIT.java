@@ -8,12 +8,12 @@ import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import dev.akkad.it.cluster.CallFailedException;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,20 +39,18 @@ final class SpaceIT {
 
     @Test
     void aQuotaOf64KiBActsAsInEtcd() {
-        try (ProcessCluster akkad = ProcessCluster.of(1, "--quota-backend-bytes=" + QUOTA);
-                ProcessCluster etcd = ProcessCluster.of(Program.ETCD, 1, "--quota-backend-bytes=" + QUOTA)) {
+        try (TestCluster akkad = TestCluster.of(1, "--quota-backend-bytes=" + QUOTA);
+                TestCluster etcd = TestCluster.of(Program.ETCD, 1, "--quota-backend-bytes=" + QUOTA)) {
             List<String> seen = run(akkad, true);
             assertThat(seen).isEqualTo(run(etcd, false));
             assertThat(String.join("\n", seen)).contains(NO_SPACE, "alarm:NOSPACE", "Finished defragmenting");
-            akkad.passed();
-            etcd.passed();
         }
     }
 
     /**
      * Takes a store through exceeding its quota, and returns etcdctl's output without what differs between clusters.
      */
-    private static List<String> run(ProcessCluster cluster, boolean isAkkad) {
+    private static List<String> run(TestCluster cluster, boolean isAkkad) {
         List<String> seen = new ArrayList<>();
         Etcdctl etcdctl = cluster.etcdctl();
         etcdctl.run("lease", "grant", "1000").ok();
@@ -91,7 +89,7 @@ final class SpaceIT {
         return seen;
     }
 
-    private static int fill(ProcessCluster cluster) {
+    private static int fill(TestCluster cluster) {
         for (int i = 0; ; i++) {
             try {
                 cluster.client(0).execute(Action.Write.put("k" + i, CHUNK), LIMIT);
@@ -102,15 +100,15 @@ final class SpaceIT {
         }
     }
 
-    private static void note(List<String> seen, ProcessCluster cluster, String... command) {
+    private static void note(List<String> seen, TestCluster cluster, String... command) {
         note(seen, cluster, cluster.etcdctl().run(command));
     }
 
-    private static void noteTxn(List<String> seen, ProcessCluster cluster, String operation) {
+    private static void noteTxn(List<String> seen, TestCluster cluster, String operation) {
         note(seen, cluster, cluster.etcdctl().runWithInput("\n" + operation + "\n\n\n", "txn"));
     }
 
-    private static void note(List<String> seen, ProcessCluster cluster, Shell.Result result) {
+    private static void note(List<String> seen, TestCluster cluster, Shell.Result result) {
         String said = result.exit() + ": " + result.stdout() + result.stderr();
         seen.add(said.replace(cluster.member(0).endpoint(), "ENDPOINT")
                 .replaceAll("memberID:\\d+", "memberID:N")
@@ -122,7 +120,7 @@ final class SpaceIT {
 
     @Test
     void anOperatorIsWarnedBeforeTheQuotaIsReached() {
-        try (ProcessCluster cluster = ProcessCluster.of(1, "--quota-backend-bytes=" + QUOTA)) {
+        try (TestCluster cluster = TestCluster.of(1, "--quota-backend-bytes=" + QUOTA)) {
             String metrics = cluster.member(0).clientUrl() + "/metrics";
             while (ratio(metrics) < 0.81) {
                 cluster.client(0).execute(Action.Write.put("k" + ratio(metrics), CHUNK), LIMIT);
@@ -141,7 +139,6 @@ final class SpaceIT {
             assertThat(ratio(metrics)).isBetween(0.9, 1.0);
             assertThat(HttpPage.get(metrics).lines("etcd_debugging_server_alarms{"))
                     .hasSize(1);
-            cluster.passed();
         }
     }
 
@@ -156,7 +153,7 @@ final class SpaceIT {
     @Test
     void defragmentingGivesSpaceBackWhileEverythingGoesOn() throws Exception {
         int keys = 20;
-        try (ProcessCluster cluster = ProcessCluster.of(1)) {
+        try (TestCluster cluster = TestCluster.of(1)) {
             String value = "v".repeat(20_000);
             for (int i = 0; i < 1_000; i++) {
                 cluster.client(0).execute(Action.Write.put("k" + i % keys, value + i), LIMIT);
@@ -195,11 +192,10 @@ final class SpaceIT {
             assertThat(HttpPage.get(cluster.member(0).clientUrl() + "/metrics").body())
                     .contains("etcd_disk_defrag_inflight 0", "etcd_disk_backend_defrag_duration_seconds_count 5");
             assertNothingIsLostInTheMiddle(cluster);
-            cluster.passed();
         }
     }
 
-    private static void assertNothingIsLostInTheMiddle(ProcessCluster cluster) {
+    private static void assertNothingIsLostInTheMiddle(TestCluster cluster) {
         long last = cluster.client(0).status().getHeader().getRevision();
         cluster.etcdctl().run("compaction", Long.toString(last)).ok();
         String hash = cluster.client(0).hash();
@@ -215,7 +211,7 @@ final class SpaceIT {
     }
 
     /** @return when each put was answered */
-    private static List<Instant> putUntil(ProcessCluster cluster, AtomicBoolean done) {
+    private static List<Instant> putUntil(TestCluster cluster, AtomicBoolean done) {
         List<Instant> answered = new ArrayList<>();
         while (!done.get()) {
             cluster.client(0).execute(Action.Write.put("meanwhile", "x"), LIMIT);
@@ -231,7 +227,7 @@ final class SpaceIT {
     }
 
     /** The time of the last such log line; comparable with our clock, because the member runs on this machine. */
-    private static Instant logged(ProcessCluster cluster, String message) {
+    private static Instant logged(TestCluster cluster, String message) {
         Matcher line = Pattern.compile("\"ts\":\"([^\"]*)\".*\"msg\":\"" + message)
                 .matcher(cluster.member(0).log());
         assertThat(line.find()).as(message).isTrue();
@@ -242,41 +238,40 @@ final class SpaceIT {
         return Instant.parse(at);
     }
 
-    private static long size(ProcessCluster cluster) {
+    private static long size(TestCluster cluster) {
         return cluster.client(0).status().getDbSize();
     }
 
-    private static long inUse(ProcessCluster cluster) {
+    private static long inUse(TestCluster cluster) {
         return cluster.client(0).status().getDbSizeInUse();
     }
 
     @Test
     void historyIsCompactedByScheduleAndOnlyByTheLeader() {
-        try (ProcessCluster cluster = ProcessCluster.of(3, "--auto-compaction-retention=1s")) {
+        try (TestCluster cluster = TestCluster.of(3, "--auto-compaction-retention=1s")) {
             long first = ((Result.Wrote) cluster.client(0).execute(Action.Write.put("k", "first"), LIMIT)).revision();
             Eventually.holds("the first revision is compacted on all members", LIMIT, () -> {
                 cluster.client(0).execute(Action.Write.put("k", "later"), LIMIT);
                 return IntStream.range(0, cluster.size()).allMatch(member -> isCompacted(cluster, member, first));
             });
-            List<MemberProcess> compactors = cluster.members().stream()
+            List<ClusterMember> compactors = cluster.members().stream()
                     .filter(member -> member.log().contains("auto periodic compaction to "))
                     .toList();
             assertThat(compactors)
                     .isNotEmpty()
                     .allSatisfy(member ->
                             assertThat(member.log()).contains(" leader " + memberId(cluster, member) + " (was"));
-            cluster.passed();
         }
     }
 
-    private static String memberId(ProcessCluster cluster, MemberProcess member) {
+    private static String memberId(TestCluster cluster, ClusterMember member) {
         return Long.toHexString(cluster.client(cluster.members().indexOf(member))
                 .status()
                 .getHeader()
                 .getMemberId());
     }
 
-    private static boolean isCompacted(ProcessCluster cluster, int member, long revision) {
+    private static boolean isCompacted(TestCluster cluster, int member, long revision) {
         Shell.Result result = cluster.etcdctl(member).run("get", "k", "--rev=" + revision, "--consistency=s");
         return result.exit() != 0 && result.stderr().contains("required revision has been compacted");
     }

@@ -6,12 +6,13 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class StreamsIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final ByteString VALUE = ByteString.copyFrom(new byte[64]);
@@ -44,7 +46,7 @@ final class StreamsIT {
     @Test
     void tenThousandWatchesGetOneEventPerPut() {
         List<KubeStorage> connections = new ArrayList<>();
-        try (ProcessCluster cluster = single("-Xmx512m");
+        try (TestCluster cluster = single("-Xmx512m");
                 Bulk bulk = new Bulk(cluster.member(0).endpoint())) {
             List<KubeWatch> streams = new ArrayList<>();
             for (int i = 0; i < STREAMS; i++) {
@@ -74,7 +76,6 @@ final class StreamsIT {
             awaitSessions(cluster, STREAMS);
             streams.forEach(KubeWatch::close);
             awaitSessions(cluster, 0);
-            cluster.passed();
         } finally {
             connections.forEach(KubeStorage::close);
         }
@@ -103,7 +104,7 @@ final class StreamsIT {
 
     @Test
     void aLongHistoryArrivesWholeAndInOrder() {
-        try (ProcessCluster cluster = single("-Xmx1g");
+        try (TestCluster cluster = single("-Xmx1g");
                 Bulk bulk = new Bulk(cluster.member(0).endpoint());
                 Connection connection = new Connection(cluster)) {
             for (int i = 0; i < HISTORY; i++) {
@@ -121,7 +122,6 @@ final class StreamsIT {
                     cluster.member(0).peakResidentBytes() >> 20);
             watch.drop();
             awaitSessions(cluster, 0);
-            cluster.passed();
         }
     }
 
@@ -129,7 +129,7 @@ final class StreamsIT {
     @Test
     void clientsThatDropAndResumeMissNothingAndLeaveNothing() {
         List<Connection> connections = new ArrayList<>();
-        try (ProcessCluster cluster = single("-Xmx512m");
+        try (TestCluster cluster = single("-Xmx512m");
                 Bulk bulk = new Bulk(cluster.member(0).endpoint());
                 Connection shared = new Connection(cluster)) {
             List<ResumingWatch> watches = new ArrayList<>();
@@ -166,14 +166,13 @@ final class StreamsIT {
                 watch.drop();
             }
             awaitSessions(cluster, 0);
-            cluster.passed();
         } finally {
             connections.forEach(Connection::close);
         }
     }
 
     private static void drop(
-            int i, ResumingWatch watch, Connection own, ProcessCluster cluster, List<Connection> connections) {
+            int i, ResumingWatch watch, Connection own, TestCluster cluster, List<Connection> connections) {
         if (i % 2 == 0) {
             watch.drop();
         } else {
@@ -183,14 +182,14 @@ final class StreamsIT {
         }
     }
 
-    private static ProcessCluster single(String heap) {
-        ProcessCluster cluster = ProcessCluster.create(1);
+    private static TestCluster single(String heap) {
+        TestCluster cluster = TestCluster.create(1);
         cluster.member(0).environment("AKKAD_JAVA_OPTS", heap);
-        return cluster.startedOrClosed();
+        return cluster.started();
     }
 
     /** The number of watch streams that the member serves. */
-    private static double sessions(ProcessCluster cluster) {
+    private static double sessions(TestCluster cluster) {
         return HttpPage.get(cluster.member(0).clientUrl() + "/metrics").lines("akkad_watch_sessions ").stream()
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
                 .findFirst()
@@ -198,7 +197,7 @@ final class StreamsIT {
     }
 
     /** etcd has no such metric. */
-    private static void awaitSessions(ProcessCluster cluster, int count) {
+    private static void awaitSessions(TestCluster cluster, int count) {
         if (Program.underTest() == Program.AKKAD) {
             Eventually.holds(count + " watch sessions", LIMIT, () -> sessions(cluster) == count);
         }
@@ -207,7 +206,7 @@ final class StreamsIT {
     private static final class Connection implements AutoCloseable {
         private final ManagedChannel channel;
 
-        private Connection(ProcessCluster cluster) {
+        private Connection(TestCluster cluster) {
             channel = NettyChannelBuilder.forTarget(
                             "dns:///" + cluster.member(0).endpoint())
                     .usePlaintext()

@@ -1,10 +1,10 @@
 package dev.akkad.it.faults;
 
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 
 /** The links between the members of a cluster, which can be cut in one or both directions. */
 interface Wires extends AutoCloseable {
-    ProcessCluster cluster();
+    TestCluster cluster();
 
     /** Messages from {@code from} no longer reach {@code to}; those in flight may not either. */
     void cut(int from, int to);

@@ -9,11 +9,12 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @SuppressWarnings("ImmutableEnumChecker") // functions without a state
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class WiresIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME_WRITES = 100;
@@ -43,13 +45,13 @@ final class WiresIT {
         HELD(Cables::lay),
         LOST(Networks::lay);
 
-        private final Function<ProcessCluster, Wires> layer;
+        private final Function<TestCluster, Wires> layer;
 
-        Kind(Function<ProcessCluster, Wires> layer) {
+        Kind(Function<TestCluster, Wires> layer) {
             this.layer = layer;
         }
 
-        private Wires lay(ProcessCluster cluster) {
+        private Wires lay(TestCluster cluster) {
             assumeTrue(this == HELD || Networks.areAllowed(), "this machine allows no network namespaces");
             return layer.apply(cluster);
         }
@@ -128,11 +130,11 @@ final class WiresIT {
 
     @FunctionalInterface
     private interface Story<W extends Wires> {
-        void play(ProcessCluster cluster, W wires, Load load);
+        void play(TestCluster cluster, W wires, Load load);
     }
 
-    private static <W extends Wires> void run(Function<ProcessCluster, W> layer, Story<W> story) {
-        try (ProcessCluster cluster = ProcessCluster.create(3);
+    private static <W extends Wires> void run(Function<TestCluster, W> layer, Story<W> story) {
+        try (TestCluster cluster = TestCluster.create(3);
                 W wires = layer.apply(cluster)) {
             cluster.startAll();
             try (Watchers watchers = Watchers.start(cluster);
@@ -147,7 +149,6 @@ final class WiresIT {
                 cluster.awaitSameHash(LIMIT);
                 Evidence.judge(cluster, ops, watchers);
             }
-            cluster.passed();
         }
     }
 }

@@ -6,14 +6,15 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Leftovers;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.Stalls;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.member.Build;
 import dev.akkad.server.config.Version;
 import java.io.File;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Debian package, installed into a private root: its contents, that it runs, and what removal leaves behind. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Tier.Packaging
+@AsProcesses
 final class DeployIT {
     private static final Path PACKAGE = Program.CHECKOUT.resolve("target/akkad.deb");
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -143,14 +145,13 @@ final class DeployIT {
                 .ok();
         Path home = place.resolve(Dist.NAME);
 
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.create(1)) {
             cluster.member(0).program(home.resolve("bin/akkad")).environment("AKKAD_CACHE_DIR", place.toString());
             cluster.startAll();
             List<String> put = List.of(home + "/bin/akkadctl", "--endpoints=" + cluster.endpoints(), "put", "k", "v");
             assertThat(Shell.run(LIMIT, environment(), put).ok()).isEqualTo("OK");
             assertThat(new Curl(cluster.member(0).clientUrl()).run("/metrics").body())
                     .contains("akkad_build_info{version=\"" + Build.VERSION + "\"} 1");
-            cluster.passed();
         }
         assertThat(home.resolve("share/man/man1/akkad.1.gz")).isNotEmptyFile();
         assertThat(home.resolve("share/bash-completion/completions/akkad"))

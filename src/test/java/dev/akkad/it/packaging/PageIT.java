@@ -6,10 +6,11 @@ import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Labs;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The page of a cluster in trouble, in a browser. Screenshots land in target/screenshots. */
 @SharesTheMachine
 @Tier.Packaging
+@AsProcesses
 final class PageIT {
     private static final Map<String, String> LAST_WORDS = Map.of(
             "election", "gets the entry that it missed",
@@ -40,7 +42,7 @@ final class PageIT {
         Labs labs = Labs.create(3, flags);
         IntStream.range(0, 3)
                 .forEach(i -> labs.cluster().member(i).flags("--listen-page-url=http://127.0.0.1:" + ports.get(i)));
-        labs.cluster().startedOrClosed();
+        labs.cluster().started();
         return labs;
     }
 
@@ -49,7 +51,7 @@ final class PageIT {
         // Without syncs, so that this machine's disk cannot change a verdict.
         try (Labs labs = start("--quota-backend-bytes=4000000", "--unsafe-no-fsync");
                 Browser browser = new Browser()) {
-            ProcessCluster cluster = labs.cluster();
+            TestCluster cluster = labs.cluster();
             browser.open(page(0)).shows("Healthy", "3 of 3 voting members; 1 may fail.", "leads", "follows");
             browser.audit("now-healthy");
 
@@ -64,11 +66,10 @@ final class PageIT {
             browser.press("g", "k").shows("hoard/");
             cluster.member(0).kill();
             browser.shows("No news from m1", "What you see below is of");
-            cluster.passed();
         }
     }
 
-    private void cutOffAFollower(ProcessCluster cluster, Browser browser) throws IOException {
+    private void cutOffAFollower(TestCluster cluster, Browser browser) throws IOException {
         int lonely = cluster.follower();
         String name = cluster.name(lonely);
         browser.open(page(lonely) + "#/lab").shows("Make a fault in " + name).click("Cut");
@@ -81,7 +82,7 @@ final class PageIT {
         browser.shows("Healthy", "None.");
     }
 
-    private void holdADisk(ProcessCluster cluster, Browser browser) {
+    private void holdADisk(TestCluster cluster, Browser browser) {
         browser.open(page(0) + "#/lab").shows("Make a fault in m1").click("Hold the journal");
         browser.shows("Each write of the journal is held for 300 ms");
         Stream.of("a", "b", "c")
@@ -118,7 +119,7 @@ final class PageIT {
         browser.choose(ofWorld).press("]").shows("worker1 reads counter: nothing");
     }
 
-    private void fillTheQuota(ProcessCluster cluster, Browser browser) throws IOException {
+    private void fillTheQuota(TestCluster cluster, Browser browser) throws IOException {
         String value = "x".repeat(1_000_000);
         Eventually.holds(
                 "a put is refused",
@@ -131,7 +132,7 @@ final class PageIT {
     }
 
     /** The first of two founders has an empty store, and cannot know what the cluster holds. */
-    private void showsOnlyProgressWithoutTheClustersState(ProcessCluster cluster, Browser browser) throws IOException {
+    private void showsOnlyProgressWithoutTheClustersState(TestCluster cluster, Browser browser) throws IOException {
         cluster.launch(0);
         Eventually.holds("the page listens", () -> cluster.member(0).log().contains("serving the page"));
 
@@ -144,7 +145,7 @@ final class PageIT {
 
     @Test
     void showsAMemberOfAnOlderReleaseAsSuchAndDoesNotAskIt() throws IOException {
-        try (ProcessCluster cluster = ProcessCluster.create(2, "--unsafe-no-fsync");
+        try (TestCluster cluster = TestCluster.create(2, "--unsafe-no-fsync");
                 Browser browser = new Browser()) {
             cluster.member(0).flags("--listen-page-url=http://127.0.0.1:" + ports.get(0));
             cluster.member(1).program(Release.FIRST.executable());
@@ -155,7 +156,6 @@ final class PageIT {
             Eventually.pass(Duration.ofSeconds(2));
 
             assertThat(cluster.member(1).log()).doesNotContain("damaged");
-            cluster.passed();
         }
     }
 }

@@ -9,8 +9,10 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;
@@ -39,8 +41,8 @@ final class PageKeysIT {
     private static final List<String> ESCAPES = List.of("", "\">", "'>", "-->", "<\\textarea>");
 
     private final String page = "http://127.0.0.1:" + Ports.free(1).get(0);
-    private final SingleMember member =
-            SingleMember.akkadProcess("--listen-page-url=" + page, "--max-txn-ops=5000", "--bcrypt-cost=4");
+    private final ClusterMember member =
+            TestCluster.single(Program.AKKAD, "--listen-page-url=" + page, "--max-txn-ops=5000", "--bcrypt-cost=4");
     private final Etcdctl etcdctl = new Etcdctl(member.endpoint());
     private final Bulk bulk = new Bulk(member.endpoint());
 

@@ -10,10 +10,12 @@ import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -38,10 +40,10 @@ final class PagePortIT {
 
     private final int port = Ports.free(1).get(0);
 
-    private SingleMember start(String... flags) {
+    private ClusterMember start(String... flags) {
         List<String> all = new ArrayList<>(List.of(flags));
         all.add("--listen-page-url=http://127.0.0.1:" + port);
-        SingleMember member = SingleMember.akkadHere(all.toArray(String[]::new));
+        ClusterMember member = TestCluster.single(Program.AKKAD, all.toArray(String[]::new));
         Eventually.holds("the page listens", () -> catchThrowable(() -> status("/", "Host: localhost")) == null);
         return member;
     }
@@ -66,7 +68,7 @@ final class PagePortIT {
 
     @Test
     void refusesOtherSitesAndHoldsNothingThatWrites() {
-        try (SingleMember member = start("--host-whitelist=listed.test,127.0.0.1")) {
+        try (ClusterMember member = start("--host-whitelist=listed.test,127.0.0.1")) {
             assertThat(List.of("localhost:9000", "127.0.0.1", "[::1]:80", "LISTED.test"))
                     .allMatch(host -> status("/api/folders", "Host: " + host) == 200);
             assertThat(List.of("other.test", "localhost.other.test", "127.0.0.1.other.test"))
@@ -89,7 +91,7 @@ final class PagePortIT {
         }
     }
 
-    private void viewersAreFewAndCheap(SingleMember member) {
+    private void viewersAreFewAndCheap(ClusterMember member) {
         String reads = "etcd_mvcc_range_total";
         double readsBefore = member.metric(reads);
         List<RawHttp> viewers = IntStream.range(0, 20)
@@ -109,7 +111,7 @@ final class PagePortIT {
 
     @Test
     void withAuthenticationOnlyRootMayUseTheLab() {
-        try (SingleMember member = start(
+        try (ClusterMember member = start(
                 "--lab", "--listen-lab-url=http://127.0.0.1:" + Ports.free(1).get(0))) {
             Etcdctl etcdctl = new Etcdctl(member.endpoint());
             Stream.of("user add root:secret", "user grant-role root root", "user add guest:secret", "auth enable")
@@ -155,7 +157,7 @@ final class PagePortIT {
         flags.addAll(List.of(
                 "--listen-metrics-urls=" + metrics, "--lab", "--listen-lab-url=http://127.0.0.1:" + ports.get(2)));
         Function<String, Shell.Result> etcdctl = etcdctl(authority, authority.issue("client"), url);
-        try (SingleMember member = start(flags.toArray(String[]::new));
+        try (ClusterMember member = start(flags.toArray(String[]::new));
                 Browser browser = new Browser()) {
             etcdctl.apply("put a hidden").ok();
             String page = "http://127.0.0.1:" + port;
@@ -176,7 +178,7 @@ final class PagePortIT {
             assertThat(browser.text()).doesNotContain("The last minutes", "Log in");
             assertThat(post("/api/login", "{\"name\":\"root\",\"password\":\"secret\"}"))
                     .isEqualTo(403);
-            assertThat(member.here().termination()).isNotDone();
+            assertThat(member.server().termination()).isNotDone();
         }
     }
 
@@ -191,7 +193,7 @@ final class PagePortIT {
                 "--listen-page-url=https://127.0.0.1:" + port,
                 "--client-cert-allowed-cn=client,revoked",
                 "--client-crl-file=" + authority.revoke(directory.resolve("crl"), revoked)));
-        try (SingleMember member = SingleMember.akkadHere(flags.toArray(String[]::new))) {
+        try (ClusterMember member = TestCluster.single(Program.AKKAD, flags.toArray(String[]::new))) {
             etcdctl(authority, client, url).apply("put a shown").ok();
 
             Eventually.holds(
@@ -201,7 +203,7 @@ final class PagePortIT {
                             null, revoked, authority.issue("unlisted"), new Pki(directory, "other").issue("stranger")))
                     .allSatisfy(
                             pair -> assertThat(download(authority, pair).exit()).isNotZero());
-            assertThat(member.here().termination()).isNotDone();
+            assertThat(member.server().termination()).isNotDone();
         }
     }
 
@@ -233,8 +235,8 @@ final class PagePortIT {
     @Test
     void aPortThatIsTakenIsOnlyAWarning() throws IOException {
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-                SingleMember member =
-                        SingleMember.akkadProcess("--listen-page-url=http://127.0.0.1:" + taken.getLocalPort())) {
+                ClusterMember member = TestCluster.single(
+                        Program.AKKAD, "--listen-page-url=http://127.0.0.1:" + taken.getLocalPort())) {
             new Etcdctl(member.endpoint()).run("put", "k", "v").ok();
 
             Eventually.holds("it warns", () -> member.log().contains("cannot serve the page"));

@@ -7,12 +7,13 @@ import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.member.Build;
 import dev.akkad.server.config.ExitCode;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Packaging
+@AsProcesses
 final class UpgradeIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WRITES = 50;
@@ -72,7 +74,7 @@ final class UpgradeIT {
                 member -> member.program(second));
     }
 
-    private PackageRoot root(MemberProcess member) {
+    private PackageRoot root(ClusterMember member) {
         return new PackageRoot(hosts.resolve(member.name()));
     }
 
@@ -81,8 +83,8 @@ final class UpgradeIT {
      * release.
      */
     private static void rollThereAndBack(
-            Consumer<MemberProcess> install, Consumer<MemberProcess> upgrade, Consumer<MemberProcess> downgrade) {
-        try (ProcessCluster cluster = ProcessCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
+            Consumer<ClusterMember> install, Consumer<ClusterMember> upgrade, Consumer<ClusterMember> downgrade) {
+        try (TestCluster cluster = TestCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
             cluster.members().forEach(install);
             cluster.startAll();
             try (Watchers watchers = Watchers.start(cluster);
@@ -96,14 +98,13 @@ final class UpgradeIT {
 
                 cluster.awaitSameHash(LIMIT);
                 Evidence.judge(cluster, ops, watchers);
-                cluster.passed();
             }
         }
     }
 
     /** Stops and starts each member as systemd would for the package's scripts. */
-    private static void roll(ProcessCluster cluster, Load load, Consumer<MemberProcess> replace) {
-        for (MemberProcess member : cluster.members()) {
+    private static void roll(TestCluster cluster, Load load, Consumer<ClusterMember> replace) {
+        for (ClusterMember member : cluster.members()) {
             assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
             load.awaitProgress(WRITES, LIMIT);
             load.throttled(() -> {
@@ -117,11 +118,11 @@ final class UpgradeIT {
     }
 
     /** From here on members may send and write what only this release reads. */
-    private static void awaitProtocolOfAll(ProcessCluster cluster) {
+    private static void awaitProtocolOfAll(TestCluster cluster) {
         List<Map<String, String>> before =
                 cluster.members().stream().map(UpgradeIT::roundTrips).toList();
         for (int i = 0; i < cluster.size(); i++) {
-            MemberProcess member = cluster.member(i);
+            ClusterMember member = cluster.member(i);
             Map<String, String> earlier = before.get(i);
             Eventually.holds(member.name() + " hears that all speak this release's protocol", LIMIT, () -> {
                 // The log records the second protocol; later ones are only announced, in each round trip.
@@ -133,7 +134,7 @@ final class UpgradeIT {
     }
 
     /** The count for each peer. */
-    private static Map<String, String> roundTrips(MemberProcess member) {
+    private static Map<String, String> roundTrips(ClusterMember member) {
         return HttpPage.get(member.clientUrl() + "/metrics")
                 .lines("etcd_network_peer_round_trip_time_seconds_count")
                 .stream()

@@ -7,10 +7,9 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SideBySide;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,19 +34,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class AkkadctlIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private static SideBySide sideBySide;
+    private static Map<Program, TestCluster> clusters;
 
     @TempDir
     Path directory;
 
     @BeforeAll
     static void startAll() {
-        sideBySide = SideBySide.start(1, Program.AKKAD, Program.ETCD);
-    }
-
-    @AfterAll
-    static void stopAll() {
-        sideBySide.close();
+        clusters = TestCluster.ofEachProgram(1);
     }
 
     enum Server {
@@ -56,7 +49,7 @@ final class AkkadctlIT {
         ETCD;
 
         private Etcdctl akkadctl() {
-            return sideBySide.cluster(Program.valueOf(name())).etcdctl().akkadctl();
+            return clusters.get(Program.valueOf(name())).etcdctl().akkadctl();
         }
     }
 
@@ -337,7 +330,7 @@ final class AkkadctlIT {
     /** Puts made while the watch is disconnected are still delivered, once and in order. */
     @Test
     void aWatchResumesWhenTheMemberComesBack() {
-        try (ProcessCluster cluster = ProcessCluster.of(Program.AKKAD, 1)) {
+        try (TestCluster cluster = TestCluster.of(Program.AKKAD, 1)) {
             Etcdctl akkadctl = cluster.etcdctl().akkadctl();
             try (Etcdctl.Running watch = akkadctl.start("watch", "--prefix", "r/", "--rev=1")) {
                 akkadctl.run("put", "r/1", "one").ok();
@@ -350,7 +343,6 @@ final class AkkadctlIT {
                 assertThat(watch.output().lines().filter(line -> !line.startsWith("akkadctl: ")))
                         .containsExactly("PUT", "r/1", "one", "PUT", "r/2", "two");
             }
-            cluster.passed();
         }
     }
 
@@ -374,7 +366,7 @@ final class AkkadctlIT {
     }
 
     private static void awaitClusterVersion(String version) {
-        String page = sideBySide.cluster(Program.AKKAD).member(0).clientUrl() + "/version";
+        String page = clusters.get(Program.AKKAD).member(0).clientUrl() + "/version";
         Eventually.holds(
                 "cluster version " + version,
                 LIMIT,

@@ -9,10 +9,10 @@ import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,9 +41,8 @@ final class KeepLogIT {
 
     @Test
     void theWholeLogSurvivesCompactionUntilKeepLogIsTurnedOff() {
-        try (ProcessCluster cluster =
-                ProcessCluster.create(1, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
-            MemberProcess member = cluster.member(0);
+        try (TestCluster cluster = TestCluster.create(1, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
+            ClusterMember member = cluster.member(0);
             member.environment("ETCD_KEEP_LOG", "true");
             cluster.startAll();
             put(member, "a");
@@ -78,11 +77,10 @@ final class KeepLogIT {
             member.terminate(LIMIT);
             assertThat(ofType(dump(member), "entry").get(0).get("index").asLong())
                     .isGreaterThan(PUTS);
-            cluster.passed();
         }
     }
 
-    private static void put(MemberProcess member, String prefix) {
+    private static void put(ClusterMember member, String prefix) {
         try (Bulk bulk = new Bulk(member.endpoint())) {
             for (int i = 0; i < PUTS; i++) {
                 bulk.put(prefix + i, VALUE);
@@ -93,7 +91,7 @@ final class KeepLogIT {
         }
     }
 
-    private static List<Path> history(MemberProcess member) {
+    private static List<Path> history(ClusterMember member) {
         Path directory = member.dataDirectory().resolve("member/history");
         if (!Files.isDirectory(directory)) {
             return List.of();
@@ -105,7 +103,7 @@ final class KeepLogIT {
         }
     }
 
-    private static List<JsonNode> dump(MemberProcess member) {
+    private static List<JsonNode> dump(ClusterMember member) {
         String akkadutl = Program.CHECKOUT.resolve("bin/akkadutl").toString();
         Shell.Result dumped = Shell.run(
                 LIMIT,

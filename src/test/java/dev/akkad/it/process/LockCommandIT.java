@@ -6,11 +6,12 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,10 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Judges
+@AsProcesses
 final class LockCommandIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
-    private static ProcessCluster cluster;
+    private static TestCluster cluster;
     private static Etcdctl etcdctl;
     private static Etcdctl akkadctl;
 
@@ -45,15 +46,9 @@ final class LockCommandIT {
 
     @BeforeAll
     static void start() {
-        cluster = ProcessCluster.of(1);
+        cluster = TestCluster.of(1);
         etcdctl = cluster.etcdctl();
         akkadctl = etcdctl.akkadctl();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.passed();
-        cluster.close();
     }
 
     /** The leases of the holder and the waiters, oldest first. */
@@ -220,7 +215,7 @@ final class LockCommandIT {
     @Test
     void aMirrorOutlastsABurstAndAPauseOfItsTarget() {
         burst("h/", 1, 1);
-        try (ProcessCluster target = ProcessCluster.of(Program.ETCD, 1, "--unsafe-no-fsync");
+        try (TestCluster target = TestCluster.of(Program.ETCD, 1, "--unsafe-no-fsync");
                 Etcdctl.Running mirror = akkadctl.start("make-mirror", target.endpoints(), "--prefix=h/")) {
             Eventually.holds("it follows", LIMIT, () -> target.client(0).count("h/", "h0") == 1);
             target.member(0).pause();
@@ -231,7 +226,6 @@ final class LockCommandIT {
                     LIMIT.multipliedBy(2),
                     () -> target.client(0).count("h/", "h0") == 3000);
             assertThat(mirror.isAlive()).isTrue();
-            target.passed();
         }
     }
 

@@ -10,15 +10,16 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
-import dev.akkad.it.cluster.MemberProcess;
 import dev.akkad.it.cluster.MetricsPage;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.SleepingClient;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Judges
+@AsProcesses
 final class ObserveIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String MAILBOXES = "akkad_actor_mailbox_messages";
@@ -55,8 +57,8 @@ final class ObserveIT {
     private final Set<String> seen = new TreeSet<>();
     private final SeenLabels labels = new SeenLabels();
 
-    private void look(ProcessCluster cluster) {
-        for (MemberProcess member : cluster.members()) {
+    private void look(TestCluster cluster) {
+        for (ClusterMember member : cluster.members()) {
             if (member.isAlive()) {
                 for (MetricsPage.Sample sample : MetricsPage.of(member).samples()) {
                     seen.add(sample.name());
@@ -71,8 +73,8 @@ final class ObserveIT {
 
     @Test
     void everyMetricOfTheDashboardAndTheRulesIsThereAndMoves() {
-        try (ProcessCluster cluster = ProcessCluster.of(
-                3, "--metrics=extensive", "--election-timeout=2000", "--warning-apply-duration=1ns")) {
+        try (TestCluster cluster =
+                TestCluster.of(3, "--metrics=extensive", "--election-timeout=2000", "--warning-apply-duration=1ns")) {
             look(cluster);
             writeAndRead(cluster);
             fillMailboxes(cluster);
@@ -86,7 +88,6 @@ final class ObserveIT {
                 return still().isEmpty();
             });
             assertThat(MonitoringFiles.labels()).hasSizeGreaterThan(60).allMatch(labels::has);
-            cluster.passed();
         }
     }
 
@@ -96,8 +97,8 @@ final class ObserveIT {
         return still;
     }
 
-    private void writeAndRead(ProcessCluster cluster) {
-        MemberProcess leader = cluster.member(cluster.leader());
+    private void writeAndRead(TestCluster cluster) {
+        ClusterMember leader = cluster.member(cluster.leader());
         Etcdctl etcdctl = new Etcdctl(leader.endpoint());
         try (SleepingClient sleeper = new SleepingClient(leader.endpoint());
                 Etcdctl.Running watch = etcdctl.start("watch", "big/", "--prefix")) {
@@ -135,8 +136,8 @@ final class ObserveIT {
     }
 
     /** A mailbox holds messages only while there is load, so the metrics are read during one. */
-    private void fillMailboxes(ProcessCluster cluster) {
-        MemberProcess leader = cluster.member(cluster.leader());
+    private void fillMailboxes(TestCluster cluster) {
+        ClusterMember leader = cluster.member(cluster.leader());
         Eventually.holds("a message waits in a mailbox", LIMIT, () -> {
             CompletableFuture<Void> load = CompletableFuture.runAsync(() -> puts(leader, 2_000, 100));
             while (!load.isDone() && !moved.contains(MAILBOXES)) {
@@ -147,7 +148,7 @@ final class ObserveIT {
         });
     }
 
-    private static void puts(MemberProcess member, int count, int bytes) {
+    private static void puts(ClusterMember member, int count, int bytes) {
         try (Bulk bulk = new Bulk(member.endpoint())) {
             ByteString value = ByteString.copyFrom(new byte[bytes]);
             for (int i = 0; i < count; i++) {
@@ -161,8 +162,8 @@ final class ObserveIT {
         return etcdctl.run("lease", "grant", "60").ok().split(" ", -1)[1];
     }
 
-    private static void raiseAnAlarm(ProcessCluster cluster) {
-        MemberProcess member = cluster.member(0);
+    private static void raiseAnAlarm(TestCluster cluster) {
+        ClusterMember member = cluster.member(0);
         assertThat(new Curl(member.clientUrl())
                         .post("/v3/maintenance/alarm", "{\"action\":\"ACTIVATE\",\"memberID\":7,\"alarm\":\"NOSPACE\"}")
                         .status())
@@ -172,9 +173,9 @@ final class ObserveIT {
     }
 
     /** Pauses the leader's process while a follower sends it a read. */
-    private void holdTheLeaderUp(ProcessCluster cluster) {
+    private void holdTheLeaderUp(TestCluster cluster) {
         Eventually.holds("heartbeats are late", LIMIT, () -> {
-            MemberProcess leader = cluster.member(cluster.leader());
+            ClusterMember leader = cluster.member(cluster.leader());
             leader.pause();
             try (Etcdctl.Running read = cluster.etcdctl(
                             cluster.others(cluster.members().indexOf(leader))[0])
@@ -188,7 +189,7 @@ final class ObserveIT {
         });
     }
 
-    private void leaveTheLeaderAlone(ProcessCluster cluster) {
+    private void leaveTheLeaderAlone(TestCluster cluster) {
         int leader = cluster.leader();
         for (int other : cluster.others(leader)) {
             cluster.member(other).kill();
@@ -220,9 +221,9 @@ final class ObserveIT {
     void slowRequestsAreLoggedWithEtcdsFieldsAndTheirCause() {
         String[] ours = {"--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns"};
         String[] theirs = Judges.isEtcd35() ? new String[] {"--experimental-warning-apply-duration=1ns"} : ours;
-        try (ProcessCluster akkad = ProcessCluster.of(Program.AKKAD, 1, ours);
-                ProcessCluster etcd = ProcessCluster.of(Program.ETCD, 1, theirs)) {
-            for (ProcessCluster cluster : List.of(akkad, etcd)) {
+        try (TestCluster akkad = TestCluster.of(Program.AKKAD, 1, ours);
+                TestCluster etcd = TestCluster.of(Program.ETCD, 1, theirs)) {
+            for (TestCluster cluster : List.of(akkad, etcd)) {
                 cluster.etcdctl().run("put", "foo", "secret").ok();
                 cluster.etcdctl().run("get", "foo").ok();
             }
@@ -244,12 +245,10 @@ final class ObserveIT {
                     .contains("request size", "response count", "response size", "request content", "cause");
             assertThat(stats.get("request content").asText()).isEqualTo("key:\"foo\" value_size:6 ");
             assertThat(akkad.member(0).log()).doesNotContain("secret");
-            akkad.passed();
-            etcd.passed();
         }
     }
 
-    private static JsonNode line(ProcessCluster cluster, String message, String marker) {
+    private static JsonNode line(TestCluster cluster, String message, String marker) {
         return Eventually.find(
                 message + " with " + marker,
                 LIMIT,
@@ -283,7 +282,7 @@ final class ObserveIT {
     @Test
     void aLongLogFileIsRotated() throws IOException {
         Path log = directory.resolve("akkad.log");
-        try (ProcessCluster cluster = ProcessCluster.of(
+        try (TestCluster cluster = TestCluster.of(
                 1,
                 "--log-outputs=stderr," + log,
                 "--enable-log-rotation",
@@ -296,7 +295,6 @@ final class ObserveIT {
             assertThat(lines(Files.readAllLines(log).stream()))
                     .allSatisfy(line -> assertThat(names(line)).contains("level", "ts", "caller", "msg"));
             assertThat(cluster.member(0).log()).contains("ready to serve client requests");
-            cluster.passed();
         }
     }
 
@@ -310,14 +308,13 @@ final class ObserveIT {
 
     @Test
     void aMemberWhoseDirectoryIsRemovedLogsItAndExits() {
-        try (ProcessCluster cluster = ProcessCluster.of(1)) {
-            MemberProcess member = cluster.member(0);
+        try (TestCluster cluster = TestCluster.of(1)) {
+            ClusterMember member = cluster.member(0);
             FileTree.delete(member.dataDirectory());
             cluster.etcdctl().run(Duration.ofSeconds(30), "put", "a", "b", "--command-timeout=15s");
 
             assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.DISK);
             assertThat(member.log()).contains("is gone").doesNotContain("NOSPACE");
-            cluster.passed();
         }
     }
 }

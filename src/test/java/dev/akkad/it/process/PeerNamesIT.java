@@ -6,8 +6,8 @@ import dev.akkad.Eventually;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ final class PeerNamesIT {
     @TempDir
     private Path directory;
 
-    private static MemberProcess secure(MemberProcess member, Pki authority, Pki.Pair server, Pki.Pair client) {
+    private static ClusterMember secure(ClusterMember member, Pki authority, Pki.Pair server, Pki.Pair client) {
         return member.peersOverTls()
                 .flags(
                         "--peer-cert-file=" + server.certificate(),
@@ -50,16 +50,16 @@ final class PeerNamesIT {
         Pki.Pair lost = authority.issue("lost", "DNS:member.example", "clientAuth");
         Pki.Pair other = authority.issue("other", "DNS:other.example", "clientAuth");
         Path list = authority.revoke(directory.resolve("peers.crl"));
-        try (ProcessCluster cluster = ProcessCluster.create(4)) {
-            MemberProcess first = secure(cluster.member(0), authority, server, client)
+        try (TestCluster cluster = TestCluster.create(4)) {
+            ClusterMember first = secure(cluster.member(0), authority, server, client)
                     .flags("--peer-crl-file=" + list, "--peer-cert-allowed-cn=member,lost,server");
-            MemberProcess second = secure(cluster.member(1), authority, server, client)
+            ClusterMember second = secure(cluster.member(1), authority, server, client)
                     .flags("--peer-crl-file=" + list, "--peer-cert-allowed-hostname=member.example,else.example");
-            MemberProcess third = secure(cluster.member(2), authority, server, lost);
-            MemberProcess stranger = secure(cluster.member(3), authority, server, other);
-            List<MemberProcess> members = List.of(first, second, third);
+            ClusterMember third = secure(cluster.member(2), authority, server, lost);
+            ClusterMember stranger = secure(cluster.member(3), authority, server, other);
+            List<ClusterMember> members = List.of(first, second, third);
             members.forEach(member -> member.start(urls(members)));
-            members.forEach(MemberProcess::awaitReady);
+            members.forEach(ClusterMember::awaitReady);
             for (int i = 0; i < 3; i++) {
                 PeerTlsIT.put(cluster, i, "v" + i);
             }
@@ -75,18 +75,17 @@ final class PeerNamesIT {
             // It may receive from the others, which connect with valid certificates; its own connections are rejected.
             awaitRefusal("revoked", first, second);
             PeerTlsIT.put(cluster, 0, "without it");
-            cluster.passed();
         }
     }
 
-    private static String urls(List<MemberProcess> members) {
+    private static String urls(List<ClusterMember> members) {
         return members.stream()
                 .map(member -> member.name() + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));
     }
 
-    private static void awaitRefusal(String reason, MemberProcess... members) {
-        for (MemberProcess member : members) {
+    private static void awaitRefusal(String reason, ClusterMember... members) {
+        for (ClusterMember member : members) {
             Eventually.holds(
                     member.name() + " says of somebody: " + reason,
                     LIMIT,
@@ -96,18 +95,17 @@ final class PeerNamesIT {
 
     @Test
     void membersWithoutCertificatesMakeTheirOwn() {
-        try (ProcessCluster cluster = ProcessCluster.create(2, "--peer-auto-tls", "--peer-client-cert-auth")) {
-            cluster.members().forEach(MemberProcess::peersOverTls);
+        try (TestCluster cluster = TestCluster.create(2, "--peer-auto-tls", "--peer-client-cert-auth")) {
+            cluster.members().forEach(ClusterMember::peersOverTls);
             cluster.startAll();
             PeerTlsIT.put(cluster, 0, "from one");
             PeerTlsIT.put(cluster, 1, "from the other");
 
             cluster.awaitSameHash(LIMIT);
-            for (MemberProcess member : cluster.members()) {
+            for (ClusterMember member : cluster.members()) {
                 assertThat(member.dataDirectory().resolve("fixtures/peer")).isNotEmptyDirectory();
                 assertThat(PeerTlsIT.refusals(member)).isEmpty();
             }
-            cluster.passed();
         }
     }
 }

@@ -9,9 +9,9 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.CallFailedException;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ final class PeerTlsIT {
     @TempDir
     private Path directory;
 
-    private static void secure(MemberProcess member, Pki.Pair pair, Path authority) {
+    private static void secure(ClusterMember member, Pki.Pair pair, Path authority) {
         member.peersOverTls()
                 .flags(
                         "--peer-cert-file=" + pair.certificate(),
@@ -59,7 +59,7 @@ final class PeerTlsIT {
                         "--peer-trusted-ca-file=" + authority);
     }
 
-    static void put(ProcessCluster cluster, int member, String value) {
+    static void put(TestCluster cluster, int member, String value) {
         Eventually.holds("a write through " + member, LIMIT, () -> {
             try {
                 cluster.client(member).execute(Action.Write.put("k", value));
@@ -75,9 +75,9 @@ final class PeerTlsIT {
     void onlyMembersWithACertificateTalkToEachOther() throws IOException {
         Pki authority = new Pki(directory, "peers");
         Path trusted = authority.certificate();
-        try (ProcessCluster cluster = ProcessCluster.create(4)) {
-            List<MemberProcess> members = cluster.members();
-            for (MemberProcess member : members.subList(0, 3)) {
+        try (TestCluster cluster = TestCluster.create(4)) {
+            List<ClusterMember> members = cluster.members();
+            for (ClusterMember member : members.subList(0, 3)) {
                 secure(member, authority.issue(member.name()), trusted);
             }
             secure(members.get(3), new Pki(directory, "elsewhere").issue("m4"), trusted);
@@ -85,7 +85,7 @@ final class PeerTlsIT {
                     .substring(0, cluster.initialCluster().lastIndexOf(','));
 
             members.subList(0, 3).forEach(member -> member.start(three));
-            members.subList(0, 3).forEach(MemberProcess::awaitReady);
+            members.subList(0, 3).forEach(ClusterMember::awaitReady);
             for (int i = 0; i < 3; i++) {
                 put(cluster, i, "v" + i);
             }
@@ -93,7 +93,6 @@ final class PeerTlsIT {
             strangersAreRefused(members);
             renewal(cluster, authority);
             silenceKeepsNobodyOut(cluster);
-            cluster.passed();
         }
     }
 
@@ -102,11 +101,11 @@ final class PeerTlsIT {
     void aMemberThatIsAddedJoinsOverTls() throws IOException {
         Pki authority = new Pki(directory, "growing");
         Path trusted = authority.certificate();
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.create(1)) {
             secure(cluster.member(0), authority.issue("m1"), trusted);
             cluster.startAll();
             put(cluster, 0, "before");
-            MemberProcess added = cluster.enlarge();
+            ClusterMember added = cluster.enlarge();
             secure(added, authority.issue(added.name()), trusted);
 
             cluster.etcdctl(0)
@@ -116,7 +115,6 @@ final class PeerTlsIT {
 
             put(cluster, 1, "after");
             cluster.awaitSameHash(LIMIT);
-            cluster.passed();
         }
     }
 
@@ -132,8 +130,8 @@ final class PeerTlsIT {
         }
     }
 
-    private static void strangersAreRefused(List<MemberProcess> members) throws IOException {
-        MemberProcess first = members.get(0);
+    private static void strangersAreRefused(List<ClusterMember> members) throws IOException {
+        ClusterMember first = members.get(0);
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), first.peerPort());
                 Socket unfinished = new Socket(InetAddress.getLoopbackAddress(), first.peerPort());
                 Socket plain = new Socket(InetAddress.getLoopbackAddress(), first.peerPort())) {
@@ -142,7 +140,7 @@ final class PeerTlsIT {
             List<String> withoutCertificate =
                     List.of(Judges.openssl().toString(), "s_client", "-connect", "127.0.0.1:" + first.peerPort());
             Shell.run(LIMIT, Map.of(), withoutCertificate, "");
-            MemberProcess foreign = members.get(3);
+            ClusterMember foreign = members.get(3);
             foreign.start(
                     members.get(0).name() + "=" + first.peerUrl() + "," + foreign.name() + "=" + foreign.peerUrl());
 
@@ -163,14 +161,14 @@ final class PeerTlsIT {
     }
 
     /** Opens more silent connections than the handshake rate allows. */
-    private static void silenceKeepsNobodyOut(ProcessCluster cluster) throws IOException {
-        MemberProcess restarted = cluster.member(2);
+    private static void silenceKeepsNobodyOut(TestCluster cluster) throws IOException {
+        ClusterMember restarted = cluster.member(2);
         restarted.kill();
         Deque<SocketChannel> silent = new ArrayDeque<>();
         try {
             restarted.start(cluster.initialCluster());
             Eventually.holds("it joins through the silence", LIMIT, () -> {
-                for (MemberProcess member : cluster.members().subList(0, 2)) {
+                for (ClusterMember member : cluster.members().subList(0, 2)) {
                     connect(member, silent);
                 }
                 return restarted.log().contains("ready to serve");
@@ -187,7 +185,7 @@ final class PeerTlsIT {
     }
 
     /** Called about forty times a second; does not wait for a slow accept. */
-    private static void connect(MemberProcess member, Deque<SocketChannel> silent) {
+    private static void connect(ClusterMember member, Deque<SocketChannel> silent) {
         try {
             for (int i = 0; i < SILENT_AT_ONCE; i++) {
                 SocketChannel channel = SocketChannel.open();
@@ -204,7 +202,7 @@ final class PeerTlsIT {
     }
 
     /** Its log lines about rejected connections. */
-    static String refusals(MemberProcess member) {
+    static String refusals(ClusterMember member) {
         return String.join(
                 "\n",
                 member.log()
@@ -214,12 +212,12 @@ final class PeerTlsIT {
     }
 
     /** Member by member, without a restart: first all trust both authorities, then the certificates change. */
-    private void renewal(ProcessCluster cluster, Pki authority) throws IOException {
+    private void renewal(TestCluster cluster, Pki authority) throws IOException {
         Pki next = new Pki(directory, "next");
         Path both = directory.resolve("both.pem");
         Files.writeString(both, Files.readString(authority.certificate()) + Files.readString(next.certificate()));
         Files.copy(both, authority.certificate(), StandardCopyOption.REPLACE_EXISTING);
-        for (MemberProcess member : cluster.members().subList(0, 3)) {
+        for (ClusterMember member : cluster.members().subList(0, 3)) {
             Pki.Pair renewed = next.issue(member.name());
             Files.copy(
                     renewed.certificate(),

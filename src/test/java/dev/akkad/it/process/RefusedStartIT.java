@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** A member that cannot start exits with a one-line error, and leaves its data directory as it was. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@AsProcesses
 final class RefusedStartIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -36,10 +38,10 @@ final class RefusedStartIT {
     @Test
     void aSecondProcessDoesNotGetTheDirectory() throws IOException {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd waits for the lock instead");
-        try (ProcessCluster cluster = ProcessCluster.of(1);
-                ProcessCluster other = ProcessCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.of(1);
+                TestCluster other = TestCluster.create(1)) {
             cluster.client(0).execute(Action.Write.put("k", "v"), Duration.ofSeconds(20));
-            MemberProcess owner = cluster.member(0);
+            ClusterMember owner = cluster.member(0);
             // A flag given later wins.
             other.member(0).flags("--data-dir=" + owner.dataDirectory());
 
@@ -54,49 +56,44 @@ final class RefusedStartIT {
             owner.resume();
             assertThat(cluster.etcdctl().run("get", "k", "--print-value-only").ok())
                     .isEqualTo("v");
-            cluster.passed();
-            other.passed();
         }
     }
 
     @Test
     void anOccupiedPortIsNamedAndNothingWritten() throws IOException {
         for (boolean peerPort : new boolean[] {false, true}) {
-            try (ProcessCluster cluster = ProcessCluster.create(1)) {
-                MemberProcess member = cluster.member(0);
+            try (TestCluster cluster = TestCluster.create(1)) {
+                ClusterMember member = cluster.member(0);
                 int port = URI.create(peerPort ? member.peerUrl() : member.clientUrl())
                         .getPort();
                 try (ServerSocket occupied = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                     assertRefused(cluster, ExitCode.STARTUP, Integer.toString(occupied.getLocalPort()));
                 }
                 assertNothingWritten(member.dataDirectory());
-                cluster.passed();
             }
         }
     }
 
     @Test
     void anUnknownFlagIsNamedAndNothingWritten() throws IOException {
-        try (ProcessCluster cluster = ProcessCluster.create(1, "--no-such-flag=1")) {
+        try (TestCluster cluster = TestCluster.create(1, "--no-such-flag=1")) {
             assertRefused(cluster, ExitCode.FLAGS, "no-such-flag");
             assertNothingWritten(cluster.member(0).dataDirectory());
-            cluster.passed();
         }
     }
 
     @Test
     void contradictingFlagsAreRefused() throws IOException {
-        try (ProcessCluster cluster = ProcessCluster.create(1, "--heartbeat-interval=500", "--election-timeout=1000")) {
+        try (TestCluster cluster = TestCluster.create(1, "--heartbeat-interval=500", "--election-timeout=1000")) {
             assertRefused(cluster, ExitCode.FLAGS, "election-timeout");
             assertNothingWritten(cluster.member(0).dataDirectory());
-            cluster.passed();
         }
     }
 
     @Test
     void aForeignDirectoryIsLeftAlone() throws IOException {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd does not look");
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.create(1)) {
             Path directory = cluster.member(0).dataDirectory();
             Files.createDirectories(directory);
             Files.writeString(directory.resolve("notes.txt"), "mine");
@@ -105,7 +102,6 @@ final class RefusedStartIT {
             assertRefused(
                     cluster, ExitCode.STARTUP, "data directory " + directory + " is not akkad's: it holds notes.txt");
             assertThat(FileTree.hashes(directory)).isEqualTo(before);
-            cluster.passed();
         }
     }
 
@@ -114,8 +110,8 @@ final class RefusedStartIT {
     @Tier.Faults
     void aDamagedDirectoryIsNamedAndLeftAsItIs() throws IOException {
         assumeTrue(Program.underTest() == Program.AKKAD, "another layout");
-        try (ProcessCluster cluster = ProcessCluster.of(1)) {
-            MemberProcess member = cluster.member(0);
+        try (TestCluster cluster = TestCluster.of(1)) {
+            ClusterMember member = cluster.member(0);
             fillTables(cluster);
             // Opening turns logs into tables; what is written next is in logs again.
             assertThat(member.terminate(LIMIT)).isZero();
@@ -150,19 +146,18 @@ final class RefusedStartIT {
                             .lines())
                     .filteredOn(line -> line.startsWith("log"))
                     .hasSize(LOG_WRITES);
-            cluster.passed();
         }
     }
 
     /** More than LevelDB keeps in memory. */
-    private static void fillTables(ProcessCluster cluster) {
+    private static void fillTables(TestCluster cluster) {
         String large = "x".repeat(1_000_000);
         for (int i = 0; i < 10; i++) {
             cluster.client(0).execute(Action.Write.put("table" + i, large), Duration.ofSeconds(20));
         }
     }
 
-    private static void fillLogs(ProcessCluster cluster) {
+    private static void fillLogs(TestCluster cluster) {
         for (int i = 0; i < LOG_WRITES; i++) {
             cluster.client(0).execute(Action.Write.put("log" + i, "x".repeat(100)), Duration.ofSeconds(20));
         }
@@ -189,7 +184,7 @@ final class RefusedStartIT {
     }
 
     /** The only member of this cluster must refuse to start, with a one-line error. */
-    private static void assertRefused(ProcessCluster cluster, int exit, String reason) {
+    private static void assertRefused(TestCluster cluster, int exit, String reason) {
         Program program = Program.underTest();
         Shell.Result result =
                 Shell.run(LIMIT, program.environment(), cluster.member(0).command(cluster.initialCluster()));

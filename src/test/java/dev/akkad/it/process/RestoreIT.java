@@ -9,11 +9,11 @@ import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RestoreIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    private static ProcessCluster source;
+    private static TestCluster source;
     private static Etcdctl akkadctl;
 
     @TempDir
@@ -48,14 +47,8 @@ final class RestoreIT {
 
     @BeforeAll
     static void start() {
-        source = ProcessCluster.of(Program.ETCD, 1);
+        source = TestCluster.of(Program.ETCD, 1);
         akkadctl = source.etcdctl().akkadctl();
-    }
-
-    @AfterAll
-    static void stop() {
-        source.passed();
-        source.close();
     }
 
     private static Shell.Result akkadutl(String javaOptions, Object... arguments) {
@@ -67,8 +60,8 @@ final class RestoreIT {
                         .toList());
     }
 
-    private static void restore(Path file, ProcessCluster cluster, int index) {
-        MemberProcess member = cluster.member(index);
+    private static void restore(Path file, TestCluster cluster, int index) {
+        ClusterMember member = cluster.member(index);
         akkadutl(
                         "",
                         "snapshot",
@@ -97,7 +90,7 @@ final class RestoreIT {
     void aMemberOfAnotherSnapshotOrOfNoneIsRefused(boolean isRestored) {
         Path older = snapshotWith("older");
         Path newer = snapshotWith("newer");
-        try (ProcessCluster cluster = ProcessCluster.create(3)) {
+        try (TestCluster cluster = TestCluster.create(3)) {
             for (int i = 0; i < 3; i++) {
                 if (i > 0 || isRestored) {
                     restore(i == 0 ? older : newer, cluster, i);
@@ -108,7 +101,6 @@ final class RestoreIT {
             assertThat(cluster.member(0).log()).contains("restored from another snapshot than the majority");
             cluster.member(1).awaitReady();
             assertThat(cluster.etcdctl(1).run("get", "k").lines()).containsExactly("k", "newer");
-            cluster.passed();
         }
     }
 
@@ -147,14 +139,13 @@ final class RestoreIT {
     @Test
     void aRestoreNeedsNoMemoryForAnIndex() {
         Path file = directory.resolve("large.db");
-        try (ProcessCluster large = ProcessCluster.of(Program.ETCD, 1, "--unsafe-no-fsync");
+        try (TestCluster large = TestCluster.of(Program.ETCD, 1, "--unsafe-no-fsync");
                 Bulk bulk = new Bulk(large.member(0).endpoint())) {
             for (int i = 0; i < 2000; i++) {
                 bulk.put(i + "k".repeat(32_000), ByteString.EMPTY);
             }
             bulk.await();
             large.etcdctl().run(LIMIT, "snapshot", "save", file.toString()).ok();
-            large.passed();
         }
         assertThat(akkadutl(
                                 "-Xmx32m -XX:+PrintCommandLineFlags",

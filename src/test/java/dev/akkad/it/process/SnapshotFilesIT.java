@@ -14,14 +14,13 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.it.cluster.Bulk;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Leftovers;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -83,12 +82,12 @@ final class SnapshotFilesIT {
         }
     }
 
-    private MemberProcess member(Program program, String name) {
+    private ClusterMember member(Program program, String name) {
         List<Integer> ports = Ports.free(2);
-        return new MemberProcess(program, name, directory, ports.get(0), ports.get(1));
+        return new ClusterMember(program, name, directory, ports.get(0), ports.get(1));
     }
 
-    private static void start(MemberProcess member) {
+    private static void start(ClusterMember member) {
         member.start(member.name() + "=" + member.peerUrl());
         member.awaitReady();
     }
@@ -105,7 +104,7 @@ final class SnapshotFilesIT {
     }
 
     /** The restore arguments common to akkad's and etcd's tools. */
-    private static String[] restoring(Path file, MemberProcess member, String initialCluster) {
+    private static String[] restoring(Path file, ClusterMember member, String initialCluster) {
         return new String[] {
             "restore",
             file.toString(),
@@ -116,7 +115,7 @@ final class SnapshotFilesIT {
         };
     }
 
-    private static void restoreByEtcd(Path file, MemberProcess member) {
+    private static void restoreByEtcd(Path file, ClusterMember member) {
         String[] restoring = restoring(file, member, member.name() + "=" + member.peerUrl());
         tool(Judges.etcdutl(), etcdsRestoring(restoring)).ok();
     }
@@ -125,7 +124,7 @@ final class SnapshotFilesIT {
         return Stream.concat(Stream.of("snapshot"), Stream.of(restoring)).toArray(String[]::new);
     }
 
-    private static void restoreByAkkad(Path file, MemberProcess member, String initialCluster) {
+    private static void restoreByAkkad(Path file, ClusterMember member, String initialCluster) {
         akkadSnapshot(restoring(file, member, initialCluster));
     }
 
@@ -204,8 +203,8 @@ final class SnapshotFilesIT {
     @Test
     void theRealEtcdStartsFromAkkadsSnapshot() throws InterruptedException {
         Path file = directory.resolve("akkad.db");
-        try (SingleMember akkad = SingleMember.akkadHere();
-                MemberProcess real = member(Program.ETCD, "e1")) {
+        try (ClusterMember akkad = TestCluster.single(Program.AKKAD);
+                ClusterMember real = member(Program.ETCD, "e1")) {
             fill(akkad.endpoint());
             long before = revision(akkad.endpoint());
             save(akkad.endpoint(), file);
@@ -232,8 +231,8 @@ final class SnapshotFilesIT {
     @Test
     void akkadStartsFromTheRealEtcdsSnapshot() throws InterruptedException {
         Path file = directory.resolve("etcd.db");
-        try (MemberProcess real = member(Program.ETCD, "e1");
-                MemberProcess akkad = member(Program.AKKAD, "a1")) {
+        try (ClusterMember real = member(Program.ETCD, "e1");
+                ClusterMember akkad = member(Program.AKKAD, "a1")) {
             start(real);
             fill(real.endpoint());
             save(real.endpoint(), file);
@@ -264,8 +263,8 @@ final class SnapshotFilesIT {
     @Test
     void akkadStartsFromTheDatabaseOfAStoppedEtcdIfToldToSkipTheHash() throws IOException {
         Path file = directory.resolve("db");
-        try (MemberProcess real = member(Program.ETCD, "e1");
-                MemberProcess akkad = member(Program.AKKAD, "a1")) {
+        try (ClusterMember real = member(Program.ETCD, "e1");
+                ClusterMember akkad = member(Program.AKKAD, "a1")) {
             start(real);
             fill(real.endpoint());
             long revision = revision(real.endpoint());
@@ -296,9 +295,9 @@ final class SnapshotFilesIT {
     /** In both directions: users can log in, and keep their permissions. */
     @Test
     void usersGoWithTheSnapshotAndLogInWithTheirOldPasswords() {
-        try (SingleMember akkad = SingleMember.akkadHere("--bcrypt-cost=4");
-                MemberProcess real = member(Program.ETCD, "e1");
-                MemberProcess again = member(Program.AKKAD, "a2")) {
+        try (ClusterMember akkad = TestCluster.single(Program.AKKAD, "--bcrypt-cost=4");
+                ClusterMember real = member(Program.ETCD, "e1");
+                ClusterMember again = member(Program.AKKAD, "a2")) {
             List.of(
                             "user add root:root-password",
                             "user grant-role root root",
@@ -351,19 +350,19 @@ final class SnapshotFilesIT {
     @Test
     void threeMembersStartFromOneFileAndTheirLogGoesOnFromThere() {
         Path file = directory.resolve("one.db");
-        try (SingleMember first = SingleMember.akkadHere();
-                ProcessCluster cluster = ProcessCluster.create(3)) {
+        try (ClusterMember first = TestCluster.single(Program.AKKAD);
+                TestCluster cluster = TestCluster.create(3)) {
             fill(first.endpoint());
             tool(Judges.etcdctl(), "--endpoints=" + first.endpoint(), "snapshot", "save", file.toString())
                     .ok();
             long revision = revision(first.endpoint());
             Facts expected = Facts.of(Judges.etcdctl(), first.endpoint(), revision);
-            for (MemberProcess member : cluster.members()) {
+            for (ClusterMember member : cluster.members()) {
                 restoreByAkkad(file, member, cluster.initialCluster());
             }
 
             cluster.startAll();
-            for (MemberProcess member : cluster.members()) {
+            for (ClusterMember member : cluster.members()) {
                 assertThat(Facts.of(Judges.etcdctl(), member.endpoint(), revision))
                         .isEqualTo(expected);
             }
@@ -373,7 +372,6 @@ final class SnapshotFilesIT {
             cluster.startAll();
             cluster.awaitSameHash(LIMIT);
             cluster.awaitAllUp(LIMIT);
-            cluster.passed();
         }
     }
 
@@ -381,8 +379,8 @@ final class SnapshotFilesIT {
     @Test
     void aRestoreThatIsKilledLeavesNothingThatStarts() throws IOException {
         Path file = directory.resolve("killed.db");
-        try (SingleMember first = SingleMember.akkadHere();
-                MemberProcess second = member(Program.AKKAD, "a2")) {
+        try (ClusterMember first = TestCluster.single(Program.AKKAD);
+                ClusterMember second = member(Program.AKKAD, "a2")) {
             try (Bulk bulk = new Bulk(first.endpoint())) {
                 for (int i = 0; i < 1500; i++) {
                     bulk.put("key-" + i, ByteString.copyFrom(new byte[20_000]));
@@ -415,12 +413,12 @@ final class SnapshotFilesIT {
         }
     }
 
-    private static ServerSettings settings(MemberProcess member, String cluster) {
+    private static ServerSettings settings(ClusterMember member, String cluster) {
         List<String> command = member.command(cluster);
         return ServerSettings.of(command.subList(1, command.size()), Map.of());
     }
 
-    private static Process startRestore(Path file, MemberProcess member, String cluster) throws IOException {
+    private static Process startRestore(Path file, ClusterMember member, String cluster) throws IOException {
         List<String> command = new ArrayList<>(List.of(Program.AKKAD.executable() + "", "snapshot"));
         command.addAll(List.of(restoring(file, member, cluster)));
         Process process = new ProcessBuilder(command)
@@ -434,7 +432,7 @@ final class SnapshotFilesIT {
     /** Clients that never read, and clients that disconnect, do not keep others from taking a snapshot. */
     @Test
     void concurrentSnapshotsAreLimitedAndADisconnectFreesASlot() {
-        try (SingleMember akkad = SingleMember.akkadHere()) {
+        try (ClusterMember akkad = TestCluster.single(Program.AKKAD)) {
             fill(akkad.endpoint());
             // An auto-tuned window could hold a whole snapshot, so a client that does not read would not block it.
             ManagedChannel channel = NettyChannelBuilder.forTarget("dns:///" + akkad.endpoint())

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Stalls;
+import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** A member stops within two seconds of SIGTERM, hands over, and answers the requests in flight. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tier.Faults
+@AsProcesses
 final class StartStopIT {
     /** Two seconds are promised; the rest is for {@code kill} and for detecting the exit. */
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
@@ -34,21 +36,20 @@ final class StartStopIT {
 
     @Test
     void sigtermEndsEveryMemberInTimeWhateverTheOthersDo() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             int leader = cluster.leader();
             int[] others = cluster.others(leader);
             cluster.member(others[0]).kill();
 
             assertThat(stop(cluster.member(leader))).isEqualTo(terminated());
             assertThat(stop(cluster.member(others[1]))).isEqualTo(terminated());
-            cluster.passed();
         }
     }
 
     /** Without the hand-over there would be no leader until an election time-out, at least eight seconds. */
     @Test
     void aLeaderThatStopsHandsOver() {
-        try (ProcessCluster cluster = ProcessCluster.of(3, "--heartbeat-interval=100", "--election-timeout=8000")) {
+        try (TestCluster cluster = TestCluster.of(3, "--heartbeat-interval=100", "--election-timeout=8000")) {
             int leader = cluster.leader();
             int other = cluster.others(leader)[0];
 
@@ -61,25 +62,23 @@ final class StartStopIT {
                     return false;
                 }
             });
-            cluster.passed();
         }
     }
 
     /** After "connection refused" a client can try another member; any other failure leaves a write in doubt. */
     @Test
     void requestsInFlightAreAnsweredBeforeAMemberStops() {
-        try (ProcessCluster cluster = ProcessCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.of(3)) {
             int leader = cluster.leader();
             int follower = cluster.others(leader)[0];
 
             assertThat(failuresWhileStopping(cluster, follower)).isEmpty();
             assertThat(failuresWhileStopping(cluster, leader)).isEmpty();
-            cluster.passed();
         }
     }
 
     /** The failures, other than "connection refused", of clients that write until their member is gone. */
-    private static List<String> failuresWhileStopping(ProcessCluster cluster, int index) {
+    private static List<String> failuresWhileStopping(TestCluster cluster, int index) {
         Queue<String> failures = new ConcurrentLinkedQueue<>();
         CountDownLatch busy = new CountDownLatch(20 * WRITERS);
         ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
@@ -111,7 +110,7 @@ final class StartStopIT {
         return List.copyOf(failures);
     }
 
-    private static int stop(MemberProcess member) {
+    private static int stop(ClusterMember member) {
         return Stalls.within(STOP_LIMIT, () -> member.terminate(EXIT_LIMIT));
     }
 

@@ -7,12 +7,12 @@ import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.SingleMember;
+import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
@@ -117,8 +117,8 @@ final class TlsIT {
         String unix = "unix://" + directory.resolve("a.sock");
         String unixs = "unixs://" + directory.resolve("b.sock");
         String authorityFile = authority.certificate().toString();
-        try (SingleMember member = SingleMember.akkadHere(
-                flags(String.join(",", https, http, unix, unixs), "--listen-metrics-urls=" + metrics))) {
+        try (ClusterMember member = TestCluster.single(
+                Program.AKKAD, flags(String.join(",", https, http, unix, unixs), "--listen-metrics-urls=" + metrics))) {
             assertThat(member.endpoint()).isNotEmpty();
             for (Path program : CLIENTS) {
                 String cacert = "--cacert=" + authorityFile;
@@ -187,8 +187,8 @@ final class TlsIT {
         Pki.Pair shown = replaced(new Pki.Pair(directory.resolve("shown.pem"), directory.resolve("shown.key")), server);
         Pki.Pair lost = authority.issue("lost");
         Pki.Pair stranger = new Pki(directory, "elsewhere").issue("stranger");
-        try (ProcessCluster cluster = ProcessCluster.create(1)) {
-            MemberProcess member = cluster.member(0);
+        try (TestCluster cluster = TestCluster.create(1)) {
+            ClusterMember member = cluster.member(0);
             member.flags(flags(url, "--cert-file=" + shown.certificate(), "--key-file=" + shown.key()));
             member.flags("--client-cert-auth", "--trusted-ca-file=" + authority.certificate());
             member.flags("--client-crl-file=" + list);
@@ -218,7 +218,6 @@ final class TlsIT {
                                     client.key().toString())
                             .stdout())
                     .contains("subject=CN=renewed");
-            cluster.passed();
         }
     }
 
@@ -229,8 +228,8 @@ final class TlsIT {
         String judgeUrl = url();
         String[] required = {"--client-cert-auth", "--trusted-ca-file=" + authority.certificate(), "--bcrypt-cost=4"};
         Pki.Pair unknown = authority.issue("unknown");
-        try (SingleMember akkad = SingleMember.akkadHere(flags(url, required));
-                SingleMember etcd = SingleMember.etcd(flags(judgeUrl, required))) {
+        try (ClusterMember akkad = TestCluster.single(Program.AKKAD, flags(url, required));
+                ClusterMember etcd = TestCluster.single(Program.ETCD, flags(judgeUrl, required))) {
             assertThat(akkad.endpoint()).isNotEqualTo(etcd.endpoint());
             for (String line : List.of(
                     "user add root:rp",
@@ -294,7 +293,7 @@ final class TlsIT {
     @Test
     void versionsCipherSuitesAndAutoTls() {
         String modern = url();
-        try (SingleMember member = SingleMember.akkadHere(flags(modern, "--tls-min-version=TLS1.3"))) {
+        try (ClusterMember member = TestCluster.single(Program.AKKAD, flags(modern, "--tls-min-version=TLS1.3"))) {
             assertThat(member.endpoint()).isNotEmpty();
             assertThat(connect(modern, "-tls1_2").exit()).isNotZero();
             assertThat(connect(modern, "-tls1_3", "-alpn", "h2,http/1.1").stdout())
@@ -303,8 +302,8 @@ final class TlsIT {
         }
         String old = url();
         String suite = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
-        try (SingleMember member =
-                SingleMember.akkadHere(flags(old, "--tls-max-version=TLS1.2", "--cipher-suites=" + suite))) {
+        try (ClusterMember member =
+                TestCluster.single(Program.AKKAD, flags(old, "--tls-max-version=TLS1.2", "--cipher-suites=" + suite))) {
             assertThat(member.endpoint()).isNotEmpty();
             assertThat(connect(old, "-tls1_3").exit()).isNotZero();
             assertThat(connect(old, "-cipher", "ECDHE-ECDSA-AES128-GCM-SHA256").exit())
@@ -312,8 +311,8 @@ final class TlsIT {
             assertThat(connect(old).stdout()).contains("ECDHE-ECDSA-AES256-GCM-SHA384");
         }
         String auto = url();
-        try (SingleMember member = SingleMember.akkadHere(
-                "--listen-client-urls=" + auto, "--advertise-client-urls=" + auto, "--auto-tls")) {
+        try (ClusterMember member = TestCluster.single(
+                Program.AKKAD, "--listen-client-urls=" + auto, "--advertise-client-urls=" + auto, "--auto-tls")) {
             assertThat(member.endpoint()).isNotEmpty();
             assertThat(new Curl(auto).run("/version", "-k").body()).contains("3.7.4");
             assertThat(connect(auto).stdout()).contains("O=akkad");
@@ -327,11 +326,12 @@ final class TlsIT {
      * or several on a busy machine: hence the put beforehand.)
      */
     @Test
+    @AsProcesses
     void slowHandshakesBlockNoOtherClient() throws IOException {
         String url = url();
         List<Socket> slow = new ArrayList<>();
         byte[] begin = {22, 3, 1, 2, 0, 1, 0, 1, (byte) 0xfc};
-        try (SingleMember member = SingleMember.akkadProcess(flags(url))) {
+        try (ClusterMember member = TestCluster.single(Program.AKKAD, flags(url))) {
             assertThat(member.endpoint()).isNotEmpty();
             String[] put = {"--cacert=" + authority.certificate(), "put", "k", "v"};
             assertThat(etcdctl(Judges.etcdctl(), url, put).ok()).isEqualTo("OK");

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
-import dev.akkad.it.cluster.MemberProcess;
-import dev.akkad.it.cluster.ProcessCluster;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
+@AsProcesses
 final class WholeStateIT {
     private static final String FAILPOINTS = "GOFAIL_FAILPOINTS";
     private static final String HANG = "=sleep(600000)";
@@ -31,9 +33,9 @@ final class WholeStateIT {
 
     @Test
     void aJoiningMemberAnswersProbesAndNoClient() {
-        try (ProcessCluster cluster = ProcessCluster.of(1, "--bcrypt-cost=4")) {
+        try (TestCluster cluster = TestCluster.of(1, "--bcrypt-cost=4")) {
             putAndEnableAuthentication(cluster);
-            MemberProcess joiner =
+            ClusterMember joiner =
                     cluster.enlarge().flags("--lab").environment(FAILPOINTS, "raftBeforeSaveSnap" + HANG);
             cluster.etcdctl(0)
                     .run(ROOT, "member", "add", joiner.name(), "--learner", "--peer-urls=" + joiner.peerUrl())
@@ -65,14 +67,13 @@ final class WholeStateIT {
             cluster.launch(1);
             assertThat(firstAnswer(joiner)).contains(ANONYMOUS);
             assertThat(cluster.etcdctl(0).run(ROOT, "member", "list").ok()).doesNotContain("127.0.0.1:1,");
-            cluster.passed();
         }
     }
 
     @Test
     void aCrashDoesNotBringBackTheGuardsOfTheStore() {
-        try (ProcessCluster cluster = ProcessCluster.create(1, "--bcrypt-cost=4", "--lab")) {
-            MemberProcess member = cluster.member(0).environment(FAILPOINTS, "beforeCommit" + HANG);
+        try (TestCluster cluster = TestCluster.create(1, "--bcrypt-cost=4", "--lab")) {
+            ClusterMember member = cluster.member(0).environment(FAILPOINTS, "beforeCommit" + HANG);
             cluster.start(0);
             putAndEnableAuthentication(cluster);
 
@@ -81,14 +82,13 @@ final class WholeStateIT {
             cluster.launch(0);
 
             assertThat(firstAnswer(member)).contains(ANONYMOUS);
-            cluster.passed();
         }
     }
 
     /** The election time-out is so long that the stop writes the fence, not the loss of the leader. */
     @Test
     void aMemberThatStoppedWithAnUncommittedWriteServesWithoutAMajority() {
-        try (ProcessCluster cluster = ProcessCluster.of(2, "--election-timeout=2000")) {
+        try (TestCluster cluster = TestCluster.of(2, "--election-timeout=2000")) {
             int leader = cluster.leader();
             cluster.etcdctl(leader).run("put", "k", "acknowledged").ok();
             cluster.member(1 - leader).kill();
@@ -98,11 +98,10 @@ final class WholeStateIT {
             cluster.launch(leader);
 
             assertThat(firstAnswer(cluster.member(leader))).contains("\"value\":\"YWNrbm93bGVkZ2Vk\"");
-            cluster.passed();
         }
     }
 
-    private static void putAndEnableAuthentication(ProcessCluster cluster) {
+    private static void putAndEnableAuthentication(TestCluster cluster) {
         Etcdctl etcdctl = cluster.etcdctl(0);
         etcdctl.run("put", "k", "secret").ok();
         etcdctl.run("user", "add", "root:r").ok();
@@ -118,7 +117,7 @@ final class WholeStateIT {
     }
 
     /** The first answer to an anonymous serializable read of "k", which is sent as soon as the port is open. */
-    private static String firstAnswer(MemberProcess member) {
+    private static String firstAnswer(ClusterMember member) {
         awaitPort(member);
         Curl curl = new Curl(member.clientUrl());
         return Eventually.find(
@@ -129,7 +128,7 @@ final class WholeStateIT {
                         .filter(body -> !body.contains("request timed out")));
     }
 
-    private static void awaitPort(MemberProcess member) {
+    private static void awaitPort(ClusterMember member) {
         Eventually.holds("the client port is open", () -> {
             try {
                 return page(member, "/version").status() == 200;
@@ -139,7 +138,7 @@ final class WholeStateIT {
         });
     }
 
-    private static HttpPage page(MemberProcess member, String path) {
+    private static HttpPage page(ClusterMember member, String path) {
         return HttpPage.get(member.clientUrl() + path);
     }
 }

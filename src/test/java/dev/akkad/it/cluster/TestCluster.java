@@ -4,11 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,73 +20,84 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A cluster of 1 to 5 members, each a process of its own on loopback with free ports and a new data directory.
+ * A cluster of 1 to 5 members on loopback, with free ports and new data directories.
  *
- * <p>Closing ends all processes, whatever happened to them, and removes the directory unless the test failed before
- * {@link #passed}: then the logs stay, and their place is printed.
+ * <p>Members of akkad run in this JVM. They are processes if the test says so ({@link AsProcesses}, {@link #in}), and
+ * outside {@link dev.akkad.Tier#CHECK} also if the test is about faults or etcd is the program under test.
+ *
+ * <p>{@link ClusterExtension} closes every cluster, and keeps the logs if the test failed.
  */
-public final class ProcessCluster implements Members, AutoCloseable {
+public final class TestCluster implements Members, AutoCloseable {
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(60);
     private static final Pattern SHOWN = Pattern.compile("(\\d+):\\d+");
     private static final Pattern HASH = Pattern.compile("\\d+ -?\\d+");
 
-    private final Path directory;
+    private final Path directory = ClusterExtension.newDirectory();
     private final Program program;
-    private final List<MemberProcess> members = new CopyOnWriteArrayList<>();
+    private final List<ClusterMember> members = new CopyOnWriteArrayList<>();
     private final Map<String, EtcdClient> clients = new HashMap<>();
-    private boolean passed;
+    private Form form = ClusterExtension.form();
 
-    private ProcessCluster(Program program, int size) {
+    private TestCluster(Program program, int size) {
         this.program = program;
-        try {
-            directory = Files.createTempDirectory("akkad-it-");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        List<Integer> ports = Ports.free(2 * size);
-        for (int i = 0; i < size; i++) {
-            members.add(new MemberProcess(program, "m" + (i + 1), directory, ports.get(2 * i), ports.get(2 * i + 1)));
-        }
+        IntStream.range(0, size).forEach(index -> define());
+        ClusterExtension.closeAtTheEnd(this::close);
     }
 
     /** A running cluster, all members ready. */
-    public static ProcessCluster of(int size, String... flags) {
+    public static TestCluster of(int size, String... flags) {
         return of(Program.underTest(), size, flags);
     }
 
     /** The same with a program other than the one under test, to compare with. */
-    public static ProcessCluster of(Program program, int size, String... flags) {
-        return create(program, size, flags).startedOrClosed();
+    public static TestCluster of(Program program, int size, String... flags) {
+        return create(program, size, flags).started();
     }
 
-    /** Starts all members and waits until they are ready; on failure it leaves no process behind. */
-    public ProcessCluster startedOrClosed() {
-        try {
-            startAll();
-            return this;
-        } catch (Throwable e) {
-            close();
-            throw e;
+    /** A running cluster of akkad and one of etcd, for tests that send the same requests to both. */
+    public static Map<Program, TestCluster> ofEachProgram(int size, String... flags) {
+        Map<Program, TestCluster> clusters = new EnumMap<>(Program.class);
+        for (Program program : Program.values()) {
+            clusters.put(program, of(program, size, flags));
         }
+        return clusters;
+    }
+
+    /** The only member of a running cluster. */
+    public static ClusterMember single(Program program, String... flags) {
+        return of(program, 1, flags).member(0);
     }
 
     /** A cluster that is not started yet. */
-    public static ProcessCluster create(int size, String... flags) {
+    public static TestCluster create(int size, String... flags) {
         return create(Program.underTest(), size, flags);
     }
 
-    public static ProcessCluster create(Program program, int size, String... flags) {
-        ProcessCluster cluster = new ProcessCluster(program, size);
+    public static TestCluster create(Program program, int size, String... flags) {
+        TestCluster cluster = new TestCluster(program, size);
         cluster.members.forEach(member -> member.flags(flags));
         return cluster;
     }
 
+    /** Later starts have this form, whatever the tier. */
+    public TestCluster in(Form otherForm) {
+        form = otherForm;
+        members.forEach(member -> member.in(otherForm));
+        return this;
+    }
+
+    /** Returns after {@link #startAll}. */
+    public TestCluster started() {
+        startAll();
+        return this;
+    }
+
     /** Starts every member that does not run, together, and waits until they are ready. */
     public void startAll() {
-        List<MemberProcess> down =
+        List<ClusterMember> down =
                 members.stream().filter(member -> !member.isAlive()).toList();
         down.forEach(member -> member.start(initialCluster()));
-        down.forEach(MemberProcess::awaitReady);
+        down.forEach(ClusterMember::awaitReady);
     }
 
     /** Starts one member and waits until it is ready. */
@@ -103,18 +112,23 @@ public final class ProcessCluster implements Members, AutoCloseable {
     }
 
     /** Defines one more member, not yet added or started, with the flags for joining. */
-    public MemberProcess enlarge() {
+    public ClusterMember enlarge() {
+        return define().flags("--initial-cluster-state=existing");
+    }
+
+    private ClusterMember define() {
         List<Integer> ports = Ports.free(2);
-        MemberProcess member = new MemberProcess(program, "m" + (size() + 1), directory, ports.get(0), ports.get(1));
-        members.add(member.flags("--initial-cluster-state=existing"));
+        ClusterMember member =
+                new ClusterMember(program, "m" + (size() + 1), directory, ports.get(0), ports.get(1)).in(form);
+        members.add(member);
         return member;
     }
 
-    public MemberProcess member(int index) {
+    public ClusterMember member(int index) {
         return members.get(index);
     }
 
-    public List<MemberProcess> members() {
+    public List<ClusterMember> members() {
         return List.copyOf(members);
     }
 
@@ -156,7 +170,7 @@ public final class ProcessCluster implements Members, AutoCloseable {
 
     /** All endpoints, separated by commas. */
     public String endpoints() {
-        return members.stream().map(MemberProcess::endpoint).collect(joining(","));
+        return members.stream().map(ClusterMember::endpoint).collect(joining(","));
     }
 
     /** etcdctl with all endpoints. */
@@ -238,7 +252,7 @@ public final class ProcessCluster implements Members, AutoCloseable {
 
     /** Waits until each member that runs sees all members, and no other node, Up in the Akka Cluster. */
     public void awaitAllUp(Duration limit) {
-        for (MemberProcess member : members) {
+        for (ClusterMember member : members) {
             if (member.isAlive()) {
                 Eventually.holds(
                         member.name() + " sees all members Up in the Akka Cluster",
@@ -252,20 +266,12 @@ public final class ProcessCluster implements Members, AutoCloseable {
         }
     }
 
-    /** To be called last: without it, {@link #close} keeps the logs. */
-    public void passed() {
-        passed = true;
-    }
-
+    /** Ends all members, whatever happened to them, and deletes their data. */
     @Override
-    public void close() {
+    public synchronized void close() {
         clients.values().forEach(EtcdClient::close);
-        members.forEach(MemberProcess::close);
-        if (!passed) {
-            System.err.println("The logs of this cluster stay in " + directory);
-            members.forEach(member -> FileTree.delete(member.dataDirectory()));
-        } else {
-            FileTree.delete(directory);
-        }
+        clients.clear();
+        members.forEach(ClusterMember::close);
+        members.forEach(member -> FileTree.delete(member.dataDirectory()));
     }
 }

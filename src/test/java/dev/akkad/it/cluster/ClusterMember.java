@@ -1,9 +1,12 @@
 package dev.akkad.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.akkad.Eventually;
-import java.io.File;
+import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.node.PortDecorator;
+import dev.akkad.server.ActorMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -16,13 +19,15 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One member as a process of its own, with its directory, ports and log. */
-public final class MemberProcess implements AutoCloseable {
+/** One member in either {@link Form}, with its directory, ports and log. */
+public final class ClusterMember implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
+    private static final Duration KILL_LIMIT = Duration.ofMinutes(1);
+    private static final String NEEDS_PROCESS = "%s needs a process: mark the test @AsProcesses";
 
     private final Program program;
     private Path executable;
@@ -46,16 +51,25 @@ public final class MemberProcess implements AutoCloseable {
     /** Further peer URLs, at which it listens as well. */
     private final List<String> morePeerUrls = new ArrayList<>();
 
-    private @Nullable Process process;
+    private Form form = ClusterExtension.form();
+    private PortDecorator ports = PortDecorator.NONE;
+    private volatile @Nullable MemberRun run;
     private int incarnation;
 
-    public MemberProcess(Program program, String name, Path directory, int clientPort, int peerPort) {
+    public ClusterMember(Program program, String name, Path directory, int clientPort, int peerPort) {
         this.program = program;
         this.executable = program.executable();
         this.name = name;
         this.directory = directory;
         this.clientPort = clientPort;
         this.peerPort = peerPort;
+        ClusterExtension.closeAtTheEnd(this::close);
+    }
+
+    /** Later starts have this form, unless the program is etcd. */
+    ClusterMember in(Form otherForm) {
+        form = otherForm;
+        return this;
     }
 
     public String name() {
@@ -94,7 +108,7 @@ public final class MemberProcess implements AutoCloseable {
         return Stream.concat(Stream.of(first), morePeerUrls.stream()).toList();
     }
 
-    public MemberProcess alsoAt(String url) {
+    public ClusterMember alsoAt(String url) {
         morePeerUrls.add(url);
         return this;
     }
@@ -105,7 +119,7 @@ public final class MemberProcess implements AutoCloseable {
     }
 
     /** Advertises a different host than it listens on. */
-    public MemberProcess knownAs(String host) {
+    public ClusterMember knownAs(String host) {
         advertisedPeerHost = host;
         return this;
     }
@@ -121,13 +135,13 @@ public final class MemberProcess implements AutoCloseable {
     }
 
     /** TLS between members; needs flags that say with which certificates. */
-    public MemberProcess peersOverTls() {
+    public ClusterMember peersOverTls() {
         peerScheme = "https";
         return this;
     }
 
     /** Gives it this address in a network of its own; outside clients can only use the Unix socket. */
-    public MemberProcess livesAt(String address, Path socket) {
+    public ClusterMember livesAt(String address, Path socket) {
         peerHost = address;
         socketUrl = ",unix://" + socket;
         return this;
@@ -137,33 +151,39 @@ public final class MemberProcess implements AutoCloseable {
         return directory.resolve(name + ".etcd");
     }
 
-    /** A name that distinguishes this process from the member's earlier ones. */
+    /** A name that distinguishes this incarnation from the member's earlier ones. */
     String incarnation() {
         return name + "#" + incarnation;
     }
 
     /** Adds flags to every later start. */
-    public MemberProcess flags(String... flags) {
+    public ClusterMember flags(String... flags) {
         extraFlags.addAll(Arrays.asList(flags));
         return this;
     }
 
     /** Later starts run this executable, another release of the same program, unchanged. */
-    public MemberProcess program(Path otherExecutable) {
+    public ClusterMember program(Path otherExecutable) {
         executable = otherExecutable;
         return environment("AKKAD_NO_BUILD", "1");
     }
 
     /** Sets a variable for every later start. */
-    public MemberProcess environment(String variable, String value) {
+    public ClusterMember environment(String variable, String value) {
         extraEnvironment.put(variable, value);
         return this;
     }
 
     /** Every later start goes through this command, which must leave the member a child of ours. */
-    public MemberProcess tracedBy(List<String> command) {
+    public ClusterMember tracedBy(List<String> command) {
         tracer = command;
         return this;
+    }
+
+    /** Later starts run in this JVM, behind ports that inject faults. */
+    public ClusterMember decoratedBy(PortDecorator decorator) {
+        ports = decorator;
+        return in(Form.THIS_JVM);
     }
 
     public List<String> command(String initialCluster) {
@@ -183,61 +203,86 @@ public final class MemberProcess implements AutoCloseable {
     }
 
     /**
-     * Starts the process and returns at once.
+     * Starts it and returns at once.
      *
      * @param initialCluster "" = omit the cluster and its own peer URL, because it has data
      */
     public void start(String initialCluster) {
         assertThat(isAlive()).as("%s runs already", name).isFalse();
         incarnation++;
-        List<String> command = new ArrayList<>(tracer);
-        command.addAll(command(initialCluster));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                .redirectErrorStream(true)
-                .redirectOutput(logFile().toFile());
-        builder.environment().putAll(program.environment());
-        builder.environment().putAll(extraEnvironment);
-        try {
-            process = builder.start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        List<String> command = command(initialCluster);
+        run = program == Program.AKKAD && form == Form.THIS_JVM ? startInThisJvm(command) : startProcess(command);
+    }
+
+    private MemberRun startInThisJvm(List<String> command) {
+        boolean needsProcess = !tracer.isEmpty()
+                || extraEnvironment.keySet().stream().anyMatch(variable -> variable.startsWith("AKKAD_"))
+                || extraFlags.stream().anyMatch(flag -> flag.startsWith("--log-"));
+        assertThat(needsProcess).as(NEEDS_PROCESS, name).isFalse();
+        return JvmRun.start(name, command.subList(1, command.size()), Map.copyOf(extraEnvironment), ports, logFile());
+    }
+
+    private MemberRun startProcess(List<String> command) {
+        if (program == Program.AKKAD) {
+            ClusterExtension.countMemberJvm();
         }
-        Leftovers.watch(process);
+        Map<String, String> environment = new HashMap<>(program.environment());
+        environment.putAll(extraEnvironment);
+        return ProcessRun.start(Stream.concat(tracer.stream(), command.stream()).toList(), environment, logFile());
     }
 
     /** Waits for the line that scripts around etcd wait for. */
     public void awaitReady() {
         Eventually.holds(name + " says it is ready", START_LIMIT, () -> {
-            assertThat(isAlive()).as("%s died while starting:%n%s", name, log()).isTrue();
+            if (!isAlive()) {
+                fail("%s ended with %d while starting:%n%s", name, awaitEnd(KILL_LIMIT), log());
+            }
             return log().contains(program.readyLine());
         });
     }
 
     public boolean isAlive() {
-        return process != null && process.isAlive();
+        return run != null && run.isAlive();
     }
 
     public long pid() {
-        return running().pid();
+        assertThat(running()).as(NEEDS_PROCESS, name).isInstanceOf(ProcessRun.class);
+        return ((ProcessRun) running()).process().pid();
     }
 
-    /** {@code kill -9}: returns when the process is gone. */
+    /** The server of a ready member in this JVM. */
+    public ActorMember server() {
+        return ((JvmRun) running()).server();
+    }
+
+    /** What the client port of a ready member in this JVM calls. */
+    public MemberNode node() {
+        return server().system().node();
+    }
+
+    public double metric(String metric) {
+        return HttpPage.metric(clientUrl(), metric);
+    }
+
+    /** {@code kill -9}: returns when it is gone. */
     public void kill() {
-        Process victim = running();
-        Shell.destroy(victim);
-        awaitExit(victim, Duration.ofSeconds(10));
+        running().kill();
+        awaitEnd(KILL_LIMIT);
     }
 
-    /** SIGTERM: returns the exit code, and fails if the process outlives the limit. */
+    /** SIGTERM: returns the exit code, and fails if it outlives the limit. */
     public int terminate(Duration limit) {
-        Shell.signal("TERM", pid());
-        return awaitExit(running(), limit);
+        running().terminate();
+        return awaitEnd(limit);
     }
 
-    /** Waits until it ends by itself; returns the exit code. */
+    /** Waits until it ends; returns the exit code. */
     public int awaitEnd(Duration limit) {
-        return awaitExit(java.util.Objects.requireNonNull(process), limit);
+        MemberRun ending = Objects.requireNonNull(run);
+        assertThat(ending.ends(limit))
+                .as(() -> "%s is gone within %s:%n%s".formatted(name, limit, log()))
+                .isTrue();
+        return ending.exitCode();
     }
 
     public void pause() {
@@ -275,8 +320,12 @@ public final class MemberProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        if (process != null) {
-            Shell.destroy(process);
+        MemberRun last = run;
+        if (last != null) {
+            last.kill();
+            assertThat(last.ends(KILL_LIMIT))
+                    .as("%s is gone after its kill", name)
+                    .isTrue();
         }
     }
 
@@ -284,20 +333,8 @@ public final class MemberProcess implements AutoCloseable {
         return directory.resolve("%s-%d.log".formatted(name, incarnation));
     }
 
-    private Process running() {
+    private MemberRun running() {
         assertThat(isAlive()).as("%s runs", name).isTrue();
-        return java.util.Objects.requireNonNull(process);
-    }
-
-    private int awaitExit(Process ending, Duration limit) {
-        try {
-            assertThat(ending.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS))
-                    .as("%s is gone within %s:%n%s", name, limit, log())
-                    .isTrue();
-            return ending.exitValue();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return Objects.requireNonNull(run);
     }
 }

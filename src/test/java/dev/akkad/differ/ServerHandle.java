@@ -1,0 +1,33 @@
+package dev.akkad.differ;
+
+import dev.akkad.embed.AkkadCluster;
+import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.TestCluster;
+import java.util.List;
+
+/**
+ * A running cluster of one member.
+ *
+ * @param endpoint {@code host:port} of the client port
+ */
+record ServerHandle(String endpoint, String peerUrl, Runnable stop) {
+    static ServerHandle of(TestCluster cluster) {
+        return new ServerHandle(cluster.endpoints(), cluster.member(0).peerUrl(), cluster::close);
+    }
+
+    /** akkad-embed: in memory and without a peer port. */
+    static ServerHandle embedded(String... flags) {
+        AkkadCluster cluster =
+                AkkadCluster.builder().withAdditionalArgs(List.of(flags)).start();
+        String endpoint = "127.0.0.1:" + cluster.clientEndpoints().get(0).getPort();
+        return new ServerHandle(endpoint, "http://m1.invalid:2380", cluster::close);
+    }
+
+    String clientUrl() {
+        return "http://" + endpoint;
+    }
+
+    double metric(String name) {
+        return HttpPage.metric(clientUrl(), name);
+    }
+}

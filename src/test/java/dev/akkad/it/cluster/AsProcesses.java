@@ -1,0 +1,14 @@
+package dev.akkad.it.cluster;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Runs the members of a test or a class as processes in every tier: for signals, heap limits, tracers, the lab, other
+ * releases, and whatever the launcher does.
+ */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface AsProcesses {}
