@@ -109,6 +109,13 @@ final class ArchitectureTest {
             .because("they work on etcd as well, and load nothing that they do not need");
 
     @ArchTest
+    static final ArchRule ONLY_THE_SIMULATION_KNOWS_A_DEFECT = noClasses()
+            .that(notIn(tree("sim")))
+            .should()
+            .dependOnClassesThat(simpleName("Defect"))
+            .because("a deliberate bug is a patch in src/main/mutants");
+
+    @ArchTest
     static final ArchRule ONE_CLASS_KNOWS_THE_LAB = noClasses()
             .that(notIn(tree("lab")).and(DescribedPredicate.not(simpleName("LabHook"))))
             .should()

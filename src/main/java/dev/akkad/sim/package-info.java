@@ -13,6 +13,8 @@
  * <p>A run has three phases: faults under load, {@code Recovery} (liveness), and {@code Judge} (the history). The
  * simulation only implements a member's ports; it makes no decision for the member.
  *
+ * <p>A {@link dev.akkad.sim.Mutant} runs the same simulation on the classes of {@code mutants.jar}.
+ *
  * <p>A seed must always give the same run. Draw only from {@code Options.stream}, and never depend on the iteration
  * order of a hash set of actor references: their UIDs come from {@code ThreadLocalRandom}, which depends on the
  * thread's id even when seeded. The names of random streams and the order of {@link dev.akkad.sim.Fault} and {@link

@@ -19,7 +19,7 @@ final class MutantsTest {
     static List<Mutant> mutants() {
         String named = System.getProperty("akkad.mutants", "");
         return named.isEmpty()
-                ? Mutant.all()
+                ? Rotation.choose(8, Mutant.all())
                 : Arrays.stream(named.split(",", -1)).map(Mutant::named).toList();
     }
 
@@ -36,6 +36,16 @@ final class MutantsTest {
         assertThat(mutant.isConvictedBy(Simulation.run(report.options())))
                 .as("without %s the same seed is sound", mutant)
                 .isFalse();
+    }
+
+    /** Without bit rot every checksum is right, so this run shows that the other patches do nothing while off. */
+    @Test
+    void aMutantWhoseBugIsNotReachedRunsAsTheShippedClasses() {
+        Options options = Options.of(3).with(Setting.SECONDS, 6).with(Fault.BIT_ROT, 0);
+
+        Report report = Simulation.run(options, Trace.NONE, Mutant.named("checksum-ignored"));
+
+        assertThat(report).usingRecursiveComparison().isEqualTo(Simulation.run(options));
     }
 
     @Test

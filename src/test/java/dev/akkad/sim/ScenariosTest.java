@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
+import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** akkad passes every scenario: etcd's former bugs, and the classics of consensus. */
 @ExtendWith(Quiet.class)
 @Slow
 final class ScenariosTest {
+    static List<Scenario> scenarios() {
+        return Rotation.choose(8, List.of(Scenario.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("scenarios")
+    @Tier.Check
+    @Tier.Faults
     void akkadPasses(Scenario scenario) {
         Options options = scenario.options(1);
 

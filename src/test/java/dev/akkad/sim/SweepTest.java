@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,9 +14,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Slow
 final class SweepTest {
     @Test
+    @Tier.Check
+    @Tier.Faults
     void aShortSweepIsSound() throws InterruptedException {
         List<Report> failed = new ArrayList<>();
-        Sweep sweep = new Sweep(101, 112, seed -> Options.of(seed).with(Setting.SECONDS, 20), null, report -> {
+        long last = Tier.size(102, 112);
+        Sweep sweep = new Sweep(101, last, seed -> Options.of(seed).with(Setting.SECONDS, 20), null, report -> {
             if (!report.findings().isEmpty()) {
                 failed.add(report);
             }
@@ -30,6 +34,7 @@ final class SweepTest {
     }
 
     @Test
+    @Tier.Faults
     void aFailingRunIsShrunk() {
         Report failing = Mutant.CANARY.convict();
 

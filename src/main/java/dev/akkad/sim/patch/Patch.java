@@ -44,8 +44,10 @@ final class Patch {
         for (int i = 1; i < parts.length; i++) {
             Matcher hunk = HUNK.matcher(parts[i] + "\n");
             Checks.require(hunk.matches(), "%s: hunk %d is not '@ FILE', '- ' lines, '+ ' lines", name, i);
+            String original = unmarked(hunk.group(2));
+            Checks.require(!new Tokens(original).words().isEmpty(), "%s: hunk %d replaces no code", name, i);
             String replacement = unmarked(hunk.group(3)).replace(SWITCH, condition);
-            hunks.add(new Hunk(name, hunk.group(1), unmarked(hunk.group(2)), replacement));
+            hunks.add(new Hunk(name, hunk.group(1), original, replacement));
         }
         Checks.require(
                 hunks.stream().anyMatch(hunk -> hunk.replacement().contains(condition)),

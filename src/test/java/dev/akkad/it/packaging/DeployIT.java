@@ -104,6 +104,7 @@ final class DeployIT {
                 "lrwxrwxrwx usr/bin/akkadctl -> ../share/akkad/bin/akkadctl",
                 "lrwxrwxrwx usr/bin/akkadutl -> ../share/akkad/bin/akkadutl",
                 "-rw-r--r-- usr/share/akkad/akkad.jar",
+                "-rw-r--r-- usr/share/akkad/mutants.jar",
                 "-rw-r--r-- usr/lib/systemd/system/akkad.service",
                 "-rw-r--r-- usr/share/man/man1/akkad.1.gz",
                 "-rw-r--r-- usr/share/man/man1/akkad-lab.1.gz",
@@ -153,6 +154,9 @@ final class DeployIT {
             assertThat(new Curl(cluster.member(0).clientUrl()).run("/metrics").body())
                     .contains("akkad_build_info{version=\"" + Build.VERSION + "\"} 1");
         }
+        List<String> mutant = List.of(
+                home + "/bin/akkad", "sim", "--scenario=stale-read", "--seed=1", "--mutant=read-local", "--no-shrink");
+        assertThat(Shell.run(LIMIT, environment(), mutant).stdout()).contains("SAFETY");
         assertThat(home.resolve("share/man/man1/akkad.1.gz")).isNotEmptyFile();
         assertThat(home.resolve("share/bash-completion/completions/akkad"))
                 .content()
