@@ -1,5 +1,7 @@
 package dev.akkad;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,13 +22,20 @@ public final class Jdks {
 
     private Jdks() {}
 
-    /** The homes of the current one, and of every other that bin/akkad would find. */
+    /** The homes of the current one, of every other that bin/akkad would find, and of {@code AKKAD_JDK25}. */
     public static List<Path> all() {
         try (Stream<Path> others = Files.isDirectory(INSTALLED) ? Files.list(INSTALLED) : Stream.empty()) {
             Set<Path> homes = new LinkedHashSet<>(
                     List.of(Path.of(System.getProperty("java.home")).toRealPath()));
             for (Path home : others.sorted().filter(home -> feature(home) >= 17).toList()) {
                 homes.add(home.toRealPath());
+            }
+            String fetched = System.getenv().getOrDefault("AKKAD_JDK25", "");
+            if (!fetched.isEmpty()) {
+                assertThat(feature(Path.of(fetched)))
+                        .as("the version of the JDK in AKKAD_JDK25=%s; 0 = no JDK", fetched)
+                        .isGreaterThanOrEqualTo(25);
+                homes.add(Path.of(fetched).toRealPath());
             }
             return List.copyOf(homes);
         } catch (IOException e) {
@@ -36,6 +45,10 @@ public final class Jdks {
 
     public static Path newest() {
         return Collections.max(all(), Comparator.comparingInt(Jdks::feature));
+    }
+
+    public static Path oldest() {
+        return Collections.min(all(), Comparator.comparingInt(Jdks::feature));
     }
 
     /** Such as 17; 0 if it is no JDK. */

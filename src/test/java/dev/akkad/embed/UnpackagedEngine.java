@@ -35,7 +35,11 @@ final class UnpackagedEngine implements BeforeAllCallback {
         urls.add(Path.of("deploy/maven/engine").toUri().toURL());
         urls.add(Path.of("target/classes").toUri().toURL());
         try (Stream<Path> libraries = Files.list(Path.of("target/lib"))) {
-            for (Path library : libraries.sorted().toList()) {
+            // As in the artifact: Logback would compete with the engine's own logging.
+            for (Path library : libraries
+                    .filter(jar -> !jar.getFileName().toString().startsWith("logback"))
+                    .sorted()
+                    .toList()) {
                 urls.add(library.toUri().toURL());
             }
         }

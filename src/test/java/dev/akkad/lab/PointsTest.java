@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -54,17 +56,18 @@ final class PointsTest {
     @Test
     void disablingAPointWakesItsSleepers() throws Exception {
         points.enable("raftAfterSave", "sleep(\"10m\")");
-        CompletableFuture<Void> sleeper = CompletableFuture.runAsync(() -> {
-            try {
-                points.hit(Point.RAFT_AFTER_SAVE);
-            } catch (IOException e) {
-                throw new IllegalStateException(e);
-            }
+        FutureTask<Boolean> hit = new FutureTask<>(() -> {
+            points.hit(Point.RAFT_AFTER_SAVE);
+            return true;
         });
+        Thread sleeper = new Thread(hit);
+        sleeper.setDaemon(true);
+        sleeper.start();
+        Eventually.holds("it sleeps", () -> sleeper.getState() == Thread.State.TIMED_WAITING);
 
         points.disable("raftAfterSave");
 
-        sleeper.get(60, TimeUnit.SECONDS);
+        assertThat(hit.get(60, TimeUnit.SECONDS)).isTrue();
     }
 
     /** As in gofail, the client that sets a point gets its response before the point crashes the process. */

@@ -347,8 +347,10 @@ final class DataDirTest {
         try (DataDir dir = open(founded(temp.resolve("data")))) {
             for (int round = 0; round < 50; round++) {
                 LevelJournal journal = dir.openJournal();
+                assertThat(journal.lastSequence()).isEqualTo(round);
                 journal.append(List.of(JournalLogContract.record(round + 1L, 0)), 0);
                 LevelStore store = dir.openStore();
+                assertThat(store.durableIndex()).isEqualTo(round);
                 CheckpointStoreContract.putRange(store, round + 1L, round + 1L);
                 CheckpointStoreContract.writeAll(store);
                 if (round % 2 == 0) {

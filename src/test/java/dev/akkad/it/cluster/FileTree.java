@@ -1,5 +1,6 @@
 package dev.akkad.it.cluster;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,15 +52,12 @@ public final class FileTree {
         }
     }
 
-    /** Bytes of all files; files that vanish meanwhile may or may not count. */
+    /** Bytes of all files; those that vanish meanwhile may or may not count, all others do. */
     public static long bytes(Path root) {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.mapToLong(
-                            path -> path.toFile().isFile() ? path.toFile().length() : 0)
-                    .sum();
-        } catch (IOException | UncheckedIOException e) {
-            return 0;
-        }
+        File[] children = root.toFile().listFiles();
+        return children == null
+                ? root.toFile().length()
+                : Stream.of(children).mapToLong(child -> bytes(child.toPath())).sum();
     }
 
     /** The largest file directly in {@code directory} whose name matches. */

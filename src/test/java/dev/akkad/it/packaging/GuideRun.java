@@ -1,5 +1,6 @@
 package dev.akkad.it.packaging;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.akkad.Judges;
@@ -37,6 +38,7 @@ final class GuideRun {
     }
 
     private void run(List<Guide.Step> steps) throws IOException {
+        assertThat(steps).as("the commands of %s", page).isNotEmpty();
         Map<String, String> environment = new HashMap<>(program.environment());
         environment.put("TMPDIR", directory.toString());
         link("bin/akkad", program.executable());

@@ -22,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -178,18 +179,14 @@ final class ImageIT {
         awaitLog(first, startPod(first, nodes.subList(0, 1)), "ready to serve client requests");
         awaitProbes(first);
         etcdctl(first, "put", "/registry/namespaces/default", "v").ok();
+        lengthenTheLog(first);
 
         join(nodes.get(1), nodes.subList(0, 2));
         join(nodes.get(2), nodes);
         assertThat(etcdctl(first, "member", "list").lines()).hasSize(3).allMatch(line -> line.endsWith(", false"));
 
-        String id = id(first, first);
-        Eventually.holds(
-                "the first node is removed",
-                LIMIT,
-                () -> etcdctl(nodes.get(2), "member", "remove", id)
-                        .toString()
-                        .matches("(?s).*(removed from|member not found).*"));
+        assertThat(onceHealthy(nodes.get(2), "member", "remove", id(first, first)))
+                .contains("removed from");
         assertThat(Shell.ends(started.get(0), LIMIT)).isTrue();
         awaitProbes(nodes.get(2));
         assertThat(etcdctl(nodes.get(2), "get", "/registry/", "--prefix", "--print-value-only")
@@ -198,24 +195,49 @@ final class ImageIT {
         assertThat(etcdctl(nodes.get(2), "member", "list").lines()).hasSize(2);
     }
 
-    /** kubeadm repeats what is refused: an addition in the first five seconds, a promotion before the log is there. */
     private void join(Node node, List<Node> all) throws IOException {
         Node first = all.get(0);
-        Eventually.holds(
-                node.name() + " is added",
-                LIMIT,
-                () -> etcdctl(first, "member", "add", node.name(), "--learner", "--peer-urls=" + node.peerUrl())
-                                .exit()
-                        == 0);
+        onceHealthy(first, "member", "add", node.name(), "--learner", "--peer-urls=" + node.peerUrl());
         String id = id(first, node);
         assertThat(etcdctl(first, "member", "promote", id).stderr()).contains("in sync with leader");
 
         awaitLog(node, startPod(node, all), "ready to serve client requests");
+        etcdctl(first, "put", "joined", node.name()).ok();
         Eventually.holds(
-                node.name() + " is promoted",
+                node.name() + " has caught up",
                 LIMIT,
-                () -> etcdctl(first, "member", "promote", id).exit() == 0);
+                () -> etcdctl(node, "get", "joined", "--consistency=s", "--print-value-only")
+                        .ok()
+                        .equals(node.name()));
+        assertThat(etcdctl(first, "member", "promote", id).ok()).contains("promoted in cluster");
         awaitProbes(node);
+    }
+
+    /** A learner is in sync at 90 % of the log. In a shorter log, one entry in flight would be more than the rest. */
+    private static void lengthenTheLog(Node node) {
+        Path pki = image.resolve(PKI);
+        new Curl(node.clientUrl())
+                .run(
+                        "/v3/kv/put?[1-100]",
+                        "--fail",
+                        "--fail-early",
+                        "--cacert",
+                        pki.resolve("ca.crt").toString(),
+                        "--cert",
+                        pki.resolve("healthcheck-client.crt").toString(),
+                        "--key",
+                        pki.resolve("healthcheck-client.key").toString(),
+                        "--data",
+                        "{\"key\":\"aw==\"}");
+    }
+
+    /** Members refuse a change until they have been connected for five seconds; any other refusal fails the test. */
+    private static String onceHealthy(Node node, String... change) {
+        return Eventually.find(String.join(" ", change), LIMIT, () -> {
+            Shell.Result result = etcdctl(node, change);
+            boolean isEarly = result.exit() != 0 && result.stderr().contains("etcdserver: unhealthy cluster");
+            return isEarly ? Optional.empty() : Optional.of(result.ok());
+        });
     }
 
     /** The command of the static pod that kubeadm 1.34 writes. */

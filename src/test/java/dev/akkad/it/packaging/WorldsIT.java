@@ -33,8 +33,13 @@ final class WorldsIT {
     @TempDir
     Path directory;
 
-    private static void assumeJava25() {
-        assumeTrue(Jdks.feature(Jdks.newest()) >= 25, "worlds need a JDK 25 or newer in /usr/lib/jvm");
+    /** A missing JDK fails the test: skipping would leave the worlds untested on most machines. */
+    private static Path jdk25() {
+        Path jdk = Jdks.newest();
+        assertThat(Jdks.feature(jdk))
+                .as("worlds need a JDK 25 or newer: run 'bin/check --long packaging', or set AKKAD_JDK25")
+                .isGreaterThanOrEqualTo(25);
+        return jdk;
     }
 
     private String trials(Path jdk, String option, String... classes) {
@@ -66,8 +71,7 @@ final class WorldsIT {
 
     @Test
     void programsRunReplayInAnotherJvmAndAreToldWhereTheyCannot() {
-        assumeJava25();
-        String output = trials(Jdks.newest(), "-XX:hashCode=0", "ThreadTrials", "ClientTrials");
+        String output = trials(jdk25(), "-XX:hashCode=0", "ThreadTrials", "ClientTrials");
         Map<String, String> failures = byFirstGroup(Pattern.compile("(?m)^FAILED (\\w*): (.*(?:\\R  .*)*)"), output);
 
         assertThat(failures).as(output).hasSize(10);
@@ -91,15 +95,15 @@ final class WorldsIT {
         assertThat(output)
                 .containsPattern("ThreadTrials.java:\\d+ calls Instant.now\\(\\): it got its process's clock");
 
-        assertThat(byFirstGroup(SUMMARY, trials(Jdks.newest(), "-XX:hashCode=2", "ThreadTrials", "ClientTrials")))
+        assertThat(byFirstGroup(SUMMARY, trials(jdk25(), "-XX:hashCode=2", "ThreadTrials", "ClientTrials")))
                 .hasSize(15)
                 .isEqualTo(byFirstGroup(SUMMARY, output));
     }
 
     @Test
     void anOlderJavaSkipsThemWithTheReason() {
-        Path jdk = Jdks.all().get(0);
-        assumeTrue(Jdks.feature(jdk) < 25, "the build runs on Java 25 or newer");
+        Path jdk = Jdks.oldest();
+        assumeTrue(Jdks.feature(jdk) < 25, "this machine has no JDK before 25");
 
         assertThat(trials(jdk, "-Xmx256m", "ClientTrials").lines())
                 .hasSize(5)
@@ -109,7 +113,6 @@ final class WorldsIT {
     /** The twins have 1,000 worlds each, of which 50 run here. */
     @Test
     void eachFaultySampleFailsAndItsTwinPasses() throws IOException {
-        assumeJava25();
         Samples samples = new Samples(directory);
         Path project = samples.copy("worlds");
         for (String name : List.of("Counter", "Lock", "Watcher")) {
@@ -118,7 +121,7 @@ final class WorldsIT {
         }
 
         String output =
-                samples.run(Jdks.newest(), project, "test", "-Dtest=!JetcdTest").stdout();
+                samples.run(jdk25(), project, "test", "-Dtest=!JetcdTest").stdout();
 
         assertThat(output).containsPattern("Tests run: \\d+, Failures: 3, Errors: 0, Skipped: 0\\R");
         assertThat(output.lines().filter(line -> line.startsWith("mended: 50 worlds")))
@@ -133,11 +136,10 @@ final class WorldsIT {
 
     @Test
     void theJetcdThatRepeatedTransactionsCountsTooFar() throws IOException {
-        assumeJava25();
         Samples samples = new Samples(directory);
 
         Shell.Result build = samples.run(
-                Jdks.newest(),
+                jdk25(),
                 samples.copy("worlds"),
                 "test",
                 "-Dtest=JetcdTest",

@@ -1,14 +1,17 @@
 package dev.akkad.store.level;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class NativeLibraryTest {
+    /** The library is built for this platform only. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
     void loadingLeavesNoSystemPropertyBehind() {
-        assumeTrue(NativeLibrary.isLoaded());
+        assertThat(NativeLibrary.isLoaded()).isTrue();
 
         assertThat(System.getProperty("library.leveldbjni.path")).isNull();
     }
