@@ -329,11 +329,12 @@
       <artifactId>jspecify</artifactId>
     </dependency>
 
-    <!-- rewrites a user's classes for simulated worlds -->
+    <!-- rewrites a user's classes for simulated worlds; akkad-embed packs it, the server has no need of it -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
       <version>${asm.version}</version>
+      <scope>provided</scope>
     </dependency>
 
     <!-- akkad-embed's extensions and adapters; a test that uses them brings its own JUnit and jetcd -->
@@ -562,6 +563,7 @@
           <excludes>
             <!-- In akkad-embed. -->
             <exclude>dev/akkad/embed/**</exclude>
+            <exclude>dev/akkad/engine/**</exclude>
             <!-- A step of the build. -->
             <exclude>dev/akkad/sim/patch/**</exclude>
           </excludes>
@@ -643,7 +645,8 @@
               <skip>${akkad.packages.skip}</skip>
               <schemaVersion>1.6</schemaVersion>
               <outputFormat>xml</outputFormat>
-              <includeProvidedScope>false</includeProvidedScope>
+              <!-- For ASM. bom.xsl keeps only the libraries that are packed. -->
+              <includeProvidedScope>true</includeProvidedScope>
               <includeBomSerialNumber>false</includeBomSerialNumber>
               <skipAttach>true</skipAttach>
               <skipNotDeployed>false</skipNotDeployed>
@@ -702,6 +705,24 @@
             <configuration>
               <target>
                 <copy file="${project.build.directory}/mutants.jar" todir="${program.directory}" overwrite="true" />
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The packages ship all of lib, so a library that an earlier build left there must go. -->
+            <id>stale-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <pathconvert property="libraries" refid="maven.runtime.classpath" pathsep=",">
+                  <flattenmapper />
+                </pathconvert>
+                <delete>
+                  <fileset dir="${program.directory}/lib" excludes="${libraries}" erroronmissingdir="false" />
+                </delete>
               </target>
             </configuration>
           </execution>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Reduces the server's CycloneDX bill of materials to the jars that akkad-embed packs. -->
+<!-- Reduces the build's CycloneDX bill of materials to the jars that akkad-embed packs. -->
 <xsl:stylesheet version="1.0" xmlns:xsl="http://www.w3.org/1999/XSL/Transform"
     xmlns:bom="http://cyclonedx.org/schema/bom/1.6" xmlns="http://cyclonedx.org/schema/bom/1.6"
     exclude-result-prefixes="bom">

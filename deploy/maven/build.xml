@@ -33,8 +33,16 @@
   <target name="engine">
     <delete dir="${out}" />
     <copy todir="${inside}" file="${program.directory}/akkad.jar" />
-    <pack from="${basedir}/deploy/maven/engine" to="${inside}/akkad-engine.jar" />
+    <copy todir="${out}/engine">
+      <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />
+      <fileset dir="${basedir}/deploy/maven/engine" />
+    </copy>
+    <pack from="${out}/engine" to="${inside}/akkad-engine.jar" />
     <copy todir="${inside}">
+      <!-- Only the engine uses these, so the server's lib lacks them. -->
+      <file file="${org.ow2.asm:asm:jar}" />
+      <file file="${org.ow2.asm:asm-commons:jar}" />
+      <file file="${org.ow2.asm:asm-tree:jar}" />
       <fileset dir="${program.directory}/lib">
         <!-- Members of one JVM need no remoting. -->
         <exclude name="akka-cluster*" />

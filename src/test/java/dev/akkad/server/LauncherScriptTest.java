@@ -60,13 +60,19 @@ class LauncherScriptTest {
         assertThat(run(second, 0, "--help")).isEqualTo(Help.text());
     }
 
+    /** Copies the launcher as a checkout has it. */
+    private static Path copyOfCheckout(Path bin) throws IOException {
+        Files.copy(SCRIPT.resolveSibling("checkout.sh"), bin.resolve("checkout.sh"));
+        return Files.copy(SCRIPT, bin.resolve("akkad"));
+    }
+
     /** A checkout whose Java prints its arguments. */
     private Path echoingLauncher() throws IOException {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
         Files.createFile(Files.createDirectory(directory.resolve("target")).resolve("akkad.jar"));
-        Path script = Files.copy(SCRIPT, bin.resolve("akkad"));
+        Path script = copyOfCheckout(bin);
         environment.put("AKKAD_NO_BUILD", "1");
         return script;
     }
@@ -81,6 +87,31 @@ class LauncherScriptTest {
                 .contains(".Akkadutl");
         assertThat(run(Files.createSymbolicLink(directory.resolve("etcd"), script), 0))
                 .contains(" -jar ");
+    }
+
+    @Test
+    void everyProgramGetsTheCommonOptionsBeforeThoseOfTheUser() throws Exception {
+        Path script = echoingLauncher();
+        environment.put("AKKAD_JAVA_OPTS", "-Dfile.encoding=ASCII -Xmx1g");
+
+        for (String program : List.of("local", "snapshot", "sim")) {
+            assertThat(run(script, 0, program))
+                    .containsSubsequence("-XX:-UsePerfData", "-Dfile.encoding=UTF-8", " -Dfile.encoding=ASCII -Xmx1g ");
+        }
+        for (String program : List.of("bench", "lab")) {
+            assertThat(run(script, 0, program))
+                    .contains("-XX:-UsePerfData", "-Dfile.encoding=UTF-8")
+                    .doesNotContain("-Xmx1g");
+        }
+    }
+
+    @Test
+    void anInstallationWithoutItsJarSaysSoAndBuildsNothing() throws Exception {
+        Path script = Files.copy(
+                SCRIPT, Files.createDirectory(directory.resolve("bin")).resolve("akkad"));
+
+        assertThat(run(script, 1, "local"))
+                .isEqualTo("akkad: " + directory.toRealPath().resolve("akkad.jar") + " is missing\n");
     }
 
     @Test
@@ -115,7 +146,7 @@ class LauncherScriptTest {
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
         Files.createFile(directory.resolve("target")); // root may write to any directory
 
-        assertThat(run(Files.copy(SCRIPT, bin.resolve("akkad")), 1, "local"))
+        assertThat(run(copyOfCheckout(bin), 1, "local"))
                 .startsWith("akkad: cannot write to ")
                 .hasLineCount(1);
     }
@@ -133,7 +164,7 @@ class LauncherScriptTest {
                 """);
         assertThat(maven.toFile().setExecutable(true)).isTrue();
 
-        String output = run(Files.copy(SCRIPT, bin.resolve("akkad")), 0, "local");
+        String output = run(copyOfCheckout(bin), 0, "local");
 
         assertThat(output.replaceAll("\\(\\d+ s\\)", "(N s)").lines())
                 .containsExactly(

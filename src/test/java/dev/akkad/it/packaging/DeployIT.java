@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -123,6 +125,28 @@ final class DeployIT {
             assertThat(files).anyMatch(line -> line.startsWith(parts[0]) && line.endsWith(" ./" + parts[1]));
         }
         assertThat(control.ok()).contains("java17-runtime-headless", " Version: " + Build.VERSION + "\n");
+    }
+
+    @Test
+    void theServerShipsWithoutTheEmbeddedEngineAndItsLibraries() throws IOException {
+        Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--extract", PACKAGE.toString(), root.toString()))
+                .ok();
+        Path home = inRoot("usr/share/akkad");
+
+        assertThat(home.resolve("akkad.jar")).hasSameBinaryContentAs(Path.of("target/akkad.jar"));
+        try (JarFile jar = new JarFile(home.resolve("akkad.jar").toFile());
+                Stream<Path> libraries = Files.list(home.resolve("lib"))) {
+            assertThat(jar.stream().map(JarEntry::getName))
+                    .contains("dev/akkad/Main.class")
+                    .noneMatch(name -> name.startsWith("dev/akkad/engine/") || name.startsWith("dev/akkad/embed/"));
+            assertThat(libraries.map(library -> home.relativize(library).toString()))
+                    .containsExactlyInAnyOrder(jar.getManifest()
+                            .getMainAttributes()
+                            .getValue("Class-Path")
+                            .split(" ", -1))
+                    .noneMatch(library -> library.startsWith("lib/asm"));
+        }
+        assertThat(home.resolve("bin/checkout.sh")).doesNotExist();
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,13 +102,33 @@ final class EmbedArtifactIT {
                     .filteredOn(name -> name.endsWith(".class"))
                     .allMatch(name -> name.startsWith("dev/akkad/embed/"));
             for (String library : libraries) {
-                try (ZipFile inner = new ZipFile("target/lib/" + library)) {
-                    assertThat(inner.stream().map(ZipEntry::getName))
-                            .noneMatch(name -> name.matches(".*\\.(so|dll|dylib|jnilib)"));
-                }
+                assertThat(entriesOfPacked(jar, library))
+                        .isNotEmpty()
+                        .noneMatch(name -> name.matches(".*\\.(so|dll|dylib|jnilib)"));
             }
         }
         assertThat(Files.size(JAR)).isLessThanOrEqualTo(35L << 20);
+    }
+
+    @Test
+    void theEngineHasAJarOfItsOwnAndBringsAsm() throws IOException {
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            assertThat(entriesOfPacked(jar, "akkad-engine.jar"))
+                    .contains("dev/akkad/engine/EmbeddedEngine.class", "dev/akkad/engine/worlds/EmbeddedWorlds.class");
+            assertThat(entriesOfPacked(jar, "akkad.jar")).noneMatch(name -> name.startsWith("dev/akkad/engine/"));
+            assertThat(jar.stream().map(entry -> entry.getName().replaceFirst("-\\d.*", "")))
+                    .contains("META-INF/akkad/asm", "META-INF/akkad/asm-commons", "META-INF/akkad/asm-tree");
+        }
+    }
+
+    private static List<String> entriesOfPacked(ZipFile jar, String packed) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (ZipInputStream in = new ZipInputStream(jar.getInputStream(jar.getEntry("META-INF/akkad/" + packed)))) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                names.add(entry.getName());
+            }
+        }
+        return names;
     }
 
     @Test
