@@ -42,6 +42,14 @@ class BenchProgramTest {
                 "compare --rows put1 --age 1 | --age is only for rows of the overview",
                 "compare --rows idle --idle-seconds 0 | --idle-seconds: 0.0 (expected: 0.1 to 86400)",
                 "compare --rows steady --rate 0 | --rate: 0.0 (expected: 0.01 to 10000000)",
+                "compare --load rust | --load: rust (expected: akkad or go)",
+                "compare --compact-seconds 5 | --compact-seconds is only for --load go",
+                "compare --load go --compact-seconds -1 | --compact-seconds: -1.0 (expected: 0.0 to 86400)",
+                "compare --load go --rows warm --compact-seconds 5 | --compact-seconds is only for rows with a number",
+                "compare --load go --rows put1,lease10 | --rows: lease10 (expected with --load go: put, range, srange,"
+                        + " txn, watch or watchkeys and a number; or young, warm, warm-single)",
+                "compare --load go --rows overview | --rows: idle (expected with --load go: put, range, srange,"
+                        + " txn, watch or watchkeys and a number; or young, warm, warm-single)",
                 "compare --members 0 | --members: 0 (expected: 1 to 9)",
                 "compare --servers zetcd | --servers: zetcd (expected: etcd or akkad)",
             })

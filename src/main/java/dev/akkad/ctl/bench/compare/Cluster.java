@@ -210,6 +210,13 @@ final class Cluster {
         DIRECTORIES.remove(directory);
     }
 
+    /** Has the shutdown hook end a process that is no member, such as a load. */
+    static Process endAtExit(Process process) {
+        RUNNING.add(process);
+        var unused = process.onExit().thenAccept(RUNNING::remove);
+        return process;
+    }
+
     /** The shutdown hook. The main thread may be deleting the same files concurrently. */
     private static void cleanUp() {
         RUNNING.forEach(process -> process.destroyForcibly().onExit().join());

@@ -3,6 +3,8 @@ package dev.akkad.ctl.bench.compare;
 import dev.akkad.ctl.bench.BenchException;
 import dev.akkad.ctl.bench.KeySpace;
 import dev.akkad.ctl.bench.LoadSettings;
+import dev.akkad.ctl.bench.Report;
+import dev.akkad.ctl.bench.ReportText;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Invocation;
@@ -37,6 +39,14 @@ public final class CompareCommand {
                                     + " or h2load with the requests in flight; watch with the watchers;"
                                     + " watchkeys, putlist or restart with the keys. Or overview, or some of its rows: "
                                     + Topic.names()),
+                    Flag.text(
+                            "load",
+                            "akkad",
+                            "the client: akkad, or go for etcd's Go client, which is built from the checkout unless"
+                                    + " $AKKAD_GO_LOAD names the program. go runs the rows put, range, srange, txn,"
+                                    + " watch and watchkeys, or young, warm and warm-single; without --rows, "
+                                    + GoLoad.DEFAULT_ROWS.replace(",", ", ")),
+                    Flag.fraction("compact-seconds", "0", "with --load go, compact the store this often; 0 is never"),
                     Flag.text("members", "1,3", "sizes of the clusters"),
                     Flag.integer("rounds", 5, "measurements of each row and server"),
                     Flag.fraction(
@@ -88,11 +98,15 @@ public final class CompareCommand {
                     "the default rows: takes hours",
                     "bench compare --rows put1000,range1000 --members 3 --rounds 3 --seconds 5",
                     "a quick look",
+                    "bench compare --load go --rows put100,range100",
+                    "through etcd's Go client",
                     "bench compare --keep figures.jsonl",
                     "resumable");
 
     private final Invocation call;
 
+    private final boolean goLoad;
+    private final double compactSeconds;
     private final String rows;
     private final String members;
     private final int rounds;
@@ -109,11 +123,15 @@ public final class CompareCommand {
     private final int keySize;
     private final int valueSize;
     private final @Nullable Path directory;
+    /** Whether a call of the Go load has failed, in a warm-up or in a measurement. */
+    private boolean goLoadFailed;
 
     private CompareCommand(Invocation call) {
         Values flags = call.flags();
         this.call = call;
-        this.rows = flags.text("rows");
+        this.goLoad = isGo(flags.text("load"));
+        this.compactSeconds = OverviewOptions.seconds(flags, "compact-seconds", 0);
+        this.rows = goLoad && !flags.isGiven("rows") ? GoLoad.DEFAULT_ROWS : flags.text("rows");
         this.members = flags.text("members");
         this.rounds = flags.count("rounds");
         this.seconds = flags.fraction("seconds");
@@ -131,12 +149,28 @@ public final class CompareCommand {
         this.directory = flags.isGiven("dir") ? flags.path("dir") : null;
     }
 
+    private static boolean isGo(String load) {
+        return switch (load) {
+            case "akkad" -> false;
+            case "go" -> true;
+            default -> throw new IllegalArgumentException("--load: " + load + " (expected: akkad or go)");
+        };
+    }
+
     private int run() throws IOException, InterruptedException {
-        Set<Topic> topics = Topic.parseAll(rows);
-        if (!topics.isEmpty()) {
-            return overview(topics);
+        if (goLoad) {
+            OverviewOptions.refuse(call.flags(), List.of("h2load"), "--load akkad");
+        } else {
+            OverviewOptions.refuse(call.flags(), List.of("compact-seconds"), "--load go");
         }
-        List<Row> wanted = Row.parseAll(rows);
+        Set<Topic> topics = Topic.parseAll(rows);
+        return topics.isEmpty() ? numberedRows(Row.parseAll(rows)) : overview(topics);
+    }
+
+    private int numberedRows(List<Row> wanted) throws IOException, InterruptedException {
+        if (goLoad) {
+            GoLoad.checkRows(wanted);
+        }
         OverviewOptions.refuse(
                 call.flags(), OverviewOptions.FLAGS.stream().map(Flag::name).toList(), "rows of the overview");
         List<Integer> sizes =
@@ -144,13 +178,16 @@ public final class CompareCommand {
         LoadSettings.atLeast("--rounds", rounds, 1);
         KeySpace space = new KeySpace(keys, keySize);
         List<Product> products = products();
+        LoadGenerator generator = goLoad ? reportingErrors(generator(space)) : generator(space);
         Path own = ownDirectory();
-        Comparison comparison =
-                new Comparison(own.toAbsolutePath(), space, valueSize, warmupSeconds, seconds, spread, h2load);
+        Comparison comparison = new Comparison(
+                generator, own.toAbsolutePath(), space, valueSize, warmupSeconds, seconds, spread, h2load);
         KeptMeasurements kept = KeptMeasurements.open(
                 keep,
-                new KeptMeasurements.Conditions(keys, keySize, valueSize, warmupSeconds, seconds, spread, together));
-        Table table = new Table(products.stream().map(Product::name).toList());
+                new KeptMeasurements.Conditions(
+                        keys, keySize, valueSize, warmupSeconds, seconds, spread, together, goLoad, compactSeconds));
+        List<String> names = products.stream().map(Product::name).toList();
+        Table table = goLoad ? Table.withSlowest(names) : new Table(names);
         boolean complete = true;
         try {
             for (int size : sizes) {
@@ -171,16 +208,38 @@ public final class CompareCommand {
             out().print(table.markdown());
             out().flush();
         }
-        return complete ? 0 : FAILED;
+        return complete && !(goLoad && (goLoadFailed || kept.hasErrors())) ? 0 : FAILED;
+    }
+
+    private LoadGenerator generator(KeySpace space) throws IOException, InterruptedException {
+        return goLoad
+                ? new GoLoad(GoProgram.find(home(), System.getenv(), this::progress), space, valueSize, compactSeconds)
+                : LoadGenerator.builtIn(space, valueSize);
+    }
+
+    /** The table has no line for a warm-up, and no error texts. */
+    private LoadGenerator reportingErrors(LoadGenerator generator) {
+        return (job, probe) -> {
+            Report report = generator.run(job, probe);
+            if (report.errorCount() > 0) {
+                goLoadFailed = true;
+                progress(ReportText.plain(report).stripTrailing());
+            }
+            return report;
+        };
     }
 
     private int overview(Set<Topic> topics) throws IOException, InterruptedException {
+        if (goLoad) {
+            GoLoad.checkTopics(topics);
+        }
         OverviewOptions options = OverviewOptions.of(call.flags());
         List<Product> products = products();
+        LoadGenerator generator = generator(options.space());
         Path own = ownDirectory().toAbsolutePath();
         OverviewTable table = new OverviewTable();
         try {
-            return new Overview(topics, options, products, own, table, this::progress).run() ? 0 : FAILED;
+            return new Overview(topics, options, generator, products, own, table, this::progress).run() ? 0 : FAILED;
         } finally {
             out().print(table.markdown());
             out().flush();

@@ -2,14 +2,12 @@ package dev.akkad.ctl.bench.compare;
 
 import dev.akkad.ctl.bench.BenchException;
 import dev.akkad.ctl.bench.KeySpace;
-import dev.akkad.ctl.bench.LoadOptions;
 import dev.akkad.ctl.bench.LoadRun;
 import dev.akkad.ctl.bench.LoadSettings;
 import dev.akkad.ctl.bench.Members;
 import dev.akkad.ctl.bench.Probe;
 import dev.akkad.ctl.bench.Report;
 import dev.akkad.ctl.bench.Target;
-import dev.akkad.ctl.bench.UnaryLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures rows for one product: a new cluster, warm-up, load, figures. */
 final class Comparison {
-    private static final int WARMUP_CLIENTS = 100;
+    private static final Row WARMUP_ROW = new Row(Row.Kind.PUT, 100);
     /** The warm-up with a row's own load, as a share of the common warm-up. */
     private static final double OWN_WARMUP_SHARE = 1.0 / 3;
 
+    private final LoadGenerator generator;
     private final Path directory;
     private final KeySpace space;
     private final int valueLength;
@@ -34,6 +33,7 @@ final class Comparison {
      * @param h2load the path of h2load; null if it was not given
      */
     Comparison(
+            LoadGenerator generator,
             Path directory,
             KeySpace space,
             int valueLength,
@@ -41,6 +41,7 @@ final class Comparison {
             double seconds,
             boolean spread,
             @Nullable Path h2load) {
+        this.generator = generator;
         this.directory = directory;
         this.space = space;
         this.valueLength = valueLength;
@@ -103,26 +104,15 @@ final class Comparison {
         return measurement(report, probe, endpoints.indexOf(leader), cluster);
     }
 
-    private void warmUp(List<Target> targets) throws BenchException, InterruptedException {
+    private void warmUp(List<Target> targets) throws IOException, InterruptedException {
         if (warmupSeconds > 0) {
-            int connections = LoadOptions.connectionsFor(WARMUP_CLIENTS);
-            try (LoadRun run =
-                    LoadRun.connect(new LoadSettings(targets, WARMUP_CLIENTS, connections, 1, 0, 0, warmupSeconds))) {
-                run.run(UnaryLoad.put(space, valueLength), Probe.NONE);
-            }
+            generator.run(new LoadGenerator.Job(targets, WARMUP_ROW, false, 0, warmupSeconds), Probe.NONE);
         }
     }
 
-    private Report load(List<Target> targets, Row row, Probe probe) throws BenchException, InterruptedException {
+    private Report load(List<Target> targets, Row row, Probe probe) throws IOException, InterruptedException {
         double warmup = warmupSeconds * OWN_WARMUP_SHARE;
-        try (LoadRun run =
-                LoadRun.connect(new LoadSettings(targets, row.clients(), row.connections(), 1, 0, warmup, seconds))) {
-            KeySpace keys = row.space(space);
-            if (row.needsKeys()) {
-                run.fill(keys, valueLength);
-            }
-            return run.run(row.workload(keys, valueLength, targets.get(0)), probe);
-        }
+        return generator.run(new LoadGenerator.Job(targets, row, row.needsKeys(), warmup, seconds), probe);
     }
 
     /** Puts every key once, as fast as possible. */

@@ -19,7 +19,7 @@ final class KeptMeasurements {
     private final Conditions conditions;
     private final List<Line> lines = new ArrayList<>();
 
-    /** The parameters that must match for measurements to share a table. */
+    /** The parameters that must match for measurements to share a table. Older files lack the last two. */
     record Conditions(
             int keys,
             int keySize,
@@ -27,7 +27,9 @@ final class KeptMeasurements {
             double warmupSeconds,
             double seconds,
             boolean spread,
-            boolean together) {}
+            boolean together,
+            boolean goLoad,
+            double compactSeconds) {}
 
     record Line(String title, String product, Conditions conditions, Measurement measurement) {}
 
@@ -76,6 +78,10 @@ final class KeptMeasurements {
                 .filter(line -> line.title().equals(title) && line.product().equals(product))
                 .map(Line::measurement)
                 .toList();
+    }
+
+    boolean hasErrors() {
+        return lines.stream().anyMatch(line -> line.measurement().report().errorCount() > 0);
     }
 
     void add(String title, String product, Measurement measurement) throws IOException {

@@ -46,6 +46,7 @@ final class Overview {
     Overview(
             Set<Topic> topics,
             OverviewOptions options,
+            LoadGenerator generator,
             List<Product> products,
             Path directory,
             OverviewTable table,
@@ -56,7 +57,7 @@ final class Overview {
         this.directory = directory;
         this.table = table;
         this.progress = progress;
-        this.trials = new Trials(options, progress);
+        this.trials = new Trials(options, generator, progress);
     }
 
     /** Returns false if a measurement failed or had errors; the others still run. */

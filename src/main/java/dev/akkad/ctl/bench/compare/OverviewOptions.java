@@ -41,7 +41,10 @@ record OverviewOptions(
             Flag.integer("objects", MixLoad.OBJECTS, "objects of apiserver"));
 
     static OverviewOptions of(Values flags) {
-        refuse(flags, List.of("members", "spread", "together", "h2load", "keep"), "rows with a number");
+        refuse(
+                flags,
+                List.of("members", "spread", "together", "h2load", "keep", "compact-seconds"),
+                "rows with a number");
         LoadSettings.atLeast("--rounds", flags.count("rounds"), 1);
         LoadSettings.atLeast("--value-size", flags.count("value-size"), 0);
         return new OverviewOptions(
@@ -75,7 +78,7 @@ record OverviewOptions(
         return seconds(flags, name, 0.1);
     }
 
-    private static double seconds(Values flags, String name, double least) {
+    static double seconds(Values flags, String name, double least) {
         double value = flags.fraction(name);
         if (!(value >= least && value <= SECONDS_MAX)) {
             throw new IllegalArgumentException("--" + name + ": " + value + " (expected: " + least + " to 86400)");

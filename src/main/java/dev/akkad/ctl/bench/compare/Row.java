@@ -45,7 +45,7 @@ record Row(Kind kind, int number) {
             this.words = words;
         }
 
-        private String word() {
+        String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }

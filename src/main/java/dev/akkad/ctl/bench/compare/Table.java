@@ -14,12 +14,48 @@ final class Table {
     /** By the row's title, then by product. */
     private final Map<String, Map<String, List<Measurement>>> rows = new LinkedHashMap<>();
 
+    private final List<Figure> figures;
+
     Table(List<String> products) {
-        this.products = List.copyOf(products);
+        this(
+                products,
+                FIGURES.stream().filter(figure -> !figure.equals(SLOWEST)).toList());
     }
 
-    /** A figure of a row. @param format of one value */
-    private record Figure(String name, String format, ToDoubleFunction<Measurement> value) {}
+    private Table(List<String> products, List<Figure> figures) {
+        this.products = List.copyOf(products);
+        this.figures = figures;
+    }
+
+    /** A table that also shows the slowest call. */
+    static Table withSlowest(List<String> products) {
+        return new Table(products, FIGURES);
+    }
+
+    /**
+     * A figure of a row.
+     *
+     * @param format of one value
+     * @param ofRounds makes one value of those of all rounds
+     */
+    private record Figure(
+            String name, String format, ToDoubleFunction<Measurement> value, ToDoubleFunction<double[]> ofRounds) {
+        Figure(String name, String format, ToDoubleFunction<Measurement> value) {
+            this(name, format, value, Table::median);
+        }
+    }
+
+    private static final Figure SLOWEST = new Figure(
+            "slowest, in all rounds, ms",
+            "%.3f",
+            m -> m.report().latency().max(),
+            values -> Arrays.stream(values).max().orElse(0));
+
+    private static final Figure ERRORS = new Figure(
+            "errors, in all rounds",
+            "%.0f",
+            m -> m.report().errorCount(),
+            values -> Arrays.stream(values).sum());
 
     private static final List<Figure> FIGURES = List.of(
             new Figure("per second", "%.0f", m -> m.report().perSecond()),
@@ -27,13 +63,14 @@ final class Table {
             new Figure("p50, ms", "%.3f", m -> m.report().latency().p50()),
             new Figure("p99, ms", "%.3f", m -> m.report().latency().p99()),
             new Figure("p99.9, ms", "%.3f", m -> m.report().latency().p999()),
+            SLOWEST,
             new Figure("processor time each, leader, us", "%.1f", Measurement::leaderMicros),
             new Figure("processor time each, a follower, us", "%.1f", Measurement::followerMicros),
             new Figure(
                     "processor time each, the load, us", "%.1f", m -> m.report().generatorMicros()),
             new Figure("memory of a member, MiB", "%.0f", Measurement::residentMebibytes),
             new Figure("start to ready, s", "%.2f", Measurement::readySeconds),
-            new Figure("errors, in all rounds", "%.0f", m -> m.report().errorCount()));
+            ERRORS);
 
     /** Figures whose ratios make the summary, in the order of its columns. */
     private static final List<String> SUMMARY = List.of(
@@ -91,11 +128,11 @@ final class Table {
                 .append('\n');
         rows.forEach((title, measured) -> {
             String shown = title;
-            for (Figure figure : FIGURES) {
+            for (Figure figure : figures) {
                 double[] values = products.stream()
                         .mapToDouble(name -> value(figure, measured.getOrDefault(name, List.of())))
                         .toArray();
-                if (!figure.name().startsWith("errors") && Arrays.stream(values).allMatch(v -> v == 0)) {
+                if (!figure.equals(ERRORS) && Arrays.stream(values).allMatch(v -> v == 0)) {
                     // There are no followers, or h2load does not report this figure.
                     continue;
                 }
@@ -108,7 +145,7 @@ final class Table {
 
     private static double value(Figure figure, List<Measurement> measured) {
         double[] values = measured.stream().mapToDouble(figure.value()).toArray();
-        return figure.name().startsWith("errors") ? Arrays.stream(values).sum() : median(values);
+        return figure.ofRounds().applyAsDouble(values);
     }
 
     private static String line(String title, Figure figure, double[] values) {

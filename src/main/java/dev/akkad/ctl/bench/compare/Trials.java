@@ -42,10 +42,13 @@ final class Trials {
     private static final String MEMORY = "memory of a member, MiB";
 
     private final OverviewOptions options;
+    private final LoadGenerator generator;
     private final Consumer<String> progress;
 
-    Trials(OverviewOptions options, Consumer<String> progress) {
+    /** @param generator for the closed loops: young and the warm rows */
+    Trials(OverviewOptions options, LoadGenerator generator, Consumer<String> progress) {
         this.options = options;
+        this.generator = generator;
         this.progress = progress;
     }
 
@@ -174,10 +177,7 @@ final class Trials {
 
     private Report flatOut(List<Target> leader, Row row, double lead, double seconds)
             throws IOException, InterruptedException {
-        return run(
-                new LoadSettings(leader, row.clients(), row.connections(), 1, 0, lead, seconds),
-                row.workload(options.space(), options.valueLength(), leader.get(0)),
-                Probe.NONE);
+        return generator.run(new LoadGenerator.Job(leader, row, false, lead, seconds), Probe.NONE);
     }
 
     private Workload puts() {

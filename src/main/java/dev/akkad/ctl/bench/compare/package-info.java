@@ -6,6 +6,8 @@
  * servers get the same warm-up. Rounds alternate between the two, so background noise affects both; the table shows
  * medians.
  *
+ * <p>A {@code LoadGenerator} runs the closed loops: akkad's own client, or with {@code --load go} etcd's.
+ *
  * <p>Rows without a number are {@code Topic}s. {@code Overview} schedules them on clusters that it reuses, and
  * {@code Trials} measures them.
  */

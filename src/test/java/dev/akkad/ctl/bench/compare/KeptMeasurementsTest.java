@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KeptMeasurementsTest {
     private static final KeptMeasurements.Conditions CONDITIONS =
-            new KeptMeasurements.Conditions(10_000, 32, 256, 15, 10, false, false);
+            new KeptMeasurements.Conditions(10_000, 32, 256, 15, 10, false, false, false, 0);
 
     @TempDir
     private Path directory;
@@ -69,10 +69,24 @@ class KeptMeasurementsTest {
         KeptMeasurements.open(file, CONDITIONS).add("put", "etcd", measured(1));
 
         assertThatThrownBy(() -> KeptMeasurements.open(
-                        file, new KeptMeasurements.Conditions(10_000, 32, 256, 15, 5, false, false)))
+                        file, new KeptMeasurements.Conditions(10_000, 32, 256, 15, 5, false, false, false, 0)))
                 .isInstanceOf(BenchException.class)
                 .hasMessageContaining("line 1: measured with")
                 .hasMessageContaining("seconds=5.0");
+    }
+
+    @Test
+    void aFileFromBeforeTheGoLoadIsOfTheBuiltInLoad() throws Exception {
+        Path file = directory.resolve("table.jsonl");
+        KeptMeasurements.open(file, CONDITIONS).add("put", "etcd", measured(1));
+        String older = Files.readString(file).replace(",\"goLoad\":false,\"compactSeconds\":0.0", "");
+        assertThat(older).doesNotContain("goLoad");
+        Files.writeString(file, older);
+
+        assertThat(KeptMeasurements.open(file, CONDITIONS).of("put", "etcd")).containsExactly(measured(1));
+        assertThatThrownBy(() -> KeptMeasurements.open(
+                        file, new KeptMeasurements.Conditions(10_000, 32, 256, 15, 10, false, false, true, 0)))
+                .hasMessageContaining("line 1: measured with");
     }
 
     @Test

@@ -57,6 +57,21 @@ class TableTest {
     }
 
     @Test
+    void theSlowestCallIsThatOfAllRoundsAndShownOnRequest() {
+        Table plain = new Table(List.of("akkad"));
+        Table withSlowest = Table.withSlowest(List.of("akkad"));
+        for (double slowest : List.of(4.0, 900.0, 5.0)) {
+            Report report = new Report(
+                    "put", "requests", 1, 1, 10, 10, new Report.Latency(1, 1, 2, 3, slowest), Map.of(), 0, 0.5);
+            plain.add("put", "akkad", new Measurement(report, 50, 0, 100, 1));
+            withSlowest.add("put", "akkad", new Measurement(report, 50, 0, 100, 1));
+        }
+
+        assertThat(withSlowest.markdown()).contains("|  | slowest, in all rounds, ms | 900.000 |");
+        assertThat(plain.markdown()).doesNotContain("slowest");
+    }
+
+    @Test
     void theMedianOfAnEvenNumberIsTheMeanOfTheMiddle() {
         assertThat(Table.median(4, 1, 3, 2)).isEqualTo(2.5);
         assertThat(Table.median(7)).isEqualTo(7);

@@ -1,0 +1,157 @@
+package dev.akkad.ctl.bench.compare;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.ctl.bench.BenchException;
+import dev.akkad.ctl.bench.ErrorCount;
+import dev.akkad.ctl.bench.KeySpace;
+import dev.akkad.ctl.bench.Probe;
+import dev.akkad.ctl.bench.Report;
+import dev.akkad.ctl.bench.Target;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Runs loads through etcd's own Go client, each in a process of {@code src/test/go/load}. */
+final class GoLoad implements LoadGenerator {
+    /** What is measured when {@code --rows} is not given. */
+    static final String DEFAULT_ROWS = "put1,put100,put1000,range1,range100,range1000,watch1000";
+
+    private static final Set<Row.Kind> KINDS =
+            Set.of(Row.Kind.PUT, Row.Kind.RANGE, Row.Kind.SRANGE, Row.Kind.TXN, Row.Kind.WATCH, Row.Kind.WATCHKEYS);
+    private static final Set<Topic> TOPICS = Set.of(Topic.YOUNG, Topic.WARM, Topic.WARM_SINGLE);
+
+    /** Beyond a job's own length: for connecting, and for calls that run into the program's time-out. */
+    private static final long GRACE_SECONDS = 120;
+
+    private static final long FILLED_KEYS_PER_SECOND_MIN = 50;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path program;
+    private final KeySpace space;
+    private final int valueLength;
+    private final double compactSeconds;
+
+    /** @param compactSeconds how often to compact the store; 0 for never */
+    GoLoad(Path program, KeySpace space, int valueLength, double compactSeconds) {
+        this.program = program;
+        this.space = space;
+        this.valueLength = valueLength;
+        this.compactSeconds = compactSeconds;
+    }
+
+    static void checkRows(List<Row> rows) {
+        rows.stream().filter(row -> !KINDS.contains(row.kind())).forEach(row -> refuse(row.name()));
+    }
+
+    static void checkTopics(Set<Topic> topics) {
+        topics.stream().filter(topic -> !TOPICS.contains(topic)).forEach(topic -> refuse(topic.word()));
+    }
+
+    private static void refuse(String row) {
+        throw new IllegalArgumentException("--rows: " + row + " (expected with --load go: put, range, srange, txn,"
+                + " watch or watchkeys and a number; or young, warm, warm-single)");
+    }
+
+    @Override
+    public Report run(Job job, Probe probe) throws IOException, InterruptedException {
+        Process process = Cluster.endAtExit(
+                new ProcessBuilder(command(job)).redirectErrorStream(true).start());
+        long limit = (long) (job.warmupSeconds() + job.seconds())
+                + GRACE_SECONDS
+                + (job.fills() ? space.keys() / FILLED_KEYS_PER_SECOND_MIN : 0);
+        CompletableFuture<Process> ended = process.onExit().orTimeout(limit, TimeUnit.SECONDS);
+        // Killing a late process ends the read below. Unlike the process itself, its handle leaves the output open.
+        var unused = ended.whenComplete((exited, late) -> process.toHandle().destroyForcibly());
+        try (BufferedReader output = process.inputReader(UTF_8)) {
+            return read(output, probe);
+        } catch (BenchException e) {
+            throw ended.isCompletedExceptionally() ? new BenchException("the Go load does not end", e) : e;
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    private List<String> command(Job job) {
+        Row row = job.row();
+        boolean oneKey = row.kind() == Row.Kind.WATCH;
+        boolean manyKeys = row.kind() == Row.Kind.WATCHKEYS;
+        return List.of(
+                program.toString(),
+                "--workload=" + (manyKeys ? Row.Kind.WATCH : row.kind()).word(),
+                "--endpoints=" + job.targets().stream().map(Target::toString).collect(Collectors.joining(",")),
+                "--clients=" + row.clients(),
+                "--connections=" + row.connections(),
+                "--watchers=" + (oneKey ? row.number() : 1),
+                "--keys=" + (oneKey ? 1 : manyKeys ? row.number() : space.keys()),
+                "--key-size=" + space.keyLength(),
+                "--value-size=" + valueLength,
+                "--fill=" + job.fills(),
+                "--warmup=" + duration(job.warmupSeconds()),
+                "--duration=" + duration(job.seconds()),
+                "--compact-every=" + duration(compactSeconds));
+    }
+
+    private static String duration(double seconds) {
+        return String.format(Locale.ROOT, "%.9fs", seconds);
+    }
+
+    /** Reads the program's JSON lines up to its report. Any other line before the report says why there is none. */
+    static Report read(BufferedReader output, Probe probe) throws IOException {
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
+            switch (line) {
+                case "{\"window\":\"begins\"}" -> probe.windowBegins();
+                case "{\"window\":\"ends\"}" -> probe.windowEnds();
+                default -> {
+                    return report(line);
+                }
+            }
+        }
+        throw new BenchException("the Go load has ended without a report");
+    }
+
+    private static Report report(String line) throws BenchException {
+        try {
+            JsonNode fields = JSON.readTree(line);
+            Map<Integer, ErrorCount> errors = new HashMap<>();
+            for (Map.Entry<String, JsonNode> status :
+                    fields.required("errors_by_code").properties()) {
+                JsonNode error = status.getValue();
+                errors.put(
+                        Integer.valueOf(status.getKey()),
+                        new ErrorCount(
+                                error.required("count").asLong(),
+                                error.required("first").asText()));
+            }
+            return new Report(
+                    fields.required("workload").asText(),
+                    fields.required("unit").asText(),
+                    fields.required("clients").asInt(),
+                    fields.required("connections").asInt(),
+                    fields.required("count").asLong(),
+                    fields.required("seconds").asDouble(),
+                    new Report.Latency(
+                            fields.required("mean_ms").asDouble(),
+                            fields.required("p50_ms").asDouble(),
+                            fields.required("p99_ms").asDouble(),
+                            fields.required("p999_ms").asDouble(),
+                            fields.required("max_ms").asDouble()),
+                    errors,
+                    0,
+                    fields.required("load_cpu_seconds").asDouble());
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            throw new BenchException("the Go load says: " + line, e);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"strings"
+	"testing"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+func TestPercentilesAreExactToAThousandthAndLeaveOutTheWarmUp(t *testing.T) {
+	var counted tally
+	counted.succeeded(time.Hour)
+	counted.open()
+	for ms := 1; ms <= 1000; ms++ {
+		counted.succeeded(time.Duration(ms) * time.Millisecond)
+	}
+
+	r := counted.report()
+
+	if r.Count != 1000 || r.Max != 1000 || r.Mean != 500.5 || r.verdict() != nil {
+		t.Errorf("report: %+v", r)
+	}
+	for want, got := range map[float64]float64{500: r.P50, 990: r.P99, 999: r.P999} {
+		if got < want || got > want*bucketRatio {
+			t.Errorf("percentile: %v, want %v", got, want)
+		}
+	}
+}
+
+func TestTheHistogramHoldsEveryDuration(t *testing.T) {
+	var counted tally
+	counted.open()
+	if r := counted.report(); r.Mean != 0 || r.P999 != 0 {
+		t.Errorf("without calls: %+v", r)
+	}
+	counted.succeeded(0)
+	counted.succeeded(math.MaxInt64)
+
+	if r := counted.report(); r.P50 > 1e-6 || r.P99 != r.Max {
+		t.Errorf("report: %+v", r)
+	}
+}
+
+func TestErrorsAreCountedByStatusFromTheStartAndFailTheRun(t *testing.T) {
+	var counted tally
+	counted.failed(rpctypes.ErrNoSpace)
+	counted.open()
+	counted.failed(rpctypes.ErrTooManyRequests)
+	counted.failed(fmt.Errorf("compaction: %w", context.DeadlineExceeded))
+	counted.failed(status.Error(codes.Unavailable, "gone"))
+	counted.failed(errors.New("odd"))
+
+	r := counted.report()
+
+	want := map[codes.Code]errorCount{
+		codes.ResourceExhausted: {2, "etcdserver: mvcc: database space exceeded"},
+		codes.DeadlineExceeded:  {1, "compaction: context deadline exceeded"},
+		codes.Unavailable:       {1, "rpc error: code = Unavailable desc = gone"},
+		codes.Unknown:           {1, "odd"},
+	}
+	if !maps.Equal(r.ErrorsByCode, want) || fmt.Sprint(r.verdict()) != "5 errors, such as: odd" {
+		t.Errorf("report: %+v, verdict: %v", r, r.verdict())
+	}
+}
+
+func TestARepeatedEventIsAnErrorAndDoesNotCompleteADelivery(t *testing.T) {
+	var l load
+	l.tally.open()
+	value := []byte("12345678")
+	awaited, _ := l.deliveries.expect(value, 2)
+	event := &clientv3.Event{Kv: &mvccpb.KeyValue{ModRevision: 7, Value: value}}
+	watch := func(events ...*clientv3.Event) {
+		answers := make(chan clientv3.WatchResponse, 1)
+		answers <- clientv3.WatchResponse{Events: events}
+		close(answers)
+		l.receive(answers)
+	}
+
+	watch(event, event)
+	if r := l.tally.report(); r.Count != 1 || r.Errors != 1 || awaited.missing.Load() != 1 {
+		t.Fatalf("after one watcher: %+v", r)
+	}
+	watch(event)
+	select {
+	case <-awaited.complete:
+	default:
+		t.Error("incomplete after both watchers")
+	}
+}
+
+func TestKeysAreThoseOfAkkadBench(t *testing.T) {
+	for size, want := range map[int]string{
+		11: "b0000000042",
+		21: "ben000000000000000042",
+		32: "bench/00000000000000000000000042",
+	} {
+		if got := key(size, 42); got != want {
+			t.Errorf("key of %d bytes: %s, want %s", size, got, want)
+		}
+	}
+}
+
+func TestAnInvalidCommandLineIsRefusedInOneLine(t *testing.T) {
+	for arguments, want := range map[string]string{
+		"":                              "--endpoints is required",
+		"--nothing":                     "flag provided but not defined: -nothing",
+		"--endpoints=x put":             `unexpected argument "put"`,
+		"--endpoints=x --workload=swim": "--workload: swim (expected: " + workloadNames + ")",
+		"--endpoints=x --clients=0":     "--clients: 0 (expected: at least 1)",
+		"--endpoints=x --duration=0":    "--duration: 0s (expected: at least 1ms)",
+		"--endpoints=x --workload=watch --value-size=7": "--value-size: 7 (expected: at least 8)",
+	} {
+		if _, err := parse(strings.Fields(arguments), nil); fmt.Sprint(err) != want {
+			t.Errorf("%q: %v, want %s", arguments, err, want)
+		}
+	}
+}

@@ -1,0 +1,127 @@
+// Load drives an etcd v3 cluster through etcd's own Go client, in a closed loop: each client has one call in flight.
+// `akkad bench compare --load go` runs it against etcd and akkad in turn.
+//
+// It prints JSON lines: {"window":"begins"} and {"window":"ends"} around the measurement, then a report. The exit code
+// is 1 if any call failed, also during the warm-up, and 2 for an invalid command line.
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"go.etcd.io/etcd/client/pkg/v3/transport"
+)
+
+type options struct {
+	workload     string
+	endpoints    []string
+	clients      int
+	connections  int
+	watchers     int
+	keys         int
+	keySize      int
+	valueSize    int
+	fill         bool
+	warmup       time.Duration
+	duration     time.Duration
+	compactEvery time.Duration
+	timeout      time.Duration
+	tls          transport.TLSInfo
+}
+
+func main() {
+	os.Exit(execute(os.Args[1:], os.Stdout, os.Stderr))
+}
+
+func execute(arguments []string, stdout, stderr io.Writer) int {
+	o, err := parse(arguments, stdout)
+	if errors.Is(err, flag.ErrHelp) {
+		return 0
+	}
+	if err != nil {
+		fmt.Fprintln(stderr, "load:", err)
+		return 2
+	}
+	if err := run(o, json.NewEncoder(stdout)); err != nil {
+		fmt.Fprintln(stderr, "load:", err)
+		return 1
+	}
+	return 0
+}
+
+func parse(arguments []string, help io.Writer) (options, error) {
+	var o options
+	flags := flag.NewFlagSet("load", flag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	endpoints := flags.String("endpoints", "", "comma-separated members; connections are spread over them (required)")
+	flags.StringVar(&o.workload, "workload", "put", workloadNames)
+	flags.IntVar(&o.clients, "clients", 1, "clients, each with one call in flight")
+	flags.IntVar(&o.connections, "connections", 1, "connections that the clients and watchers share")
+	flags.IntVar(&o.watchers, "watchers", 1, "for watch: watchers, each of all keys")
+	flags.IntVar(&o.keys, "keys", 10000, "size of the key space")
+	flags.IntVar(&o.keySize, "key-size", 32, "length of a key")
+	flags.IntVar(&o.valueSize, "value-size", 256, "length of a value, of random bytes")
+	flags.BoolVar(&o.fill, "fill", false, "put every key first; a read of a missing key is an error")
+	flags.DurationVar(&o.warmup, "warmup", 0, "load before measuring")
+	flags.DurationVar(&o.duration, "duration", 10*time.Second, "how long to measure")
+	flags.DurationVar(&o.compactEvery, "compact-every", 0, "compact the whole store this often (default: never)")
+	flags.DurationVar(&o.timeout, "timeout", 30*time.Second, "a call that takes longer is an error")
+	flags.StringVar(&o.tls.TrustedCAFile, "cacert", "", "TLS: the authority of the members' certificates")
+	flags.StringVar(&o.tls.CertFile, "cert", "", "TLS: the client's certificate")
+	flags.StringVar(&o.tls.KeyFile, "key", "", "TLS: the client's key")
+	if err := flags.Parse(arguments); err != nil {
+		if errors.Is(err, flag.ErrHelp) {
+			flags.SetOutput(help)
+			flags.Usage()
+		}
+		return o, err
+	}
+	if flags.NArg() > 0 {
+		return o, fmt.Errorf("unexpected argument %q", flags.Arg(0))
+	}
+	o.endpoints = strings.FieldsFunc(*endpoints, func(r rune) bool { return r == ',' })
+	return o, o.check()
+}
+
+func (o options) check() error {
+	if len(o.endpoints) == 0 {
+		return errors.New("--endpoints is required")
+	}
+	if workloads[o.workload] == nil {
+		return fmt.Errorf("--workload: %s (expected: %s)", o.workload, workloadNames)
+	}
+	valueSizeMin := 0
+	if o.workload == "watch" {
+		valueSizeMin = stampSize
+	}
+	for _, err := range []error{
+		atLeast("clients", o.clients, 1),
+		atLeast("connections", o.connections, 1),
+		atLeast("watchers", o.watchers, 1),
+		atLeast("keys", o.keys, 1),
+		atLeast("key-size", o.keySize, keySizeMin),
+		atLeast("value-size", o.valueSize, valueSizeMin),
+		atLeast("warmup", o.warmup, 0),
+		atLeast("duration", o.duration, time.Millisecond),
+		atLeast("compact-every", o.compactEvery, 0),
+		atLeast("timeout", o.timeout, time.Millisecond),
+	} {
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func atLeast[T int | time.Duration](name string, value, least T) error {
+	if value < least {
+		return fmt.Errorf("--%s: %v (expected: at least %v)", name, value, least)
+	}
+	return nil
+}
