@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the responses of one watch stream, in order, one at a time, on a thread of the member. */
 public interface WatchListener {
+    /** If it throws, it must not have taken the response, which is offered once more. */
     void onResponse(WatchResponse response);
 
     /** The session cannot continue (no leader for too long on a stream that requires one, member stopping). */

@@ -105,15 +105,16 @@ public final class Supervision {
      * Supervises an actor that serves one client; giving it up does not end the member.
      *
      * @param lost receives the message that caused a failure, on the actor's thread and before the restart
-     * @param givenUp called when the actor has failed too often and stops
+     * @param stopped called once the actor has stopped, whether it was given up or not
      */
-    public <T> Behavior<T> session(String name, Behavior<T> behavior, Consumer<Object> lost, Runnable givenUp) {
-        return Supervisor.restarting(
-                name,
-                behaviorDecorator.within(name, behavior),
-                Children.STOP,
-                clockMillis,
-                new Owner(name, givenUp, lost));
+    public <T> Behavior<T> session(String name, Behavior<T> behavior, Consumer<Object> lost, Runnable stopped) {
+        Owner owner = new Owner(name, () -> {}, lost) {
+            @Override
+            public void stopped() {
+                stopped.run();
+            }
+        };
+        return Supervisor.restarting(name, behaviorDecorator.within(name, behavior), Children.STOP, clockMillis, owner);
     }
 
     /** Ends the member; only the first reason is reported. */
@@ -126,7 +127,7 @@ public final class Supervision {
         }
     }
 
-    private final class Owner implements Supervisor.Owner {
+    private class Owner implements Supervisor.Owner {
         private final String actor;
         private final @Nullable Runnable givenUp;
         private final Consumer<Object> lost;

@@ -43,6 +43,9 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
          * still be waiting for its contents.
          */
         default void lost(Object message) {}
+
+        /** The actor has stopped, for any reason. Unlike {@link PostStop}, this also comes between two incarnations. */
+        default void stopped() {}
     }
 
     /** What happens to an actor's children when it fails. */
@@ -197,6 +200,7 @@ public final class Supervisor<T> extends BehaviorInterceptor<Object, T> {
     /** There is nothing left to restart, but an {@link Error} still ends the member. Akka logs the rest. */
     private Behavior<T> postStop(TypedActorContext<Object> typed, Signal signal, SignalTarget<T> target) {
         try {
+            owner.stopped();
             return target.apply(typed, signal);
         } catch (Throwable failure) {
             if (Failures.isError(failure)) {

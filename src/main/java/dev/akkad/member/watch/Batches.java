@@ -18,8 +18,8 @@ final class Batches {
             int moreEvents = missed.get(i).events().size();
             long moreBytes = ResponseSize.ofEvents(missed.get(i).events());
             if (i > from
-                    && (events + moreEvents > SessionState.HISTORY_REVISIONS_MAX
-                            || bytes + moreBytes > SessionState.HISTORY_BYTES_MAX)) {
+                    && (events + moreEvents > EventFeed.HISTORY_REVISIONS_MAX
+                            || bytes + moreBytes > EventFeed.HISTORY_BYTES_MAX)) {
                 batches.add(joined(missed.subList(from, i)));
                 from = i;
                 events = 0;

@@ -5,10 +5,7 @@ import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +26,7 @@ final class Outbox {
     /** @param watcher null = the whole stream */
     private record Progress(@Nullable Watcher watcher, long revision) implements Entry {}
 
-    /** @param firstRevision where the watcher must resume if this entry is dropped */
-    private record Events(Watcher watcher, long headerRevision, long firstRevision, List<WatchEvent> events, long bytes)
-            implements Entry {}
+    private record Events(Watcher watcher, long headerRevision, List<WatchEvent> events, long bytes) implements Entry {}
 
     private final int fragmentBytesMax;
     private final int eventsMax;
@@ -80,10 +75,10 @@ final class Outbox {
         entries.add(new Progress(watcher, revision));
     }
 
-    void events(Watcher watcher, long headerRevision, long firstRevision, List<WatchEvent> events) {
+    void events(Watcher watcher, long headerRevision, List<WatchEvent> events) {
         long bytes = events == latest ? 0 : ResponseSize.ofEvents(events);
         latest = events;
-        entries.add(new Events(watcher, headerRevision, firstRevision, events, bytes));
+        entries.add(new Events(watcher, headerRevision, events, bytes));
         queuedEvents += events.size();
         queuedBytes += bytes;
     }
@@ -112,15 +107,9 @@ final class Outbox {
         if (credit <= 0) {
             return null;
         }
-        Entry entry = parts.isEmpty() ? entries.poll() : null;
-        if (entry instanceof Answer answer) {
-            queuedAnswers--;
-            parts.add(answer.response());
-        } else if (entry instanceof Progress progress) {
-            long id = progress.watcher() == null ? Responses.NO_WATCH_ID : progress.watcher().id;
-            parts.add(Responses.progress(id, progress.revision()));
-        } else if (entry instanceof Events events) {
-            open(events);
+        if (parts.isEmpty() && !entries.isEmpty()) {
+            open(entries.element());
+            entries.remove();
         }
         return parts.peek();
     }
@@ -129,58 +118,44 @@ final class Outbox {
         credit -= parts.remove().credit(); // may overdraw the credit
     }
 
-    private void open(Events entry) {
-        release(entry);
-        entry.watcher().hadEvents = true;
-        WatchResponse whole = Responses.events(entry.watcher().id, entry.headerRevision(), entry.events());
-        if (entry.watcher().fragment) {
-            Fragments.split(whole, fragmentBytesMax, parts::add);
-        } else {
-            parts.add(whole);
+    private void open(Entry entry) {
+        if (entry instanceof Answer answer) {
+            parts.add(answer.response());
+            queuedAnswers--;
+        } else if (entry instanceof Progress progress) {
+            long id = progress.watcher() == null ? Responses.NO_WATCH_ID : progress.watcher().id;
+            parts.add(Responses.progress(id, progress.revision()));
+        } else if (entry instanceof Events events) {
+            WatchResponse whole = Responses.events(events.watcher().id, events.headerRevision(), events.events());
+            if (events.watcher().fragment) {
+                parts.addAll(Fragments.split(whole, fragmentBytesMax));
+            } else {
+                parts.add(whole);
+            }
+            events.watcher().hadEvents = true;
+            release(events);
         }
     }
 
     /**
-     * Drops the entries of a cancelled watcher.
+     * Drops the entries of a cancelled watcher, and the progress responses behind its events, which would claim too
+     * much. The client asks again.
      *
      * @return whether there were events among them
      */
     boolean drop(Watcher watcher) {
-        int before = queuedEvents;
-        drop(events -> events.watcher() == watcher);
-        entries.removeIf(entry -> entry instanceof Progress progress && progress.watcher() == watcher);
-        return queuedEvents < before;
-    }
-
-    /**
-     * Drops all queued events and rewinds their watchers to where they must resume.
-     *
-     * @return the rewound watchers
-     */
-    Set<Watcher> dropEvents() {
-        Set<Watcher> rewound = new LinkedHashSet<>();
-        drop(events -> {
-            if (rewound.add(events.watcher())) {
-                events.watcher().nextRevision = events.firstRevision();
-            }
-            return true;
-        });
-        return rewound;
-    }
-
-    /** Also drops progress responses behind a dropped event, which would claim too much. The client asks again. */
-    private void drop(Predicate<Events> dropped) {
         boolean any = false;
         for (Iterator<Entry> each = entries.iterator(); each.hasNext(); ) {
             Entry entry = each.next();
-            if (entry instanceof Events events && dropped.test(events)) {
+            if (entry instanceof Events events && events.watcher() == watcher) {
                 release(events);
                 each.remove();
                 any = true;
-            } else if (entry instanceof Progress && any) {
+            } else if (entry instanceof Progress progress && (any || progress.watcher() == watcher)) {
                 each.remove();
             }
         }
+        return any;
     }
 
     private void release(Events entry) {

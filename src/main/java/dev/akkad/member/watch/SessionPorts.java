@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 
-/** The side effects of {@link SessionState}. None may call back into the state. */
+/** The side effects of {@link SessionState}. None may call back into the state. One that throws is repeated. */
 interface SessionPorts {
     /** Hands a response to the client port. */
     void send(WatchResponse response);

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.Dispatch;
+import dev.akkad.machine.EtcdError;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
@@ -16,7 +17,6 @@ import dev.akkad.member.watch.SessionsCommand.Open;
 import dev.akkad.member.watch.SessionsCommand.Recheck;
 import java.time.Duration;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The parent of a member's {@link WatchSession}s: spawns them and tells each which hub to join. It takes its commands
  * from the {@link WatchCommandQueue}.
  *
- * <p>Sessions keep running while it restarts. Its only state, the current hub, is kept outside the incarnation.
+ * <p>Sessions keep running while it restarts. A command on which it failed is repeated once.
  */
 public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     private static final Dispatch<WatchSessions, SessionsCommand, Behavior<Next>> HANDLE =
@@ -41,13 +41,22 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         INSTANCE
     }
 
+    /** What outlives an incarnation. */
+    private static final class Kept {
+        @Nullable
+        HubStarted hub;
+
+        @Nullable
+        SessionsCommand interrupted;
+    }
+
     private final Queue<SessionsCommand> work;
     private final HistoryReader history;
     private final WatchSettings settings;
     private final DoubleSupplier random;
     private final WatchMeters meters;
     private final Supervision supervision;
-    private final AtomicReference<@Nullable HubStarted> hub;
+    private final Kept kept;
 
     private WatchSessions(
             ActorContext<Next> context,
@@ -57,7 +66,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
             DoubleSupplier random,
             WatchMeters meters,
             Supervision supervision,
-            AtomicReference<@Nullable HubStarted> hub) {
+            Kept kept) {
         super(context);
         this.work = work;
         this.history = history;
@@ -65,7 +74,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         this.random = random;
         this.meters = meters;
         this.supervision = supervision;
-        this.hub = hub;
+        this.kept = kept;
         context.getSelf().tell(Next.INSTANCE); // process what the previous incarnation left in the queue
     }
 
@@ -87,16 +96,16 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         return sessions;
     }
 
-    static Behavior<Next> create(
+    private static Behavior<Next> create(
             Queue<SessionsCommand> work,
             HistoryReader history,
             WatchSettings settings,
             DoubleSupplier random,
             WatchMeters meters,
             Supervision supervision) {
-        AtomicReference<@Nullable HubStarted> hub = new AtomicReference<>();
+        Kept kept = new Kept();
         Behavior<Next> sessions = Behaviors.setup(
-                context -> new WatchSessions(context, work, history, settings, random, meters, supervision, hub));
+                context -> new WatchSessions(context, work, history, settings, random, meters, supervision, kept));
         return supervision.permanent("watches", sessions, Supervisor.Children.KEEP);
     }
 
@@ -106,10 +115,27 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     }
 
     private Behavior<Next> onNext() {
+        if (kept.interrupted != null) {
+            repeat(kept.interrupted);
+        }
         for (SessionsCommand command = work.poll(); command != null; command = work.poll()) {
+            kept.interrupted = command;
             HANDLE.apply(this, command);
+            kept.interrupted = null;
         }
         return this;
+    }
+
+    private void repeat(SessionsCommand command) {
+        kept.interrupted = null;
+        try {
+            HANDLE.apply(this, command);
+        } catch (RuntimeException again) {
+            if (command instanceof Open open) {
+                open.listener().onError(EtcdError.STOPPED);
+            }
+            throw again;
+        }
     }
 
     private Behavior<Next> onOpen(Open open) {
@@ -123,7 +149,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
                                 WatchSession.create(
                                         new WatchSession.Parts(open.listener(), history, settings, interval, meters),
                                         supervision)));
-        HubStarted started = hub.get();
+        HubStarted started = kept.hub;
         if (started != null) {
             session.tell(started);
         }
@@ -132,7 +158,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     }
 
     private Behavior<Next> onHubStarted(HubStarted started) {
-        hub.set(started);
+        kept.hub = started;
         tellAll(started);
         return this;
     }

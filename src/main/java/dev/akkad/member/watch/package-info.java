@@ -23,7 +23,7 @@
  *
  * <p>Streams survive three failures. After the hub's, {@code HubStarted} announces a new one and each watcher rejoins
  * at its position; messages carry their hub's token, so stale ones are ignored. After the session's, {@code
- * SessionState} continues in the next incarnation. After a reader's, the read is repeated.
+ * SessionState} repeats the interrupted command and continues. After a reader's, the read is repeated.
  */
 @NullMarked
 package dev.akkad.member.watch;

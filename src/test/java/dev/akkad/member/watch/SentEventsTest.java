@@ -32,14 +32,14 @@ final class SentEventsTest {
         List<WatchEvent> events = List.of(new WatchEvent(new Event(Event.Type.PUT, large, new Revision(2, 0)), null));
         outbox.addCredit(100_000);
 
-        outbox.events(watcher, 2, 2, events);
+        outbox.events(watcher, 2, events);
         assertThat(outbox.room(1)).isZero();
         assertThat(outbox.next()).isNotNull();
         outbox.sent();
         assertThat(outbox.room(1)).isPositive();
 
         // Counted again, so it was no longer cached.
-        outbox.events(watcher, 2, 2, events);
+        outbox.events(watcher, 2, events);
         assertThat(outbox.room(1)).isZero();
     }
 }

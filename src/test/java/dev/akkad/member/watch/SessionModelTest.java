@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random writes, credits, compactions, deaths of the session between any two messages and deaths of the hub between any
+ * Random writes, credits, compactions, failures of the session at any step and deaths of the hub between any
  * two steps, with every hand-over delayed at random. {@link StreamModel} checks each response as it comes.
  */
 @Slow
@@ -35,15 +35,15 @@ class SessionModelTest {
 
         void step() {
             int dice = random.nextInt(100);
-            if (dice < 70) {
+            if (dice < 69) {
                 deliver();
-            } else if (dice < 78) {
+            } else if (dice < 77) {
                 write();
-            } else if (dice < 85) {
+            } else if (dice < 84) {
                 rig.world.apply();
-            } else if (dice < 90) {
+            } else if (dice < 89) {
                 rig.world.hub.flush();
-            } else if (dice < 98) {
+            } else if (dice < 97) {
                 client();
             } else {
                 fault();
@@ -107,7 +107,7 @@ class SessionModelTest {
             }
             SessionCommand.Create create = SessionRig.create(id, key, end, start, options.toString());
             model.asked(create);
-            rig.toSession.add(create);
+            rig.toSession.add(rig.guarded(create));
         }
 
         void cancel() {
@@ -119,8 +119,9 @@ class SessionModelTest {
 
         void fault() {
             World world = rig.world;
-            switch (random.nextInt(3)) {
+            switch (random.nextInt(5)) {
                 case 0 -> rig.kill();
+                case 2, 3 -> rig.failsAt = 1 + random.nextInt(12);
                 case 1 -> {
                     if (world.applied > Math.max(2, world.compactRevision)) {
                         long room = world.applied - Math.max(1, world.compactRevision);

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A session's state between a hub and a history, with every hand-over in a queue of its own that a test may hold. */
 final class SessionRig {
@@ -24,7 +25,13 @@ final class SessionRig {
     final List<WatchResponse> sent = new ArrayList<>();
     final List<EtcdError> errors = new ArrayList<>();
     int retries;
+    int countedWatchers;
     boolean sendFails;
+    /** The actor fails at this step from now, once; 0 = at none. See {@link #step}. */
+    int failsAt;
+
+    int steps;
+    int failures;
     SessionState.Next next = SessionState.Next.GO_ON;
     final SessionState state;
     private boolean isTurnDue;
@@ -45,6 +52,7 @@ final class SessionRig {
             if (sendFails) {
                 throw new IllegalStateException("the client port failed");
             }
+            step();
             sent.add(response);
         }
 
@@ -55,27 +63,54 @@ final class SessionRig {
 
         @Override
         public void tell(HubPort hub, HubCommand command) {
+            step();
             hub.tell(command);
         }
 
         @Override
         public void read(long readId, HistoryReader.Request request) {
+            step();
             toReader.add(new PendingRead(readId, request));
         }
 
         @Override
         public void retryLater() {
+            step();
             retries++;
         }
+
+        @Override
+        public void changed(int watchers, int slowWatchers, int pendingEvents) {
+            step();
+            countedWatchers += watchers;
+        }
+    }
+
+    /** A place where the actor can fail: before and after each command, and in each call that the state makes. */
+    private void step() {
+        steps++;
+        if (failsAt > 0 && --failsAt == 0) {
+            throw new IllegalStateException("a bug");
+        }
+    }
+
+    /** The same request, with a permit that can fail. */
+    SessionCommand.Create guarded(SessionCommand.Create create) {
+        return new SessionCommand.Create(create.create(), () -> {
+            step();
+            return create.permit().refusal();
+        });
     }
 
     boolean stepSession() {
         SessionCommand command = toSession.poll();
         if (command != null) {
             try {
+                step();
                 next = state.handle(command);
-            } catch (IllegalStateException crash) {
-                restart();
+                step();
+            } catch (IllegalStateException failure) {
+                restart(command);
             }
         }
         return command != null;
@@ -83,12 +118,17 @@ final class SessionRig {
 
     /** The actor fails between two commands. */
     void kill() {
-        state.failedOn("kill");
-        restart();
+        failsAt = 0;
+        restart(null);
     }
 
-    void restart() {
-        next = state.restarted(new RigPorts());
+    private void restart(@Nullable SessionCommand interrupted) {
+        failures++;
+        try {
+            next = state.resume(interrupted);
+        } catch (IllegalStateException again) {
+            restart(null);
+        }
     }
 
     boolean stepHub() {

@@ -490,20 +490,6 @@ class SessionStateTest {
     }
 
     @Test
-    void deathInsideTheHandOverEndsTheStreamRatherThanGuess() {
-        rig.credit(10).tell(SessionRig.create("a", "", 0));
-        rig.take();
-        rig.sendFails = true;
-        world.put("a", "1");
-        rig.run();
-
-        assertThat(rig.errors).containsExactly(EtcdError.STOPPED);
-        assertThat(rig.next).isEqualTo(SessionState.Next.STOP);
-        assertThat(rig.sent).isEmpty();
-        assertThat(world.hub.watcherCount()).isZero();
-    }
-
-    @Test
     void closedStreamLeavesTheHubAndSendsNothing() {
         rig.credit(10).tell(SessionRig.create("a", "", 0));
         rig.take();
@@ -591,6 +577,6 @@ class SessionStateTest {
 
         assertThat(text(rig.take()))
                 .containsExactly(
-                        "-1 created canceled r3 " + SessionState.ID_DUPLICATE, "7 canceled r3", "7 created r3");
+                        "-1 created canceled r3 " + WatchRequests.ID_DUPLICATE, "7 canceled r3", "7 created r3");
     }
 }

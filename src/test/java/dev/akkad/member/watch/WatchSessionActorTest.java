@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class WatchSessionActorTest {
@@ -45,6 +47,7 @@ class WatchSessionActorTest {
     /** Every failure falls in a new hour, so no restart waits for the frozen clock. */
     private final AtomicLong hours = new AtomicLong();
 
+    private volatile int hoursPerReading = 1;
     private final ActorKiller killer = deaths.of(0);
     private final WatchMeters meters = new WatchMeters();
     private volatile DoubleSupplier jitter = () -> 0.5;
@@ -55,7 +58,7 @@ class WatchSessionActorTest {
     /** Spawns the sessions' parent below a guardian, as a member does, and returns the guardian. */
     private ActorRef<Void> serve() {
         Supervision supervision =
-                new Supervision(killer, () -> hours.incrementAndGet() * 3_600_000, (ending, reason) -> {});
+                new Supervision(killer, () -> hours.addAndGet(hoursPerReading) * 3_600_000, (ending, reason) -> {});
         CompletableFuture<Void> spawned = new CompletableFuture<>();
         ActorRef<Void> guardian = kit.spawn(supervision.root(Behaviors.<Void>setup(context -> {
             WatchSessions.spawn(
@@ -194,6 +197,23 @@ class WatchSessionActorTest {
     }
 
     @Test
+    void aRestartedSessionStillNotifiesOfProgress() throws InterruptedException {
+        owner.tell(new HubOwner.Sessions(sessions));
+        var death = deaths.at("watch-session", SessionCommand.Create.class);
+        Client client = new Client();
+        client.stream.request(100);
+        client.stream.create(SessionRig.create(1, "a", "", 0, "p").create());
+        assertThat(client.next().created()).isTrue();
+        assertThat(death).isDone();
+        client.stream.progress();
+        assertThat(client.next().watchId()).isEqualTo(Responses.NO_WATCH_ID); // it has joined the hub
+
+        time.timePasses(Duration.ofSeconds(630));
+
+        assertThat(client.next().watchId()).isEqualTo(1);
+    }
+
+    @Test
     void streamOpenedBeforeTheFirstHubIsServedOnceThereIsOne() throws InterruptedException {
         Client client = new Client();
         client.stream.create(SessionRig.create("a", "", 0).create());
@@ -254,16 +274,58 @@ class WatchSessionActorTest {
         return client;
     }
 
-    @Test
-    void aStreamWhoseSessionDiedOfAMessageEndsWithAnError() throws InterruptedException {
+    @ParameterizedTest(name = "after handling it: {0}")
+    @ValueSource(booleans = {false, true})
+    void aSessionThatDiesOfAnEventSendsItOnce(boolean isLate) throws InterruptedException {
         owner.tell(new HubOwner.Sessions(sessions));
         Client client = watching();
         assertThat(client.next().created()).isTrue();
+        owner.tell(new HubOwner.Put("a"));
+        assertThat(client.next().revision()).isEqualTo(2); // it has joined the hub
 
-        var unused = deaths.at("watch-session", HubReply.EventsPublished.class);
-        owner.tell(new HubOwner.Put("a")); // the event is lost with it
+        var death = deaths.next("watch-session", 0, isLate, Deaths::exception);
+        owner.tell(new HubOwner.Put("a"));
+        owner.tell(new HubOwner.Put("a"));
+
+        assertThat(client.next().revision()).isEqualTo(3);
+        assertThat(client.next().revision()).isEqualTo(4);
+        assertThat(death).isDone();
+    }
+
+    @Test
+    void aSessionThatIsStoppedBetweenTwoIncarnationsNotifiesItsStream() throws InterruptedException {
+        owner.tell(new HubOwner.Sessions(sessions));
+        Client client = watching();
+        assertThat(client.next().created()).isTrue();
+        hoursPerReading = 0; // the third failure in a row is followed by a pause, which never ends here
+        for (int i = 0; i < 3; i++) {
+            var death = deaths.at("watch-session", SessionCommand.AddCredit.class);
+            client.stream.request(1);
+            assertThat(death).succeedsWithin(WAIT_SECONDS, TimeUnit.SECONDS);
+        }
+
+        kit.stop(guardian);
 
         assertThat(client.error()).isEqualTo(EtcdError.STOPPED);
+        assertThat(meters.sessions.sum()).isZero();
+        assertThat(meters.watchers.sum()).isZero();
+    }
+
+    @Test
+    void anOpenThatFailsIsRepeatedOnceAndThenRefused() throws InterruptedException {
+        owner.tell(new HubOwner.Sessions(sessions));
+        AtomicLong failuresLeft = new AtomicLong(1);
+        jitter = () -> {
+            if (failuresLeft.getAndDecrement() > 0) {
+                throw new IllegalStateException("a bug");
+            }
+            return 0.5;
+        };
+        assertThat(watching().next().created()).isTrue();
+
+        failuresLeft.set(2);
+        assertThat(watching().error()).isEqualTo(EtcdError.STOPPED);
+        assertThat(watching().next().created()).isTrue();
     }
 
     @Test

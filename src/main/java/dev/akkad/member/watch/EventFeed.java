@@ -1,0 +1,278 @@
+package dev.akkad.member.watch;
+
+import dev.akkad.base.Checks;
+import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.watch.HubReply.WatcherEvents;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the watchers of one stream and queues their events in the {@link Outbox}: from the hub while they keep up, from
+ * history while they lag. {@link #accept} decides when a slow watcher leaves the hub, and {@link #catchUp} how it returns.
+ *
+ * <p>{@link Watcher#nextRevision} is the first revision that is neither sent nor queued. A synced watcher without events
+ * is up to date to {@link HubLink#revision}, because the hub reports a revision only after all events up to it.
+ */
+final class EventFeed {
+    static final int READS_MAX = 4;
+    static final int HISTORY_REVISIONS_MAX = 1000;
+    static final int HISTORY_BYTES_MAX = 512 * 1024;
+
+    private final HubLink hub;
+    private final Outbox outbox;
+    private final SessionPorts ports;
+
+    private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+    private final WatchIds ids = new WatchIds(watchers.keySet());
+    private final Map<Long, Watcher> byTicket = new HashMap<>();
+    private final Map<Long, Watcher> reads = new HashMap<>();
+    private final Set<Watcher> lagging = new LinkedHashSet<>();
+    /** Tickets that the hub has not answered. */
+    private final Set<Long> joins = new HashSet<>();
+
+    private long readIds;
+
+    EventFeed(HubLink hub, Outbox outbox, SessionPorts ports) {
+        this.hub = hub;
+        this.outbox = outbox;
+        this.ports = ports;
+    }
+
+    /** In order of creation. */
+    Collection<Watcher> watchers() {
+        return watchers.values();
+    }
+
+    @Nullable
+    Watcher watcher(long id) {
+        return watchers.get(id);
+    }
+
+    WatchIds ids() {
+        return ids;
+    }
+
+    int slowWatchers() {
+        return lagging.size() + reads.size();
+    }
+
+    /** Takes the watcher's id. It gets no events before {@link #join}. */
+    void add(Watcher watcher) {
+        watchers.put(watcher.id, watcher);
+    }
+
+    void remove(Watcher watcher) {
+        watcher.gone = true;
+        watchers.remove(watcher.id);
+        lagging.remove(watcher);
+        leaveHub(watcher);
+    }
+
+    /** Cancels a watch that is no longer permitted and drops its queued events. */
+    void revoke(Watcher watcher, String refusal) {
+        remove(watcher);
+        outbox.drop(watcher);
+        outbox.answer(Responses.revoked(watcher.id, refusal, hub.revision()));
+    }
+
+    void recheck() {
+        List.copyOf(watchers.values()).forEach(this::isRevoked);
+    }
+
+    private boolean isRevoked(Watcher watcher) {
+        String refusal = watcher.mode == Watcher.Mode.CREATING ? null : watcher.permit.refusal();
+        if (refusal != null) {
+            revoke(watcher, refusal);
+        }
+        return refusal != null;
+    }
+
+    // The hub.
+
+    void join(Watcher watcher) {
+        watcher.ticket = hub.join(watcher);
+        watcher.mode = Watcher.Mode.JOINING;
+        byTicket.put(watcher.ticket, watcher);
+        joins.add(watcher.ticket);
+    }
+
+    private void leaveHub(Watcher watcher) {
+        if (watcher.ticket != 0) {
+            hub.leave(watcher.ticket);
+            unregister(watcher);
+        }
+    }
+
+    private void unregister(Watcher watcher) {
+        byTicket.remove(watcher.ticket);
+        joins.remove(watcher.ticket);
+        watcher.ticket = 0;
+    }
+
+    void onHubStarted(HubStarted started) {
+        if (hub.isCurrent(started.token())) {
+            return;
+        }
+        long reached = hub.revision();
+        hub.switchTo(started);
+        reads.clear();
+        for (Watcher watcher : watchers.values()) {
+            unregister(watcher);
+            watcher.historyEnd = 0; // the new hub may be behind the old one
+            if (watcher.mode == Watcher.Mode.SYNCED) {
+                watcher.nextRevision = Math.max(watcher.nextRevision, reached + 1);
+            }
+            if (watcher.mode == Watcher.Mode.SYNCED || watcher.mode == Watcher.Mode.JOINING) {
+                join(watcher);
+            } else if (watcher.mode != Watcher.Mode.CREATING) {
+                lag(watcher);
+            }
+        }
+    }
+
+    void onJoined(HubReply.Joined joined) {
+        joins.remove(joined.ticket());
+        Watcher watcher = byTicket.get(joined.ticket());
+        if (watcher != null) {
+            watcher.mode = Watcher.Mode.SYNCED;
+            watcher.resumed = true;
+            Batches.of(joined.missed()).forEach(this::accept);
+        }
+    }
+
+    void onOverrun(HubReply.Overrun overrun) {
+        Watcher watcher = byTicket.get(overrun.ticket());
+        if (watcher != null) {
+            unregister(watcher);
+            watcher.nextRevision = Math.max(watcher.nextRevision, overrun.revision());
+            watcher.historyEnd = overrun.revision() + 1;
+            lag(watcher);
+        }
+    }
+
+    void onBehind(HubReply.Behind behind) {
+        Watcher watcher = byTicket.get(behind.ticket());
+        if (watcher == null) {
+            return;
+        }
+        unregister(watcher);
+        if (watcher.nextRevision < behind.compactRevision()) {
+            compacted(watcher, behind.compactRevision());
+        } else {
+            watcher.historyEnd = behind.revision() + 1;
+            lag(watcher);
+        }
+    }
+
+    void onEventsPublished(HubReply.EventsPublished published) {
+        published.events().forEach(this::accept);
+    }
+
+    /** Queues whole revisions. If the outbox is full, the watcher leaves the hub and catches up later. */
+    private void accept(WatcherEvents delivered) {
+        Watcher watcher = byTicket.get(delivered.ticket());
+        boolean isQueued = watcher != null && delivered.revision() < watcher.nextRevision; // before a failure
+        if (watcher == null || isQueued || isRevoked(watcher)) {
+            return;
+        }
+        if (outbox.room(watchers.size()) > 0) {
+            outbox.events(watcher, delivered.revision(), delivered.events());
+            watcher.nextRevision = delivered.revision() + 1;
+        } else {
+            watcher.nextRevision = delivered.events().get(0).event().revision().main();
+            leaveHub(watcher);
+            lag(watcher);
+        }
+    }
+
+    // History.
+
+    private void lag(Watcher watcher) {
+        watcher.mode = Watcher.Mode.LAGGING;
+        lagging.add(watcher);
+    }
+
+    /** Lets lagging watchers read history or rejoin while the outbox has room. */
+    void catchUp() {
+        while (!lagging.isEmpty()
+                && outbox.wantsMore(watchers.size())
+                && reads.size() < READS_MAX
+                && joins.size() < outbox.room(watchers.size())) {
+            Watcher watcher = lagging.iterator().next();
+            if (watcher.nextRevision < watcher.historyEnd) {
+                read(watcher);
+            } else {
+                join(watcher);
+            }
+            lagging.remove(watcher);
+            hub.flush();
+        }
+    }
+
+    private void read(Watcher watcher) {
+        ports.read(
+                ++readIds,
+                new HistoryReader.Request(
+                        watcher.selection,
+                        watcher.nextRevision,
+                        watcher.historyEnd,
+                        HISTORY_REVISIONS_MAX,
+                        HISTORY_BYTES_MAX));
+        watcher.mode = Watcher.Mode.READING;
+        reads.put(readIds, watcher);
+    }
+
+    void onHistoryRead(SessionCommand.HistoryRead command) {
+        Watcher watcher = reads.get(command.readId());
+        if (watcher != null && !watcher.gone && !isRevoked(watcher)) {
+            if (command.result() instanceof HistoryReader.Read read) {
+                queueHistory(watcher, read);
+            } else if (command.result() instanceof HistoryReader.Compacted compacted) {
+                compacted(watcher, compacted.compactRevision());
+            } else {
+                ports.retryLater();
+                watcher.mode = Watcher.Mode.PARKED;
+            }
+        }
+        reads.remove(command.readId());
+    }
+
+    private void queueHistory(Watcher watcher, HistoryReader.Read read) {
+        Checks.check(
+                read.nextRevision() > watcher.nextRevision && read.nextRevision() <= watcher.historyEnd,
+                "%s read to %s (expected: at most %s)",
+                watcher,
+                read.nextRevision(),
+                watcher.historyEnd);
+        List<WatchEvent> events = read.events();
+        if (!events.isEmpty()) {
+            long last = events.get(events.size() - 1).event().revision().main();
+            outbox.events(watcher, Math.max(hub.revision(), last), events);
+        }
+        watcher.nextRevision = read.nextRevision();
+        watcher.resumed = true;
+        lag(watcher);
+    }
+
+    /** Repeats the reads that found the store unavailable. */
+    void retry() {
+        for (Watcher watcher : watchers.values()) {
+            if (watcher.mode == Watcher.Mode.PARKED) {
+                lag(watcher);
+            }
+        }
+    }
+
+    private void compacted(Watcher watcher, long compactRevision) {
+        remove(watcher);
+        ids.keepCompacted(watcher.id);
+        outbox.answer(Responses.compacted(watcher.id, compactRevision));
+    }
+}
