@@ -37,7 +37,11 @@ services:
       ETCD_NAME: n1
       ETCD_ADVERTISE_CLIENT_URLS: http://n1:2379
       ETCD_INITIAL_ADVERTISE_PEER_URLS: http://n1:2380
-    ports: ["127.0.0.1:2379:2379"]
+      # The web page; uncomment its port too.
+      # ETCD_LISTEN_PAGE_URL: http://0.0.0.0:2382
+    ports:
+      - "127.0.0.1:2379:2379"
+      # - "127.0.0.1:2382:2382"
     volumes: ["n1:/var/lib/akkad"]
   n2:
     <<: *member

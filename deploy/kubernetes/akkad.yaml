@@ -83,7 +83,7 @@ spec:
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/akkad/data
             - --initial-cluster=akkad-0=http://akkad-0.akkad:2380,akkad-1=http://akkad-1.akkad:2380,akkad-2=http://akkad-2.akkad:2380
-            # Change this to `existing` once the cluster runs: after a lost volume the restart would cost the majority.
+            # Change this to `existing` once the cluster runs: doing so after a lost volume would cost the majority.
             - --initial-cluster-state=new
             - --initial-cluster-token=akkad-$(POD_NAMESPACE)
             - --initial-advertise-peer-urls=http://$(POD_NAME).akkad:2380
@@ -91,6 +91,8 @@ spec:
             - --listen-peer-urls=http://0.0.0.0:2380
             - --listen-client-urls=http://0.0.0.0:2379
             - --listen-metrics-urls=http://0.0.0.0:2381
+            # The web page, for `kubectl port-forward akkad-0 2382`.
+            # - --listen-page-url=http://127.0.0.1:2382
             # Remove this flag if the cluster is the store of a kube-apiserver, which compacts by itself.
             - --auto-compaction-retention=1h
           env:

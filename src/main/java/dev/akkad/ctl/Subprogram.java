@@ -26,7 +26,7 @@ import java.util.List;
  * @param exitCodes text appended to the help
  */
 record Subprogram(Command<Invocation> root, int usage, int failed, String exitCodes) {
-    static final List<Flag> GLOBALS = List.of(Flag.bool("debug", "show where something went wrong"));
+    static final List<Flag> GLOBALS = List.of(Flag.bool("debug", "print the stack trace of an error"));
 
     /** Runs to the end; returns the exit code. */
     int run(List<String> arguments, PrintWriter out, PrintWriter err) {

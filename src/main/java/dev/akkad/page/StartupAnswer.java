@@ -24,7 +24,7 @@ final class StartupAnswer {
     private static String advice(Startup startup) {
         return switch (startup.phase()) {
             case AWAITING_LEADER ->
-                "Start the other members, or mend the network in between: a leader needs a majority.";
+                "Start the other members, or fix the network in between: a leader needs a majority.";
             case AWAITING_SNAPSHOT -> "Received so far: " + Words.bytes(startup.snapshotBytes()) + ".";
             default -> "";
         };

@@ -111,7 +111,7 @@ final class Verdicts {
                 isTogether
                         ? namesOf(silent) + " fell silent at the same moment: look at the network of " + self
                                 + " first, then at whether they run."
-                        : "Start " + namesOf(silent) + ", or mend the network in between. Writes resume by themselves.",
+                        : "Start " + namesOf(silent) + ", or fix the network in between. Writes resume by themselves.",
                 STALE_READS);
     }
 
@@ -310,7 +310,7 @@ final class Verdicts {
                 silent.stream().mapToLong(Sighting::heardAt).min().orElse(0),
                 silent.stream().map(this::lastHeard).toList(),
                 "Start " + namesOf(silent)
-                        + ", or mend the network in between. A member that has lost its disk must be replaced.");
+                        + ", or fix the network in between. A member that has lost its disk must be replaced.");
     }
 
     private String outlook() {

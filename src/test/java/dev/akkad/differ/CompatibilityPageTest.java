@@ -20,17 +20,13 @@ final class CompatibilityPageTest {
                 .dropWhile(line -> !line.equals(HEADING))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("## "))
-                .filter(line -> line.startsWith("| `"))
+                .filter(line -> line.startsWith("- "))
                 .toList();
 
         assertThat(rows)
                 .containsExactlyElementsOf(Arrays.stream(Intended.values())
                         .filter(rule -> rule.concerns(Judge.ETCD_3_7))
-                        .map(CompatibilityPageTest::row)
+                        .map(rule -> "- " + rule.what() + ".")
                         .toList());
-    }
-
-    private static String row(Intended rule) {
-        return "| `%s` | %s |".formatted(rule, rule.what());
     }
 }

@@ -5,12 +5,13 @@ package dev.akkad.differ;
  * that concern etcd 3.7.
  */
 enum Intended {
-    UNSTABLE_SORT(Judge.ETCD_3_7, "ties in a sort are ordered by key"),
+    UNSTABLE_SORT(Judge.ETCD_3_7, "Ties in a sort are ordered by key"),
     SORTED_STREAM(
             Judge.ETCD_3_7,
             "RangeStream with a sort target but no order answers like Range; etcd omits and repeats keys"),
-    HASH_OF_CURRENT(Judge.ETCD_3_7, "HashKV at 0 hashes the current revision, even after a compaction at 0"),
-    COMPACTED_WATCH_FORGOTTEN(Judge.ETCD_3_7, "progress does not wait for a watch that compaction cancelled"),
+    HASH_OF_CURRENT(Judge.ETCD_3_7, "HashKV at revision 0 hashes the current revision, even after a compaction at 0"),
+    COMPACTED_WATCH_FORGOTTEN(
+            Judge.ETCD_3_7, "Progress notifications do not wait for a watch that compaction cancelled"),
     INVALID_SORT_OPTION(Judge.ETCD_3_5, "a sort order or target outside the enum is refused, and ends etcd 3.5"),
     KEYS_ONLY_WITHOUT_LEASE(Judge.ETCD_3_5, "keys_only is answered from the index: no lease, unless sorted by value"),
     RANGE_STREAM(Judge.ETCD_3_5, "RangeStream exists; held against Range"),

@@ -30,10 +30,10 @@ final class HistoryCommands {
     static final Command<Session> HISTORY = Command.<Session>of(
                     "history",
                     "[options] <key>",
-                    "Shows each revision of a key, newest first, and what it changed",
+                    "Shows the changes of a key, newest first",
                     HistoryCommands::history,
                     Flag.integer("limit", 0, "maximum number of revisions"))
-            .examples("history foo", "back to the last compaction");
+            .examples("history foo", "back to its latest creation or the last compaction");
 
     static final Command<Session> DIFF = Command.<Session>of(
                     "diff",

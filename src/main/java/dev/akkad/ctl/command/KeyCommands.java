@@ -25,9 +25,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** get, put, del, compaction. */
 final class KeyCommands {
-    private static final Flag PREFIX = Flag.bool("prefix", "get keys with matching prefix");
-    private static final Flag FROM_KEY =
-            Flag.bool("from-key", "get keys that are greater than or equal to the given key using byte compare");
     private static final String BOTH = "`--prefix` and `--from-key` cannot be set at the same time, choose one";
     private static final String TOO_MANY =
             "too many arguments, only accept one argument when `--prefix` or `--from-key` is set";
@@ -41,8 +38,9 @@ final class KeyCommands {
                     Flag.text("order", "", "order of results; ASCEND or DESCEND (ASCEND by default)"),
                     Flag.text("sort-by", "", "sort target; CREATE, KEY, MODIFY, VALUE, or VERSION"),
                     Flag.integer("limit", 0, "maximum number of results"),
-                    PREFIX,
-                    FROM_KEY,
+                    Flag.bool("prefix", "get keys with matching prefix"),
+                    Flag.bool(
+                            "from-key", "get keys that are greater than or equal to the given key using byte compare"),
                     Flag.integer("rev", 0, "specify the kv revision"),
                     Flag.bool("keys-only", "get only the keys"),
                     Flag.bool("count-only", "get only the count"),
@@ -78,8 +76,10 @@ final class KeyCommands {
                     "[options] <key> [range_end]",
                     "Removes the specified key or range of keys [key, range_end)",
                     KeyCommands::delete,
-                    PREFIX,
-                    FROM_KEY,
+                    Flag.bool("prefix", "delete keys with matching prefix"),
+                    Flag.bool(
+                            "from-key",
+                            "delete keys that are greater than or equal to the given key using byte compare"),
                     Flag.bool("prev-kv", "return deleted key-value pairs"),
                     Flag.bool("range", "delete range of keys without a warning"))
             .examples("del foo", "one key", "del --prefix foo/", "all keys with this prefix");

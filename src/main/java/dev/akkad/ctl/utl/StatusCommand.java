@@ -14,16 +14,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code snapshot status} of both akkad and akkadutl: verifies a file and prints a summary. */
+/** {@code snapshot status} of both akkad and akkadutl: checks a file's structure and prints a summary. */
 public final class StatusCommand {
     public static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "status",
                     "<file>",
-                    "Verifies a snapshot file or an etcd member's database, and prints a summary",
+                    "Summarizes a snapshot file or an etcd member's database; only restore verifies the SHA-256",
                     StatusCommand::status,
                     Flag.text("write-out", "simple", "set the output format (fields, json, simple, table)")
                             .or('w'))
-            .examples("snapshot status backup.db -w table", "verify and summarize");
+            .examples("snapshot status backup.db -w table", "hash, revision, keys and size");
 
     private StatusCommand() {}
 

@@ -12,7 +12,7 @@ public final class UtlTree {
             Flag.text("write-out", "simple", "set the output format (fields, json, protobuf, simple, table)")
                     .or('w'),
             Flag.duration("timeout", "10s", "how long to wait for the lock of a data directory"),
-            Flag.bool("debug", "show where something went wrong"));
+            Flag.bool("debug", "print the stack trace of an error"));
 
     private static final Flag REV = Flag.integer("rev", 0, "maximum revision to hash (default: latest revision)");
 
@@ -79,7 +79,7 @@ public final class UtlTree {
                                         "<filename>",
                                         "Gets backend snapshot status of a given file",
                                         SnapshotFiles::status)
-                                .examples("snapshot status backup.db -w table", "verify and summarize"),
+                                .examples("snapshot status backup.db -w table", "does not verify the SHA-256"),
                         Command.<Job>of(
                                         "save",
                                         "<data directory> <filename>",

@@ -92,8 +92,8 @@ final class Flags {
                 honoured("quota-backend-bytes", INT, "0", "Raise NOSPACE above this size; 0 = 2 GiB, < 0 = never."),
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")
                         .orExperimental(),
-                ignored("backend-batch-interval", DURATION, "0s", "Every batch is written at once."),
-                ignored("backend-batch-limit", INT, "0", "Every batch is written at once."),
+                ignored("backend-batch-interval", DURATION, "0s", "The store is written once a second."),
+                ignored("backend-batch-limit", INT, "0", "The store is written once a second."),
                 honoured("max-txn-ops", UINT, "128", "Operations allowed in one transaction."),
                 honoured("max-request-bytes", UINT, "1572864", "Bytes allowed in one request."),
                 honoured("max-concurrent-streams", UINT, "4294967295", "Streams allowed on one connection."),
@@ -173,7 +173,7 @@ final class Flags {
                 honoured("client-cert-auth", BOOL, "false", "Require client certificates."),
                 honoured("trusted-ca-file", TEXT, "", "CA of the clients' certificates, PEM."),
                 honoured("auto-tls", BOOL, "false", "Generate a self-signed certificate for the client port."),
-                honoured("client-cert-file", TEXT, "", "Read and checked; no connection needs it."),
+                honoured("client-cert-file", TEXT, "", "Validated, but never used."),
                 honoured("client-key-file", TEXT, "", "Key of that certificate."),
                 honoured("client-crl-file", TEXT, "", "Revoked certificates of clients, PEM or DER."),
                 honoured("client-cert-allowed-hostname", TEXT, "", "Names allowed in clients' certificates."),
@@ -213,7 +213,7 @@ final class Flags {
                         TEXT,
                         "simple",
                         "simple; or jwt,sign-method=RS256,priv-key=..,pub-key=..,ttl=5m."),
-                honoured("auth-token-ttl", UINT, "300", "Seconds that a simple token lives after its last use."),
+                honoured("auth-token-ttl", UINT, "300", "Seconds from a simple token's last use to its expiry."),
                 honoured("bcrypt-cost", UINT, "10", "Cost of hashing a password, 4 to 31."));
     }
 
@@ -283,7 +283,7 @@ final class Flags {
                                 "bootstrap-defrag-threshold-megabytes",
                                 UINT,
                                 "0",
-                                "Defragment at start if that frees this much.")
+                                "Defragment at start if this much can be freed.")
                         .orExperimental(),
                 honoured("max-learners", INT, "1", "Maximum number of learners.")
                         .orExperimental(),

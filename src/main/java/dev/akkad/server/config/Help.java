@@ -19,19 +19,19 @@ public final class Help {
             Start a whole cluster of 1 to 7 members on loopback in one process (default 3).
 
           akkad bench COMMAND
-            Load and measure any endpoint of etcd v3; see akkad bench --help.
+            Benchmark any etcd v3 endpoint; see akkad bench --help.
 
           akkad lab COMMAND
             Inject faults into a member that was started with --lab; see akkad lab --help.
 
           akkad snapshot status FILE | akkad snapshot restore FILE --data-dir DIR [flags]
-            Look into a snapshot of etcd or akkad, or make a data directory of it; see akkad snapshot --help.
+            Inspect or restore a snapshot of etcd or akkad; see akkad snapshot --help.
 
           akkad sim [flags]
             Run members in a simulated world with faults, replayed from a seed; see akkad sim --help.
 
           akkad completion bash | zsh | fish | powershell
-            Print a script that teaches the shell all commands and flags.
+            Print a shell completion script.
 
           akkad help COMMAND...
             Show what a command does, with its flags and examples.

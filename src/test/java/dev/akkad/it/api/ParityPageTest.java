@@ -17,9 +17,9 @@ final class ParityPageTest {
                         .dropWhile(line -> !line.equals("## Command line"))
                         .skip(1)
                         .takeWhile(line -> !line.startsWith("## "))
-                        .filter(line -> line.startsWith("| `")))
+                        .filter(line -> line.startsWith("- ")))
                 .containsExactlyElementsOf(ParityRule.of37().stream()
-                        .map(rule -> "| `" + rule + "` | " + rule.meaning() + " |")
+                        .map(rule -> "- " + rule.meaning() + ".")
                         .toList());
     }
 }

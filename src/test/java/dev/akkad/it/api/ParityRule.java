@@ -17,23 +17,23 @@ import java.util.stream.Collectors;
 @SuppressWarnings("ImmutableEnumChecker") // Functions without state.
 enum ParityRule {
     CLIENT_LOG(
-            "no client log of failed calls",
+            "Failed calls print no client log",
             (line, judge) -> judge.stderr().contains("{\"level\":"),
             judge -> judge.withStderr(withoutLines(judge.stderr(), "\\{\"level\":.*")),
             UnaryOperator.identity()),
     USAGE_WITH_ERRORS(
-            "no usage text after an error",
+            "Errors print no usage text",
             (line, judge) -> judge.exit() == 1
                     && (judge.stdout().startsWith("NAME:") || judge.stderr().contains("\nUsage:\n")),
             judge -> judge.withStdout("").withStderr(once(judge.stderr().replaceAll("(?s)\nUsage:\n.*", "\n"))),
             ParityRule::withoutHint),
     UNKNOWN_COMMAND(
-            "the error is printed once",
+            "An unknown command is reported once",
             (line, judge) -> judge.stderr().contains("unknown command"),
             judge -> judge.withStderr(once(withoutLines(judge.stderr(), "(Run '|Did you mean|\\t).*"))),
             ParityRule::withoutHint),
     HELP(
-            "layout of help",
+            "Help has a different layout",
             (line, judge) -> judge.exit() == 0
                     && (judge.stdout().startsWith("NAME:")
                             || judge.stdout().contains("\nUsage:\n")
@@ -41,12 +41,12 @@ enum ParityRule {
             judge -> judge.withStdout("help\n"),
             ours -> ours.withStdout(ours.stdout().startsWith("NAME:") ? "help\n" : ours.stdout())),
     NO_CONNECTION(
-            "names the endpoint and the cause",
+            "Connection errors name the endpoint and the cause",
             (line, judge) -> judge.stderr().contains("context deadline exceeded"),
             UnaryOperator.identity(),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "akkadctl: no connection: .*"))),
     VARIABLE_AND_FLAG(
-            "wording when both are set",
+            "A conflict between a variable and its flag is worded differently",
             (line, judge) -> line.text().startsWith("ETCDCTL_ENDPOINTS"),
             judge -> judge.withStderr(""),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "Error: conflicting environment variable .*"))),
@@ -61,12 +61,12 @@ enum ParityRule {
             judge -> judge.withStdout(StatusColumns.ofOld(judge.stdout())),
             ours -> ours.withStdout(StatusColumns.ofNew(ours.stdout()))),
     COMPLETION(
-            "without a shell, prints help",
+            "`completion` without a shell prints help",
             (line, judge) -> judge.stderr().contains("accepts 1 arg(s), received 0"),
             judge -> new ParityRun(0, "", ""),
             ours -> ours.withStdout(ours.stdout().startsWith("NAME:") ? "" : ours.stdout())),
     STATUS_INDEXES(
-            "Raft indexes",
+            "`endpoint status` shows different Raft indexes",
             (line, judge) -> !Judges.isEtcd35() && line.isOf("endpoint status"),
             judge -> judge.withStdout(StatusColumns.withoutIndexes(judge.stdout())),
             ours -> ours.withStdout(StatusColumns.withoutIndexes(ours.stdout()))),
@@ -99,18 +99,18 @@ enum ParityRule {
             judge -> new ParityRun(0, "\"ClusterID\" : 0\n\"MemberID\" : 0\n\"RaftTerm\":T\n", ""),
             UnaryOperator.identity()),
     TABLE_WIDTH(
-            "column widths",
+            "Table columns have different widths",
             (line, judge) -> (line.isOf("endpoint health") || line.isOf("endpoint hashkv"))
                     && judge.stdout().contains("\u2502"),
             judge -> judge.withStdout(cells(judge.stdout())),
             ours -> ours.withStdout(cells(ours.stdout()))),
     ROOT_ROLE(
-            "display of root's permissions",
+            "`role get root` displays root's permissions differently",
             (line, judge) -> line.isOf("root:pw role get root"),
             judge -> judge.withStdout(withoutLines(judge.stdout(), "\\t\\[, <open ended>.*")),
             ours -> ours.withStdout(withoutLines(ours.stdout(), "\\t\\[, <open ended>.*"))),
     HEX_IDS(
-            "ids under `--hex`",
+            "`--hex` formats ids differently",
             (line, judge) -> line.words().contains("--hex"),
             judge -> judge.withStdout(hexIds(judge.stdout())),
             ours -> ours.withStdout(hexIds(ours.stdout()))),

@@ -2,6 +2,7 @@ package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Manual;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
@@ -22,15 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SharesTheMachine
 @Tier.Packaging
 final class OperationsIT {
-    private static final String PAGE = "docs/OPERATIONS.md";
     private static final String WALKS = "src/test/resources/walks/";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
+    /** The pages continue each other in the order of the index, on one cluster. */
     @Test
-    void theCommandsOfThePageWork() throws IOException {
-        List<String> lines = Files.readAllLines(Program.CHECKOUT.resolve(PAGE)).stream()
+    void theCommandsOfThePagesWork() throws IOException {
+        List<String> lines = Manual.operations().stream()
+                .flatMap(page -> Manual.read(page).lines())
                 .map(OperationsIT::onLoopback)
                 .toList();
         assertThat(Guide.parse(lines))
@@ -39,7 +41,7 @@ final class OperationsIT {
                 .noneMatch(step -> step.script().contains("10.0.0."));
         Files.copy(Program.CHECKOUT.resolve(WALKS + "hosts.sh"), directory.resolve("hosts.sh"));
 
-        GuideRun.run(PAGE, lines, directory);
+        GuideRun.run("the pages of docs/OPERATIONS.md, joined", lines, directory);
     }
 
     @ParameterizedTest

@@ -1,0 +1,61 @@
+package dev.akkad;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The pages of the manual: README.md and everything under docs. */
+public final class Manual {
+    private static final Path OPERATIONS = Path.of("docs/OPERATIONS.md");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
+    private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+
+    private Manual() {}
+
+    static List<Path> pages() {
+        return Stream.concat(Stream.of(Path.of("README.md")), files("docs", ".md").stream())
+                .toList();
+    }
+
+    /** The operator's index, then the pages that it lists, in its order. */
+    public static List<Path> operations() {
+        return Stream.concat(Stream.of(OPERATIONS), links(OPERATIONS).stream().map(OPERATIONS::resolveSibling))
+                .toList();
+    }
+
+    /** The targets of the page's links and images, as written. */
+    static List<String> links(Path page) {
+        return found(LINK, prose(page));
+    }
+
+    static String prose(Path page) {
+        return CODE_BLOCK.matcher(read(page)).replaceAll("");
+    }
+
+    /** The first group of each match. */
+    static List<String> found(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+    }
+
+    static List<Path> files(String directory, String suffix) {
+        try (Stream<Path> files = Files.walk(Path.of(directory))) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

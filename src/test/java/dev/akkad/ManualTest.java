@@ -1,0 +1,78 @@
+package dev.akkad;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The manual stays short, its links resolve, and the errors that it quotes exist. */
+final class ManualTest {
+    private static final int WORDS_MAX = 17_000;
+
+    private static final Pattern WORD = Pattern.compile("(\\S+)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| ([^|]*) \\|");
+    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+    private static final Pattern STRING_LITERAL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
+
+    /** Counts as {@code wc -w} does. */
+    @Test
+    void theManualStaysShort() {
+        int words = Manual.pages().stream()
+                .mapToInt(page -> Manual.found(WORD, Manual.read(page)).size())
+                .sum();
+
+        assertThat(words).isLessThanOrEqualTo(WORDS_MAX);
+    }
+
+    @Test
+    void linksAndAnchorsResolve() {
+        Stream<String> broken = Stream.concat(Manual.pages().stream(), Stream.of(Path.of("CHANGELOG.md")))
+                .flatMap(page -> Manual.links(page).stream()
+                        .filter(link -> !link.startsWith("https://") && !resolves(page, link))
+                        .map(link -> page + ": " + link));
+
+        assertThat(broken).isEmpty();
+    }
+
+    /** A page that the index omits would not be walked either. */
+    @Test
+    void theIndexListsEveryTask() {
+        assertThat(Manual.operations().stream().skip(1))
+                .containsExactlyInAnyOrderElementsOf(Manual.files("docs/operations", ".md"));
+    }
+
+    @Test
+    void everyQuotedErrorIsInTheSources() {
+        List<String> literals = Manual.files("src/main/java", ".java").stream()
+                .flatMap(source -> Manual.found(STRING_LITERAL, Manual.read(source)).stream())
+                .toList();
+        List<String> errors = Manual.found(FIRST_CELL, Manual.read(Path.of("docs/operations/errors.md"))).stream()
+                .flatMap(cell -> Manual.found(CODE, cell).stream())
+                .toList();
+
+        assertThat(errors)
+                .isNotEmpty()
+                .allMatch(error -> literals.stream().anyMatch(literal -> literal.contains(error)));
+    }
+
+    private static boolean resolves(Path page, String link) {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+        return Files.exists(target) && (parts.length == 1 || anchors(target).contains(parts[1]));
+    }
+
+    /** As GitHub derives them from the headings. */
+    private static List<String> anchors(Path page) {
+        return Manual.found(HEADING, Manual.prose(page)).stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+}
