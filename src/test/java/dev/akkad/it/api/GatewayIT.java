@@ -9,6 +9,8 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -146,14 +148,17 @@ final class GatewayIT {
     }
 
     @Test
+    @AsProcesses
+    @Tier.Faults
     void aRangeOfManyMegabytesComesThroughASmallHeap() {
+        TestCluster own = TestCluster.of(1);
         String value = "x".repeat(1_000_000);
         for (int i = 0; i < 60; i++) {
-            cluster.client(0)
+            own.client(0)
                     .execute(
                             dev.akkad.check.Action.Write.put("large/%02d".formatted(i), value), Duration.ofSeconds(30));
         }
-        try (RawHttp http = socket()) {
+        try (RawHttp http = new RawHttp(own.member(0).clientPort())) {
             RawHttp.Head head = http.post("/v3/kv/range", "{\"key\":\"bGFyZ2Uv\",\"range_end\":\"bGFyZ2Uw\"}")
                     .head();
 

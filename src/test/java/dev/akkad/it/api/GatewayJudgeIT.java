@@ -6,20 +6,18 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Judges;
-import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
-import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,28 +30,13 @@ final class GatewayJudgeIT {
     /** The number of puts among the requests, from the revision at which the watch starts. */
     private static final int PUTS_SINCE = 4;
 
-    private static Path directory;
     private static ClusterMember akkad;
     private static ClusterMember etcd;
 
     @BeforeAll
-    static void startBoth() throws IOException {
-        directory = Files.createTempDirectory("akkad-gateway-");
-        List<Integer> ports = Ports.free(4);
-        akkad = new ClusterMember(Program.AKKAD, "m1", directory, ports.get(0), ports.get(1));
-        etcd = new ClusterMember(Program.ETCD, "e1", directory, ports.get(2), ports.get(3));
-        for (ClusterMember member : List.of(akkad, etcd)) {
-            member.start(member.name() + "=" + member.peerUrl());
-        }
-        akkad.awaitReady();
-        etcd.awaitReady();
-    }
-
-    @AfterAll
-    static void stopBoth() {
-        akkad.close();
-        etcd.close();
-        FileTree.delete(directory);
+    static void startBoth() {
+        akkad = TestCluster.single(Program.AKKAD);
+        etcd = TestCluster.single(Program.ETCD);
     }
 
     /** Path and body of each request. */

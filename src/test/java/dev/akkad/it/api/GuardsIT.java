@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Which certificates and tokens are accepted: each case on akkad, and on etcd 3.7 if that is the judge. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@AsProcesses
+@AsProcesses // the JDK has its options for server names and renegotiation only per process
 final class GuardsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -64,9 +64,7 @@ final class GuardsIT {
             "--trusted-ca-file=" + authority.certificate(),
             flag
         };
-        ClusterMember member = program == Program.AKKAD
-                ? TestCluster.single(Program.AKKAD, flags)
-                : TestCluster.single(Program.ETCD, flags);
+        ClusterMember member = TestCluster.single(program, flags);
         ctl(new Etcdctl(url).akkadctl(), server, "user add root:secret").ok();
         ctl(new Etcdctl(url), server, "auth enable").ok();
         return member;

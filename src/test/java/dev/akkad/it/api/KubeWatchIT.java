@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchResponse;
@@ -33,8 +35,8 @@ final class KubeWatchIT {
     private static final String NODES = "/registry/nodes/";
     private static final String QUIET = "/registry/namespaces/";
 
-    /** Enough to attach all objects, however slow the machine. */
-    private static final int LEASE_SECONDS = 30;
+    /** It is kept alive until all objects are attached, however slow the machine. */
+    private static final int LEASE_SECONDS = 8;
 
     private static final int LEASED = 100;
 
@@ -141,7 +143,7 @@ final class KubeWatchIT {
         KubeStorage writer = STORAGES.get(0);
         long lease = writer.grant(LEASE_SECONDS);
         List<KubeWatch> streams = new ArrayList<>();
-        try {
+        try (Etcdctl.Running keeper = cluster.etcdctl().start("lease", "keep-alive", Long.toHexString(lease))) {
             for (KubeStorage storage : STORAGES) {
                 KubeWatch stream = storage.watch();
                 streams.add(stream);
@@ -153,6 +155,7 @@ final class KubeWatchIT {
             keys.forEach(
                     key -> assertThat(writer.create(key, bytes("event"), lease).getSucceeded())
                             .isTrue());
+            Shell.destroy(keeper.process());
             List<String> sorted = keys.stream().sorted().toList();
             for (KubeWatch stream : streams) {
                 WatchResponse expiry = stream.await(

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.EtcdClient;
-import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
@@ -201,18 +202,21 @@ final class LockIT {
 
     /** Waiting takes neither a thread nor much memory: the member has 256 MiB in all. */
     @Test
+    @AsProcesses
+    @Tier.Faults
     void aThousandWaitersCostNoThread() {
-        try (Client client = client(Program.AKKAD)) {
+        TestCluster own = TestCluster.of(Program.AKKAD, 1);
+        try (Client client = Jetcd.client(own, 0)) {
             ByteSequence name = Jetcd.bytes("crowd");
             ByteSequence held = Jetcd.await(client.getLockClient().lock(name, Jetcd.lease(client, TTL_SECONDS)))
                     .getKey();
-            int threads = threads();
+            int threads = threads(own);
             List<CompletableFuture<LockResponse>> waiting = new ArrayList<>();
             for (int i = 0; i < CROWD; i++) {
                 waiting.add(client.getLockClient().lock(name, Jetcd.lease(client, TTL_SECONDS)));
             }
             Eventually.holds("all wait", LIMIT, () -> Jetcd.count(client, "crowd/") == CROWD + 1);
-            assertThat(threads()).isLessThan(threads + 20);
+            assertThat(threads(own)).isLessThan(threads + 20);
 
             for (int served = 0; served < CROWD; served++) {
                 Jetcd.await(client.getLockClient().unlock(held));
@@ -225,9 +229,7 @@ final class LockIT {
         }
     }
 
-    private static int threads() {
-        List<String> lines = HttpPage.get(clusters.get(Program.AKKAD).member(0).clientUrl() + "/metrics")
-                .lines("jvm_threads_current");
-        return (int) Double.parseDouble(lines.get(0).split(" ", -1)[1]);
+    private static int threads(TestCluster cluster) {
+        return (int) cluster.member(0).metric("jvm_threads_current");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,9 +66,20 @@ final class MemberCommandsIT {
         }
     }
 
+    @Test
+    void etcdctlPrintsTheSame() {
+        memberCommandsPrintTheSame(Pairing.ETCDCTL);
+    }
+
+    /** Each of its commands starts a JVM. */
     @ParameterizedTest
-    @EnumSource
-    void memberCommandsPrintTheSame(Pairing pairing) {
+    @EnumSource(names = {"AKKADCTL_ON_AKKAD", "AKKADCTL_ON_ETCD"})
+    @Tier.Judges
+    void akkadctlPrintsTheSame(Pairing pairing) {
+        memberCommandsPrintTheSame(pairing);
+    }
+
+    private static void memberCommandsPrintTheSame(Pairing pairing) {
         Map<Program, TestCluster> clusters = TestCluster.ofEachProgram(1);
         Session session = new Session(clusters, pairing);
         session.same("member", "list");

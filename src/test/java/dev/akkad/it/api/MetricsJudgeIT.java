@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,13 +72,6 @@ final class MetricsJudgeIT {
             ask(cluster);
             PAGES.put(program, MetricsPage.of(cluster.member(0)));
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        CLUSTERS.values().forEach(cluster -> {
-            cluster.close();
-        });
     }
 
     private static void ask(TestCluster cluster) {

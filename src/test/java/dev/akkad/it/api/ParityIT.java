@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Tree;
@@ -19,8 +20,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Compares akkadctl with etcdctl. Each runs the same command lines against its own server with the same history.
@@ -58,9 +57,18 @@ final class ParityIT {
     private static final Set<Integer> EXITS = new TreeSet<>();
     private static boolean allRan;
 
-    @ParameterizedTest
-    @EnumSource
-    void theSameLinesPrintTheSame(Program server) {
+    @Test
+    void theSameLinesPrintTheSameOnAkkad() {
+        theSameLinesPrintTheSame(Program.AKKAD);
+    }
+
+    @Test
+    @Tier.Judges
+    void theSameLinesPrintTheSameOnEtcd() {
+        theSameLinesPrintTheSame(Program.ETCD);
+    }
+
+    private static void theSameLinesPrintTheSame(Program server) {
         List<String> differences = new ArrayList<>();
         try (TestCluster one = withLongId(server);
                 TestCluster other = withLongId(server)) {

@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,11 +31,6 @@ final class PeerMetricsJudgeIT {
 
     private final Map<Program, TestCluster> clusters = new EnumMap<>(Program.class);
     private final Map<Program, MetricsPage> pages = new EnumMap<>(Program.class);
-
-    @AfterEach
-    void stop() {
-        clusters.values().forEach(TestCluster::close);
-    }
 
     @Test
     void everyFamilyByPeerHasTheLabelsAndBucketsOfEtcd() {

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
  */
 public final class TestCluster implements Members, AutoCloseable {
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(60);
+    private static final String[] IMPATIENT = {"--election-timeout=500", "--strict-reconfig-check=false"};
     private static final Pattern SHOWN = Pattern.compile("(\\d+):\\d+");
     private static final Pattern HASH = Pattern.compile("\\d+ -?\\d+");
 
@@ -37,6 +38,7 @@ public final class TestCluster implements Members, AutoCloseable {
     private final List<ClusterMember> members = new CopyOnWriteArrayList<>();
     private final Map<String, EtcdClient> clients = new HashMap<>();
     private Form form = ClusterExtension.form();
+    private String[] flagsOfJoiners = {};
 
     private TestCluster(Program program, int size) {
         this.program = program;
@@ -52,6 +54,19 @@ public final class TestCluster implements Members, AutoCloseable {
     /** The same with a program other than the one under test, to compare with. */
     public static TestCluster of(Program program, int size, String... flags) {
         return create(program, size, flags).started();
+    }
+
+    /**
+     * A running cluster that, in this JVM, elects after half a second and changes its membership without five seconds of
+     * health first. A busy machine may unseat its leader.
+     */
+    public static TestCluster impatient(int size, String... flags) {
+        TestCluster cluster = create(size, flags);
+        if (cluster.form == Form.THIS_JVM && cluster.program == Program.AKKAD) {
+            cluster.flagsOfJoiners = IMPATIENT;
+            cluster.members.forEach(member -> member.flags(IMPATIENT));
+        }
+        return cluster.started();
     }
 
     /** A running cluster of akkad and one of etcd, for tests that send the same requests to both. */
@@ -113,7 +128,7 @@ public final class TestCluster implements Members, AutoCloseable {
 
     /** Defines one more member, not yet added or started, with the flags for joining. */
     public ClusterMember enlarge() {
-        return define().flags("--initial-cluster-state=existing");
+        return define().flags(flagsOfJoiners).flags("--initial-cluster-state=existing");
     }
 
     private ClusterMember define() {

@@ -41,11 +41,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tier.Faults
 final class MembershipIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    /** About the time from the start of a member until it meets its peers. */
+    private static final int START_MILLIS = Tier.size(150, 1_000);
+
     private static final String REMOVED = "the member has been permanently removed from the cluster";
 
     @Test
     void growsFromOneToFiveAndShrinksAgainUnderLoad() {
-        try (TestCluster cluster = TestCluster.of(1);
+        try (TestCluster cluster = TestCluster.impatient(1);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
@@ -85,7 +88,7 @@ final class MembershipIT {
 
     @Test
     void aDeadMemberIsReplacedAndStaysOut() {
-        try (TestCluster cluster = TestCluster.of(3, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
+        try (TestCluster cluster = TestCluster.impatient(3, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
             Changes changes = new Changes(cluster);
             cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
             ClusterMember dead = cluster.member(2);
@@ -116,7 +119,7 @@ final class MembershipIT {
     /** It logs the commands that bring it back, whatever a refused start has left in its directory. */
     @Test
     void aMemberThatLostItsDataCannotRejoinUnderItsOldId() throws IOException {
-        try (TestCluster cluster = TestCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.impatient(3)) {
             ClusterMember member = cluster.member(2);
             long id = Long.parseUnsignedLong(
                     found("local-member-id\":\"([0-9a-f]+)", member).get(0), 16);
@@ -144,18 +147,17 @@ final class MembershipIT {
     /** The others' connections lead to the original, so it must be answered on its own. */
     @Test
     void aSecondEmptyProcessOfARunningMemberIsRefused(@TempDir Path directory) {
-        try (TestCluster cluster = TestCluster.of(2)) {
+        try (TestCluster cluster = TestCluster.impatient(2)) {
             ClusterMember original = cluster.member(1);
             List<Integer> ports = Ports.free(2);
             ClusterMember second =
                     new ClusterMember(Program.underTest(), original.name(), directory, ports.get(0), ports.get(1));
             second.advertise(original.peerPort());
 
-            Shell.Result result =
-                    Shell.run(LIMIT, Program.underTest().environment(), second.command(cluster.initialCluster()));
+            second.start(cluster.initialCluster());
 
-            assertThat(result.exit()).as("%s", result).isOne();
-            assertThat(result.stderr()).contains("has already been bootstrapped");
+            assertThat(second.awaitEnd(LIMIT)).isOne();
+            assertThat(second.log()).contains("has already been bootstrapped");
             cluster.client(1).execute(Action.Write.put("k", "v"), LIMIT);
             assertThat(original.log()).doesNotContain("rebuilding the actor system");
         }
@@ -171,7 +173,7 @@ final class MembershipIT {
 
     @Test
     void aLearnerFollowsAndIsPromoted() {
-        try (TestCluster cluster = TestCluster.of(1)) {
+        try (TestCluster cluster = TestCluster.impatient(1)) {
             Changes changes = new Changes(cluster);
             cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
             ClusterMember learner = changes.add(0, "--learner");
@@ -195,7 +197,7 @@ final class MembershipIT {
     @Test
     void leadersDieWhileTheMembershipChanges() {
         Random random = new Random(1);
-        try (TestCluster cluster = TestCluster.of(3);
+        try (TestCluster cluster = TestCluster.impatient(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
@@ -228,14 +230,14 @@ final class MembershipIT {
     @Test
     void aJoiningMemberDiesWhileTheMembershipChanges() {
         Random random = new Random(2);
-        try (TestCluster cluster = TestCluster.create(3, "--snapshot-count=100").started();
+        try (TestCluster cluster = TestCluster.impatient(3, "--snapshot-count=100");
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
             load.awaitProgress(300, LIMIT);
             ClusterMember joiner = changes.begin(0, "--learner");
             for (int life = 0; life < 3; life++) {
-                Eventually.pass(Duration.ofMillis(1_000 + random.nextInt(2_000)));
+                Eventually.pass(Duration.ofMillis(START_MILLIS + random.nextInt(2 * START_MILLIS)));
                 joiner.kill();
                 cluster.launch(3);
             }
@@ -294,7 +296,7 @@ final class MembershipIT {
     /** After a later restart, it finds its own address and the others' in its store. */
     @Test
     void anAddressChangesWithoutAnyRestart() {
-        try (TestCluster cluster = TestCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.impatient(3)) {
             movesWithoutAnyRestart(cluster, "localhost");
             ClusterMember renamed = cluster.member(2);
             renamed.terminate(LIMIT);
@@ -348,7 +350,7 @@ final class MembershipIT {
 
     @Test
     void oneOfThreeContinuesAloneWithItsData() {
-        try (TestCluster cluster = TestCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.impatient(3)) {
             Changes changes = new Changes(cluster);
             cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
             cluster.awaitSameHash(LIMIT);
@@ -372,7 +374,7 @@ final class MembershipIT {
 
     @Test
     void anAddressChangesWithoutARestartOfTheOthers() {
-        try (TestCluster cluster = TestCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.impatient(3)) {
             Changes changes = new Changes(cluster);
             ClusterMember moving = cluster.member(2);
             String id = changes.id(0, moving.name());

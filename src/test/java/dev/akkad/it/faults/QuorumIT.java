@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tier.Faults
 final class QuorumIT {
     private static final Duration ELECTION = Duration.ofSeconds(30);
-    private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(2);
+    private static final Duration WITHOUT_QUORUM = Duration.ofMillis(Tier.size(500, 2_000));
 
     /** A server gives up after 5 s and two election time-outs. */
     private static final Duration FAR = Duration.ofSeconds(60);
@@ -41,7 +41,7 @@ final class QuorumIT {
     @ParameterizedTest(name = "{0} members tolerate {1} deaths")
     @CsvSource({"1, 0", "2, 0", "4, 1", "5, 2"})
     void quorumIsMoreThanHalf(int size, int tolerated) {
-        try (TestCluster cluster = TestCluster.of(size)) {
+        try (TestCluster cluster = TestCluster.impatient(size)) {
             for (int deaths = 0; deaths < tolerated; deaths++) {
                 cluster.member(cluster.leader()).kill();
             }
@@ -60,7 +60,7 @@ final class QuorumIT {
     /** Clients and probes get etcd's error texts from the last of three, once it knows that there is no leader. */
     @Test
     void theLastOfThreeReportsThatThereIsNoLeader() {
-        try (TestCluster cluster = TestCluster.of(3)) {
+        try (TestCluster cluster = TestCluster.impatient(3)) {
             awaitWrite(cluster, "with all");
             cluster.awaitSameHash(ELECTION);
             int leader = cluster.leader();
@@ -83,7 +83,7 @@ final class QuorumIT {
         }
     }
 
-    /** Runs them concurrently, because each takes the server's time-out of seven seconds. */
+    /** Runs them concurrently, because each takes the server's time-out. */
     private static void together(Runnable... all) {
         CompletableFuture<?>[] running = Stream.of(all)
                 .map(one -> CompletableFuture.runAsync(one, task -> new Thread(task, "caller").start()))

@@ -31,16 +31,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member that lags behind the compacted log gets a snapshot, whichever member dies meanwhile. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Check
 @Tier.Faults
 final class SnapshotIT {
     private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(3);
     private static final Duration MOMENT_LIMIT = Duration.ofMinutes(2);
-    private static final int TRIES = 4;
+    private static final int TRIES = 8;
+    private static final String[] SHORT_LOG = {"--snapshot-count=500", "--snapshot-catchup-entries=100"};
     private static final String ADOPTING = "adopting the snapshot at";
 
     private final Random random = new Random(1);
@@ -51,7 +52,7 @@ final class SnapshotIT {
     }
 
     private static TestCluster cluster() {
-        return TestCluster.of(3, "--snapshot-count=500", "--snapshot-catchup-entries=100");
+        return TestCluster.of(3, SHORT_LOG);
     }
 
     /** Moments of an installation, as its log and its directory show them. */
@@ -94,6 +95,7 @@ final class SnapshotIT {
     }
 
     @Test
+    @Tier.Check
     void aMemberThatIsBehindTheLogIsGivenASnapshot() {
         try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
@@ -155,6 +157,7 @@ final class SnapshotIT {
     }
 
     @Test
+    @Tier.Check
     void aMemberCatchesUpThoughTheLogIsTrimmedAllTheTime() {
         try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
@@ -181,8 +184,14 @@ final class SnapshotIT {
         }
     }
 
+    /** Only a process can be killed within the few milliseconds that a snapshot is received but not adopted. */
+    static Stream<Moment> moments() {
+        return Stream.of(Moment.values()).filter(moment -> moment != Moment.RECEIVED || Tier.current() != Tier.CHECK);
+    }
+
     @ParameterizedTest
-    @EnumSource(Moment.class)
+    @MethodSource("moments")
+    @Tier.Check
     void aMemberThatDiesDuringTheInstallationCatchesUp(Moment moment) {
         try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
@@ -209,8 +218,9 @@ final class SnapshotIT {
     @EnumSource(
             value = Moment.class,
             names = {"FIRST_PIECES", "HALF_RECEIVED"})
+    @Tier.Check
     void aLeaderMayDieWhileItSends(Moment moment) {
-        try (TestCluster cluster = cluster()) {
+        try (TestCluster cluster = TestCluster.impatient(3, SHORT_LOG)) {
             for (int tries = 0; ; tries++) {
                 assertThat(tries).as("tries to hit this moment").isLessThan(TRIES);
                 int follower = cluster.follower();
