@@ -8,21 +8,14 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.machine.Applied;
-import dev.akkad.machine.AuthChange;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
-import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.NewerProtocolException;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
-import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Identities;
+import dev.akkad.member.keyspace.StoreMaintenance.CompactSome;
+import dev.akkad.member.keyspace.StoreMaintenance.DefragmentGoesOn;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.KeyspaceCommand;
@@ -47,24 +40,16 @@ import dev.akkad.member.state.MutableMachineState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.state.StartupGate;
 import dev.akkad.member.supervision.Supervision;
-import dev.akkad.member.watch.HubStarted;
-import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchCommandQueue;
 import dev.akkad.member.watch.WatchHub;
-import dev.akkad.raft.ConfigChange;
-import dev.akkad.raft.Entry;
 import dev.akkad.store.CheckpointStore;
-import dev.akkad.wire.EntryCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The only writer of the state machine. Applies committed entries, responds to this member's clients, and notifies the
- * watch hub and {@link LeaseManager}.
+ * The only writer of the state machine. Opens it, and gives its thread to {@link Applier}, {@link MachinePublisher},
+ * {@link StoreWrites} and {@link StoreMaintenance}.
  *
  * <p>Clients get their response once the entry is applied in memory, because the journal already holds it; the store is
  * written asynchronously. After a restart the actor opens the store at its durable state and asks RaftMember for the
@@ -73,17 +58,11 @@ import org.jspecify.annotations.Nullable;
 public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
 
-    /** Defragment returns after this delay even if it is still running. */
-    private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
-
-    private record DefragmentGoesOn(long id) implements KeyspaceCommand.Internal {}
-
     private enum Own implements KeyspaceCommand.Internal {
         COMPARE_FIRST,
         HUB_TURN,
         STORE_DUE,
-        STORE_SOON,
-        COMPACT_SOME
+        STORE_SOON
     }
 
     /**
@@ -108,8 +87,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             ActorRef<CheckCommand> checks,
             Supervision supervision) {}
 
-    private record Answer(long id, Outcome outcome) {}
-
     /** State shared with other actors; survives restarts. */
     public record Shared(
             MemberEnvironment env,
@@ -120,28 +97,19 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             StartupGate opening,
             MaintenanceQueues maintenance) {}
 
-    private final MemberEnvironment env;
+    private final MemberSettings settings;
     private final MutableMachineState machineState;
-    private final InFlight inFlight;
-    private final Identities identities;
     private final StartupGate opening;
-    private final MaintenanceQueues maintenance;
     private final Parts parts;
-    private final ActorRef<GuardianCommand> guardian;
     private final TimerScheduler<KeyspaceCommand> timers;
     private final CheckpointStore store;
-    private final WriteBehind batches;
-    private final StoreSchedule schedule;
-    private final ActorRef<StoreWriter.Write> writer;
-    private final Readers readers;
-    private final ApplyMeter meter;
     private final Machine machine;
+    private final StoreSchedule schedule;
+    private final StoreWrites writes;
     private final StoreMaintenance upkeep;
-    private @Nullable WatchHub hub;
-    private ActorRef<RaftCommand> raft;
+    private final MachinePublisher publisher;
+    private final Applier applier;
     private boolean serving;
-    private boolean writing;
-    private int unconfirmed;
 
     /** @param parts supplied by the guardian; the same for every incarnation */
     public static Behavior<KeyspaceCommand> create(Shared shared, Parts parts) {
@@ -176,6 +144,25 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         return store;
     }
 
+    private static Machine openMachine(Shared shared, CheckpointStore store) {
+        MemberSettings settings = shared.env().settings();
+        Machine machine = Machine.open(
+                store,
+                new MachineSettings(
+                        settings.limits().txnOpsMax(),
+                        settings.limits().quotaBytes(),
+                        settings.reconfiguration().learnersMax()));
+        if (machine.appliedIndex() > shared.machineState().appliedIndex()) {
+            shared.identities().tokens().skipTo(machine.appliedIndex());
+        }
+        boolean isNew = machine.appliedIndex() == 0 && machine.members().isEmpty();
+        if (isNew && !settings.founding().isEmpty()) {
+            machine.bootstrapMembers(MemberRecords.of(settings.founding()));
+            machine.applied();
+        }
+        return machine;
+    }
+
     private KeyspaceActor(
             ActorContext<KeyspaceCommand> context,
             TimerScheduler<KeyspaceCommand> timers,
@@ -183,48 +170,33 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             Parts parts,
             CheckpointStore store) {
         super(context);
-        this.env = shared.env();
+        MemberEnvironment env = shared.env();
+        ActorRef<KeyspaceCommand> self = context.getSelf();
+        this.settings = env.settings();
         this.machineState = shared.machineState();
-        this.inFlight = shared.inFlight();
-        this.identities = shared.identities();
         this.opening = shared.opening();
-        this.maintenance = shared.maintenance();
         this.parts = parts;
-        this.guardian = parts.guardian();
         this.timers = timers;
         this.store = store;
-        this.batches = new WriteBehind(store, env.clock(), env.meters());
-        this.readers = parts.readers();
-        this.meter = new ApplyMeter(env, shared.raftState());
-        MemberSettings settings = env.settings();
-        this.machine = Machine.open(
-                store,
-                new MachineSettings(
-                        settings.limits().txnOpsMax(),
-                        settings.limits().quotaBytes(),
-                        settings.reconfiguration().learnersMax()));
-        if (machine.appliedIndex() > machineState.appliedIndex()) {
-            identities.tokens().skipTo(machine.appliedIndex());
-        }
-        boolean isNew = machine.appliedIndex() == 0 && machine.members().isEmpty();
-        if (isNew && !settings.founding().isEmpty()) {
-            machine.bootstrapMembers(MemberRecords.of(settings.founding()));
-            machine.applied();
-        }
-        this.writer = parts.supervision()
+        WriteBehind batches = new WriteBehind(store, env.clock(), env.meters());
+        ApplyMeter meter = new ApplyMeter(env, shared.raftState());
+        this.machine = openMachine(shared, store);
+        ActorRef<StoreWriter.Write> writer = parts.supervision()
                 .spawn(
                         context,
                         "store-writer",
-                        StoreWriter.create(batches, context.getSelf(), guardian),
+                        StoreWriter.create(batches, self, parts.guardian()),
                         DispatcherSelector.fromConfig("akkad.blocking-dispatcher"));
-        this.raft = context.getSystem().deadLetters().unsafeUpcast();
-        this.upkeep = new StoreMaintenance(maintenance, parts, machine, batches, context.getSelf());
         long unstoredMax = settings.limits().queues().unstoredBytes();
         this.schedule = new StoreSchedule(env.clock(), unstoredMax, in -> timers.startSingleTimer(Own.STORE_DUE, in));
-        ActorRef<KeyspaceCommand> self = context.getSelf();
+        ActorRef<RaftCommand> nobody = context.getSystem().deadLetters();
+        this.writes = new StoreWrites(store, machine, batches, schedule, writer, unstoredMax, nobody);
+        StoreMaintenance.Storing storing = new StoreMaintenance.Storing(batches, schedule, writes);
+        this.upkeep = new StoreMaintenance(shared, parts, meter, machine, storing, self, timers);
+        this.publisher = new MachinePublisher(shared, parts, machine, self);
+        this.applier = new Applier(shared, parts.watches(), meter, machine, publisher, schedule, upkeep);
         machineState.onStoreSoon(() -> self.tell(Own.STORE_SOON));
-        context.getSelf().tell(Own.COMPACT_SOME);
-        maintenance.defragments.forEach(id -> context.getSelf().tell(new Defragment(id)));
+        upkeep.resume();
         context.getLog().info("keyspace open at revision {} applied {}", machine.revision(), machine.appliedIndex());
         machineState.machineOpened(machine);
         if (!machineState.awaitsInitialCorruptionCheck()
@@ -241,194 +213,68 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         serving = true;
         defragmentIfWorthIt();
         machineState.initialCorruptionCheck.finish();
-        guardian.tell(new GuardianCommand.KeyspaceStarted(getContext().getSelf()));
-        publish();
+        parts.guardian().tell(new GuardianCommand.KeyspaceStarted(getContext().getSelf()));
+        publisher.publishIfCaughtUp();
     }
 
     private void defragmentIfWorthIt() {
-        long above = env.settings().upkeep().defragmentAbove();
+        long above = settings.upkeep().defragmentAbove();
         boolean isAsked = above > 0 && machineState.bootstrapDefragmentation.isPending();
         if (isAsked && store.sizeBytes() - store.sizeInUseBytes() >= above) {
-            upkeep.defragment(0);
-            advanceDefragment();
+            upkeep.defragment();
         } else if (isAsked) {
             getContext().getLog().info("Skipping defragmentation: it would free less than {} bytes", above);
         }
         machineState.bootstrapDefragmentation.finish();
     }
 
-    /**
-     * Publishes this machine to readers and watchers once it has caught up with the previous incarnation. Until then
-     * the old machine serves, so that no client sees the revision go backwards.
-     */
-    private void publish() {
-        if (hub != null || machine.appliedIndex() < machineState.appliedIndex()) {
-            return;
-        }
-        machineState.publishMachine(machine);
-        env.meters()
-                .keys()
-                .bindMachine(machine::liveKeys, () -> machine.accounts().revision());
-        // Must precede publishing the index, so that a lease revoked up to that index cannot be renewed.
-        parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
-        machineState.publishApplied(machine.appliedIndex());
-        hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
-        env.meters().watches().bindHub(hub::load);
-        ActorRef<KeyspaceCommand> self = getContext().getSelf();
-        parts.watches().tell(new HubStarted(command -> self.tell(new ToHub(command)), hub.token()));
-        guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
-        opening.openIfWhole();
-    }
-
     @Override
     public Receive<KeyspaceCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Apply.class, this::onApply)
-                .onMessageEquals(ReadsConfirmed.INSTANCE, this::releaseReads)
+                .onMessageEquals(ReadsConfirmed.INSTANCE, this::onReadsConfirmed)
                 .onMessage(ToHub.class, this::onToHub)
                 .onMessageEquals(Own.HUB_TURN, this::onHubTurn)
-                .onMessageEquals(Own.STORE_DUE, this::onStoreDue)
-                .onMessageEquals(Own.STORE_SOON, this::onStoreSoon)
+                .onMessageEquals(Own.STORE_DUE, () -> run(writes::due))
+                .onMessageEquals(Own.STORE_SOON, () -> run(schedule::hurry))
                 .onMessage(StoreWritten.class, this::onStoreWritten)
-                .onMessageEquals(Own.COMPACT_SOME, this::onCompactSome)
+                .onMessageEquals(CompactSome.INSTANCE, () -> run(upkeep::compactSome))
                 .onMessage(ReportTo.class, this::onReportTo)
-                .onMessageEquals(ReportLeases.INSTANCE, this::onReportLeases)
-                .onMessage(CompactionHashed.class, this::onCompactionHashed)
-                .onMessage(Defragment.class, this::onDefragment)
-                .onMessage(DefragmentGoesOn.class, this::onDefragmentGoesOn)
-                .onMessageEquals(Defragmented.INSTANCE, this::onDefragmented)
+                .onMessageEquals(ReportLeases.INSTANCE, () -> run(publisher::reportLeases))
+                .onMessage(CompactionHashed.class, hashed -> run(() -> upkeep.hashed(hashed.machine())))
+                .onMessage(Defragment.class, asked -> run(() -> upkeep.defragment(asked.id())))
+                .onMessage(DefragmentGoesOn.class, slow -> run(() -> upkeep.answerDefragment(slow.id())))
+                .onMessageEquals(Defragmented.INSTANCE, () -> run(upkeep::defragmented))
                 .onMessageEquals(Own.COMPARE_FIRST, this::onCompareFirst)
                 .onMessage(Compared.class, this::onCompared)
                 .build();
     }
 
-    private Behavior<KeyspaceCommand> onApply(Apply batch) {
-        try (AnswerBatch answers = new AnswerBatch(inFlight, batch.entries().size())) {
-            return apply(batch, answers);
-        } catch (NewerProtocolException e) {
-            return endedBy(e, parts);
-        }
-    }
-
-    private Behavior<KeyspaceCommand> apply(Apply batch, AnswerBatch answers) {
-        if (batch.entries().get(0).index() > machine.appliedIndex() + 1) {
-            return this; // meant for a previous incarnation; RaftMember will resend from our index
-        }
-        List<LeaseChange> leaseChanges = new ArrayList<>();
-        List<Answer> changes = new ArrayList<>();
-        meter.batch(batch.entries().size());
-        for (Entry entry : batch.entries()) {
-            if (entry.index() <= machine.appliedIndex()) {
-                continue;
-            }
-            if (entry.kind() == Entry.Kind.CONFIG) {
-                schedule.hurry();
-                changeMembers(entry, changes);
-            } else if (entry.data().isEmpty()) {
-                schedule.hurry();
-                machine.skip(entry.index(), entry.term());
-            } else {
-                applyCommand(entry, answers, leaseChanges);
-            }
-        }
-        meter.endBatch();
-        machine.applied();
-        // Must precede publishing the index: after that, MembershipChangeForwarder trusts the rejection of a retried
-        // request.
-        changes.forEach(change -> inFlight.changes.complete(change.id(), change.outcome()));
-        announce(leaseChanges, !changes.isEmpty());
-        answers.send();
-        releaseReads();
-        unconfirmed++;
-        confirm();
+    private Behavior<KeyspaceCommand> run(Runnable work) {
+        work.run();
         return this;
     }
 
-    private void announce(List<LeaseChange> leaseChanges, boolean membersChanged) {
-        if (hub == null) {
-            publish();
-            return;
+    private Behavior<KeyspaceCommand> onApply(Apply batch) {
+        if (batch.entries().get(0).index() > machine.appliedIndex() + 1) {
+            return this; // meant for a previous incarnation; RaftMember will resend from our index
         }
-        hub.flush();
-        if (!leaseChanges.isEmpty()) {
-            parts.leases().tell(new LeaseCommand.Changed(leaseChanges));
+        try {
+            applier.apply(batch.entries());
+        } catch (NewerProtocolException e) {
+            return endedBy(e, parts);
         }
-        if (membersChanged) {
-            guardian.tell(GuardianCommand.MembersChanged.INSTANCE);
-        }
-        machineState.publishApplied(machine.appliedIndex());
-        opening.openIfWhole();
+        writes.applied();
+        return this;
     }
 
-    private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
-        EntryCodec.Decoded command = EntryCodec.decode(entry.data());
-        if (hub != null && command.request() instanceof Request.Compact) {
-            hub.finishJoins(); // these watchers came first and may need the history being compacted
-        }
-        long compactedBefore = machine.compactRevision();
-        schedule.changed(command.request());
-        meter.before(command.request());
-        Applied applied = machine.apply(
-                entry.index(),
-                entry.term(),
-                command.principal(),
-                command.request(),
-                answers.budget(command.requestId(), command.request()));
-        meter.after(command.requestId(), command.request(), applied);
-        upkeep.applied(command.request(), applied.outcome());
-        if (hub != null && !applied.events().isEmpty()) {
-            hub.publish(applied.revision(), applied.events());
-        }
-        leaseChanges.addAll(applied.leaseChanges());
-        if (!applied.authChanges().isEmpty()) {
-            onAuthChanges(entry.index(), applied.authChanges());
-        }
-        if (command.request() instanceof Request.Compact compact && applied.outcome() instanceof Outcome.Done) {
-            if (hub != null) {
-                hub.compacted(compact.revision());
-            }
-            upkeep.compacted(compactedBefore, compact.revision());
-            getContext().getSelf().tell(Own.COMPACT_SOME);
-            if (compact.physical()) {
-                maintenance.compactions.add(
-                        new PendingCompaction(entry.index(), command.requestId(), applied.outcome()));
-                return;
-            }
-        }
-        answers.add(command.requestId(), applied.outcome());
-    }
-
-    /** Tokens survive a restart of this actor, so replayed entries are skipped: they would reissue revoked tokens. */
-    private void onAuthChanges(long index, List<AuthChange> changes) {
-        if (index > machineState.appliedIndex()) {
-            changes.forEach(identities.tokens()::apply);
-        }
-        if (hub != null && changes.contains(new AuthChange.RightsChanged())) {
-            parts.watches().tell(SessionsCommand.Recheck.INSTANCE);
-        }
-    }
-
-    private void changeMembers(Entry entry, List<Answer> changes) {
-        ConfigChange change = ConfigChange.decode(entry.data());
-        if (change.type() == ConfigChange.Type.CONFIRM) {
-            machine.skip(entry.index(), entry.term());
-            return;
-        }
-        Applied applied = machine.applyMemberChange(entry.index(), entry.term(), MemberEntries.of(change));
-        if (applied.outcome() instanceof Outcome.Done) {
-            Milestones.membersChanged(change);
-        }
-        changes.add(new Answer(MemberChange.requestId(change.context()), applied.outcome()));
-    }
-
-    private Behavior<KeyspaceCommand> releaseReads() {
-        if (hub != null) { // until then this machine is not published
-            inFlight.confirmedReads.release(machine.appliedIndex(), readers::read);
-        }
+    private Behavior<KeyspaceCommand> onReadsConfirmed() {
+        publisher.releaseReads();
         return this;
     }
 
     private Behavior<KeyspaceCommand> onToHub(ToHub message) {
+        WatchHub hub = publisher.hub();
         if (hub != null && hub.handle(message.command())) {
             getContext().getSelf().tell(Own.HUB_TURN);
         }
@@ -436,122 +282,19 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private Behavior<KeyspaceCommand> onHubTurn() {
+        WatchHub hub = publisher.hub();
         if (hub != null && hub.takeTurn()) {
             getContext().getSelf().tell(Own.HUB_TURN);
         }
         return this;
     }
 
-    private Behavior<KeyspaceCommand> onStoreDue() {
-        schedule.fired();
-        writeIfDue();
-        return this;
-    }
-
-    private Behavior<KeyspaceCommand> onStoreSoon() {
-        schedule.hurry();
-        return this;
-    }
-
-    private void writeIfDue() {
-        if (!writing && schedule.take(store.pendingBytes()) && batches.seal()) {
-            writing = true;
-            writer.tell(StoreWriter.Write.NOW);
-        }
-    }
-
     private Behavior<KeyspaceCommand> onStoreWritten(StoreWritten written) {
-        writing = false;
-        upkeep.written();
         machineState.stored();
-        raft.tell(new RaftCommand.StoreDurable(written.durableIndex()));
-        advanceDefragment();
-        confirm();
+        writes.written(written.durableIndex());
+        upkeep.written();
+        writes.confirm();
         return this;
-    }
-
-    /** Acknowledges applied batches to RaftMember. If the store lags too far, that waits for the next write. */
-    private void confirm() {
-        writeIfDue();
-        if (store.pendingBytes() > env.settings().limits().queues().unstoredBytes()) {
-            return;
-        }
-        for (; unconfirmed > 0; unconfirmed--) {
-            raft.tell(new RaftCommand.Applied(machine.appliedIndex(), store.durableIndex()));
-        }
-    }
-
-    private Behavior<KeyspaceCommand> onCompactSome() {
-        if (upkeep.isHashing()) {
-            return this; // CompactionHashed resumes the compaction
-        }
-        if (upkeep.isAheadOfStore()) {
-            schedule.hurry();
-            timers.startSingleTimer(Own.COMPACT_SOME, Duration.ofMillis(StoreSchedule.HURRIED_MILLIS));
-            return this;
-        }
-        long since = meter.compacting();
-        long before = machine.removedRevisions();
-        boolean more = machine.compactSome(env.settings().upkeep().compactionBatch());
-        machine.applied();
-        schedule.hurry(); // the database shrinks only once the deletions are written
-        meter.compacted(since, machine.removedRevisions() - before, more);
-        if (more) {
-            timers.startSingleTimer(Own.COMPACT_SOME, env.settings().upkeep().compactionPause());
-        } else {
-            answerCompactions();
-            advanceDefragment();
-        }
-        return this;
-    }
-
-    /** Skips compactions that a previous incarnation applied and this one has not reapplied yet. */
-    private void answerCompactions() {
-        maintenance.compactions.removeIf(compaction -> {
-            boolean isDone = compaction.index() <= machine.appliedIndex();
-            if (isDone) {
-                inFlight.pending.complete(compaction.requestId(), compaction.outcome());
-            }
-            return isDone;
-        });
-    }
-
-    private Behavior<KeyspaceCommand> onCompactionHashed(CompactionHashed hashed) {
-        upkeep.hashed(hashed.machine());
-        return onCompactSome();
-    }
-
-    private Behavior<KeyspaceCommand> onDefragment(Defragment defragment) {
-        if (!inFlight.pending.isWaiting(defragment.id())) {
-            return this;
-        }
-        upkeep.defragment(defragment.id());
-        timers.startSingleTimer(new DefragmentGoesOn(defragment.id()), DEFRAGMENT_RESPONSE_DELAY);
-        advanceDefragment();
-        return this;
-    }
-
-    private Behavior<KeyspaceCommand> onDefragmentGoesOn(DefragmentGoesOn defragment) {
-        boolean isStuck = machineState.spaceLow() && !batches.isEmpty();
-        inFlight.pending.complete(
-                defragment.id(),
-                isStuck
-                        ? new Outcome.Refused(EtcdError.NO_SPACE)
-                        : new Outcome.Done(new Response.Done(machine.revision())));
-        return this;
-    }
-
-    private Behavior<KeyspaceCommand> onDefragmented() {
-        upkeep.defragmented();
-        advanceDefragment();
-        return this;
-    }
-
-    private void advanceDefragment() {
-        if (upkeep.advance() && !writing) {
-            writing = true;
-            writer.tell(StoreWriter.Write.NOW);
-        }
     }
 
     private Behavior<KeyspaceCommand> onCompareFirst() {
@@ -568,21 +311,14 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private Behavior<KeyspaceCommand> onReportTo(ReportTo report) {
-        raft = report.raft();
-        unconfirmed = 0;
+        writes.reportTo(report.raft());
         if (!serving) {
             return this; // RaftMember asks again once this machine serves
         }
         opening.openIfWhole(); // the journal is replayed, and may hold nothing that the store lacks
-        raft.tell(new RaftCommand.ApplyFrom(machine.appliedIndex(), getContext().getSelf()));
-        return this;
-    }
-
-    /** Reported by this actor, like every lease change, so that the full state and the changes arrive in order. */
-    private Behavior<KeyspaceCommand> onReportLeases() {
-        if (hub != null) { // until then this machine may lag behind the previous one
-            parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
-        }
+        report.raft()
+                .tell(new RaftCommand.ApplyFrom(
+                        machine.appliedIndex(), getContext().getSelf()));
         return this;
     }
 }

@@ -1,18 +1,24 @@
 package dev.akkad.member.keyspace;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.MemberSettings;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReadWork;
 import dev.akkad.member.protocol.ReclaimCommand;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.PendingRequests;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 
 /**
- * Orders {@link KeyspaceActor}'s background work. A compaction is hashed before it deletes anything, and its deletions
+ * Compacts and defragments in the background, on the thread of {@link KeyspaceActor}. A compaction is hashed before it deletes anything, and its deletions
  * are made durable before a defragmentation starts, which would otherwise free nothing.
  */
 final class StoreMaintenance {
@@ -22,13 +28,32 @@ final class StoreMaintenance {
     /** Most revisions that compaction may delete between two store writes. */
     private static final int REMOVALS_AHEAD_MAX = 10_000;
 
+    /** Defragment returns after this delay even if it is still running. */
+    private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
+
+    /** Calls {@link #compactSome}. */
+    enum CompactSome implements KeyspaceCommand.Internal {
+        INSTANCE
+    }
+
+    /** Calls {@link #answerDefragment}. */
+    record DefragmentGoesOn(long id) implements KeyspaceCommand.Internal {}
+
+    /** The way from the machine's changes to the store. */
+    record Storing(WriteBehind batches, StoreSchedule schedule, StoreWrites writes) {}
+
+    private final MemberSettings.Maintenance settings;
+    private final MachineState machineState;
+    private final PendingRequests pending;
+    private final MaintenanceQueues queues;
+    private final KeyspaceActor.Parts parts;
+    private final ApplyMeter meter;
     private final Machine machine;
     private final WriteBehind batches;
+    private final StoreSchedule schedule;
+    private final StoreWrites writes;
     private final ActorRef<KeyspaceCommand> keyspace;
-    private final Readers readers;
-    private final ActorRef<ReclaimCommand> reclaimer;
-    private final Queue<ReclaimCommand.Defragment> rewritings;
-    private final Runnable noSpace;
+    private final TimerScheduler<KeyspaceCommand> timers;
 
     private int hashing;
     private long removedAtWrite;
@@ -38,18 +63,31 @@ final class StoreMaintenance {
     private boolean defragmenting;
 
     StoreMaintenance(
-            MaintenanceQueues maintenance,
+            KeyspaceActor.Shared shared,
             KeyspaceActor.Parts parts,
+            ApplyMeter meter,
             Machine machine,
-            WriteBehind batches,
-            ActorRef<KeyspaceCommand> keyspace) {
+            Storing storing,
+            ActorRef<KeyspaceCommand> keyspace,
+            TimerScheduler<KeyspaceCommand> timers) {
+        this.settings = shared.env().settings().upkeep();
+        this.machineState = shared.machineState();
+        this.pending = shared.inFlight().pending;
+        this.queues = shared.maintenance();
+        this.parts = parts;
+        this.meter = meter;
         this.machine = machine;
-        this.batches = batches;
+        this.batches = storing.batches();
+        this.schedule = storing.schedule();
+        this.writes = storing.writes();
         this.keyspace = keyspace;
-        this.readers = parts.readers();
-        this.reclaimer = parts.reclaimer();
-        this.rewritings = maintenance.rewritings;
-        this.noSpace = parts.noSpace();
+        this.timers = timers;
+    }
+
+    /** Takes up what a previous incarnation or process has left. */
+    void resume() {
+        keyspace.tell(CompactSome.INSTANCE);
+        queues.defragments.forEach(id -> keyspace.tell(new KeyspaceCommand.Defragment(id)));
     }
 
     /**
@@ -58,7 +96,7 @@ final class StoreMaintenance {
      */
     void applied(Request request, Outcome outcome) {
         if (outcome instanceof Outcome.Done && Machine.cost(request) > 0 && machine.isAtQuota()) {
-            noSpace.run();
+            parts.noSpace().run();
         }
     }
 
@@ -66,66 +104,111 @@ final class StoreMaintenance {
     void compacted(long previous, long revision) {
         if (hashing < HASHES_MAX) {
             hashing++;
-            readers.hash(new ReadWork.HashCompaction(machine, previous, revision, keyspace));
+            parts.readers().hash(new ReadWork.HashCompaction(machine, previous, revision, keyspace));
         }
+        keyspace.tell(CompactSome.INSTANCE);
+    }
+
+    void answerWhenCompacted(PendingCompaction compaction) {
+        queues.compactions.add(compaction);
     }
 
     void hashed(Machine of) {
         if (of == machine) { // otherwise from a previous incarnation
             hashing--;
         }
+        compactSome();
     }
 
-    boolean isHashing() {
-        return hashing > 0;
+    /** Deletes one batch of compacted revisions and schedules the next. */
+    void compactSome() {
+        if (hashing > 0) {
+            return; // hashed() resumes the compaction
+        }
+        long before = machine.removedRevisions();
+        if (before - removedAtWrite >= REMOVALS_AHEAD_MAX) {
+            schedule.hurry();
+            timers.startSingleTimer(CompactSome.INSTANCE, Duration.ofMillis(StoreSchedule.HURRIED_MILLIS));
+            return;
+        }
+        long since = meter.compacting();
+        boolean more = machine.compactSome(settings.compactionBatch());
+        machine.applied();
+        schedule.hurry(); // the database shrinks only once the deletions are written
+        meter.compacted(since, machine.removedRevisions() - before, more);
+        if (more) {
+            timers.startSingleTimer(CompactSome.INSTANCE, settings.compactionPause());
+        } else {
+            answerCompactions();
+            advanceDefragment();
+        }
+    }
+
+    /** Skips compactions that a previous incarnation applied and this one has not reapplied yet. */
+    private void answerCompactions() {
+        queues.compactions.removeIf(compaction -> {
+            boolean isDone = compaction.index() <= machine.appliedIndex();
+            if (isDone) {
+                pending.complete(compaction.requestId(), compaction.outcome());
+            }
+            return isDone;
+        });
     }
 
     /** Call after the store has written the sealed batches. */
     void written() {
         removedAtWrite = machine.removedRevisions();
+        advanceDefragment();
     }
 
-    /** Whether compaction must pause, because its deletions would pile up faster than the store writes them. */
-    boolean isAheadOfStore() {
-        return machine.removedRevisions() - removedAtWrite >= REMOVALS_AHEAD_MAX;
-    }
-
-    /** Requests a defragmentation. @param id the waiting request, 0 = none */
+    /** For a client's request. */
     void defragment(long id) {
-        defragmentWanted = true;
-        if (id != 0) {
+        if (pending.isWaiting(id)) {
             defragments.add(id);
+            timers.startSingleTimer(new DefragmentGoesOn(id), DEFRAGMENT_RESPONSE_DELAY);
+            defragment();
         }
+    }
+
+    void defragment() {
+        defragmentWanted = true;
+        advanceDefragment();
+    }
+
+    /** Responds to a client whose defragmentation may still be running. */
+    void answerDefragment(long id) {
+        boolean isStuck = machineState.spaceLow() && !batches.isEmpty();
+        pending.complete(
+                id,
+                isStuck
+                        ? new Outcome.Refused(EtcdError.NO_SPACE)
+                        : new Outcome.Done(new Response.Done(machine.revision())));
     }
 
     void defragmented() {
         defragmenting = false;
+        advanceDefragment();
     }
 
-    /**
-     * Advances a requested defragmentation as far as possible. Call whenever a compaction, a store write or a
-     * defragmentation has finished.
-     *
-     * @return whether the caller must start a store write
-     */
-    boolean advance() {
+    /** Advances a requested defragmentation as far as possible. */
+    private void advanceDefragment() {
         if (!defragmentWanted || defragmenting || hashing > 0 || machine.isCompacting()) {
-            return false;
+            return;
         }
         if (!removalSealed) {
             removalSealed = true;
             batches.seal();
         }
         if (!batches.isEmpty()) {
-            return true;
+            writes.writeSealed();
+            return;
         }
         ReclaimCommand.Defragment defragmentation = new ReclaimCommand.Defragment(defragments, keyspace);
-        rewritings.add(defragmentation);
-        reclaimer.tell(defragmentation);
+        queues.rewritings.add(defragmentation);
+        parts.reclaimer().tell(defragmentation);
         defragments = new ArrayList<>();
         defragmentWanted = false;
         removalSealed = false;
         defragmenting = true;
-        return false;
     }
 }

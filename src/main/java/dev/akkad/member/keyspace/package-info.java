@@ -4,9 +4,10 @@
  * <p>Start with {@link dev.akkad.member.keyspace.KeyspaceActor}, the machine's only writer. Then:
  *
  * <ul>
+ *   <li>entries: {@code Applier} applies them, {@code MachinePublisher} makes the result visible;
  *   <li>reads: {@code Readers} picks a queue, {@code Reader} executes;
  *   <li>leases: {@code LeaseManager}, {@code LeaseCheckpointer};
- *   <li>persistence: {@code WriteBehind}, {@code StoreWriter};
+ *   <li>persistence: {@code StoreWrites}, {@code WriteBehind}, {@code StoreWriter};
  *   <li>maintenance: {@code AutoCompactor}, {@code StoreMaintenance}, {@code SpaceReclaimer}, {@code CorruptionChecks},
  *       {@code SnapshotStreamSession}.
  * </ul>

@@ -1,0 +1,151 @@
+package dev.akkad.member.keyspace;
+
+import dev.akkad.machine.Applied;
+import dev.akkad.machine.AuthChange;
+import dev.akkad.machine.LeaseChange;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.member.Milestones;
+import dev.akkad.member.auth.Identities;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.watch.SessionsCommand;
+import dev.akkad.member.watch.WatchCommandQueue;
+import dev.akkad.member.watch.WatchHub;
+import dev.akkad.raft.ConfigChange;
+import dev.akkad.raft.Entry;
+import dev.akkad.wire.EntryCodec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Applies committed entries to the machine and responds to the clients of this member that wait for them. */
+final class Applier {
+    private record Answer(long id, Outcome outcome) {}
+
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final Identities identities;
+    private final WatchCommandQueue watches;
+    private final ApplyMeter meter;
+    private final Machine machine;
+    private final MachinePublisher publisher;
+    private final StoreSchedule schedule;
+    private final StoreMaintenance upkeep;
+
+    Applier(
+            KeyspaceActor.Shared shared,
+            WatchCommandQueue watches,
+            ApplyMeter meter,
+            Machine machine,
+            MachinePublisher publisher,
+            StoreSchedule schedule,
+            StoreMaintenance upkeep) {
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.identities = shared.identities();
+        this.watches = watches;
+        this.meter = meter;
+        this.machine = machine;
+        this.publisher = publisher;
+        this.schedule = schedule;
+        this.upkeep = upkeep;
+    }
+
+    /** @param entries in order and without a gap; those already applied are skipped */
+    void apply(List<Entry> entries) {
+        try (AnswerBatch answers = new AnswerBatch(inFlight, entries.size())) {
+            apply(entries, answers);
+        }
+    }
+
+    private void apply(List<Entry> entries, AnswerBatch answers) {
+        List<LeaseChange> leaseChanges = new ArrayList<>();
+        List<Answer> changes = new ArrayList<>();
+        meter.batch(entries.size());
+        for (Entry entry : entries) {
+            if (entry.index() <= machine.appliedIndex()) {
+                continue;
+            }
+            if (entry.kind() == Entry.Kind.CONFIG) {
+                schedule.hurry();
+                changeMembers(entry, changes);
+            } else if (entry.data().isEmpty()) {
+                schedule.hurry();
+                machine.skip(entry.index(), entry.term());
+            } else {
+                applyCommand(entry, answers, leaseChanges);
+            }
+        }
+        meter.endBatch();
+        machine.applied();
+        // Must precede publishing the index: after that, MembershipChangeForwarder trusts the rejection of a retried
+        // request.
+        changes.forEach(change -> inFlight.changes.complete(change.id(), change.outcome()));
+        publisher.announce(leaseChanges, !changes.isEmpty());
+        answers.send();
+        publisher.releaseReads();
+    }
+
+    private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
+        WatchHub hub = publisher.hub();
+        EntryCodec.Decoded command = EntryCodec.decode(entry.data());
+        if (hub != null && command.request() instanceof Request.Compact) {
+            hub.finishJoins(); // these watchers came first and may need the history being compacted
+        }
+        long compactedBefore = machine.compactRevision();
+        schedule.changed(command.request());
+        meter.before(command.request());
+        Applied applied = machine.apply(
+                entry.index(),
+                entry.term(),
+                command.principal(),
+                command.request(),
+                answers.budget(command.requestId(), command.request()));
+        meter.after(command.requestId(), command.request(), applied);
+        upkeep.applied(command.request(), applied.outcome());
+        if (hub != null && !applied.events().isEmpty()) {
+            hub.publish(applied.revision(), applied.events());
+        }
+        leaseChanges.addAll(applied.leaseChanges());
+        if (!applied.authChanges().isEmpty()) {
+            onAuthChanges(entry.index(), applied.authChanges());
+        }
+        if (command.request() instanceof Request.Compact compact && applied.outcome() instanceof Outcome.Done) {
+            if (hub != null) {
+                hub.compacted(compact.revision());
+            }
+            upkeep.compacted(compactedBefore, compact.revision());
+            if (compact.physical()) {
+                upkeep.answerWhenCompacted(
+                        new PendingCompaction(entry.index(), command.requestId(), applied.outcome()));
+                return;
+            }
+        }
+        answers.add(command.requestId(), applied.outcome());
+    }
+
+    /** Tokens survive a restart of the actor, so replayed entries are skipped: they would reissue revoked tokens. */
+    private void onAuthChanges(long index, List<AuthChange> changes) {
+        if (index > machineState.appliedIndex()) {
+            changes.forEach(identities.tokens()::apply);
+        }
+        if (publisher.hub() != null && changes.contains(new AuthChange.RightsChanged())) {
+            watches.tell(SessionsCommand.Recheck.INSTANCE);
+        }
+    }
+
+    private void changeMembers(Entry entry, List<Answer> changes) {
+        ConfigChange change = ConfigChange.decode(entry.data());
+        if (change.type() == ConfigChange.Type.CONFIRM) {
+            machine.skip(entry.index(), entry.term());
+            return;
+        }
+        Applied applied = machine.applyMemberChange(entry.index(), entry.term(), MemberEntries.of(change));
+        if (applied.outcome() instanceof Outcome.Done) {
+            Milestones.membersChanged(change);
+        }
+        changes.add(new Answer(MemberChange.requestId(change.context()), applied.outcome()));
+    }
+}

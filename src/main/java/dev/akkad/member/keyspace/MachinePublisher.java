@@ -1,0 +1,104 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.machine.LeaseChange;
+import dev.akkad.machine.Machine;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.KeyspaceCommand;
+import dev.akkad.member.protocol.KeyspaceCommand.ToHub;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.MutableMachineState;
+import dev.akkad.member.state.StartupGate;
+import dev.akkad.member.watch.HubStarted;
+import dev.akkad.member.watch.WatchHub;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes what {@link Applier} has applied visible: to readers, watchers, {@link LeaseManager} and the startup gate. Owns
+ * the {@link WatchHub}.
+ */
+final class MachinePublisher {
+    private final MemberEnvironment env;
+    private final MutableMachineState machineState;
+    private final InFlight inFlight;
+    private final StartupGate opening;
+    private final KeyspaceActor.Parts parts;
+    private final Machine machine;
+    private final ActorRef<KeyspaceCommand> keyspace;
+    private @Nullable WatchHub hub;
+
+    MachinePublisher(
+            KeyspaceActor.Shared shared,
+            KeyspaceActor.Parts parts,
+            Machine machine,
+            ActorRef<KeyspaceCommand> keyspace) {
+        this.env = shared.env();
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.opening = shared.opening();
+        this.parts = parts;
+        this.machine = machine;
+        this.keyspace = keyspace;
+    }
+
+    /** Null until this machine is published. */
+    @Nullable
+    WatchHub hub() {
+        return hub;
+    }
+
+    /**
+     * Publishes this machine to readers and watchers once it has caught up with the previous incarnation. Until then
+     * the old machine serves, so that no client sees the revision go backwards.
+     */
+    void publishIfCaughtUp() {
+        if (hub != null || machine.appliedIndex() < machineState.appliedIndex()) {
+            return;
+        }
+        machineState.publishMachine(machine);
+        env.meters()
+                .keys()
+                .bindMachine(machine::liveKeys, () -> machine.accounts().revision());
+        // Must precede publishing the index, so that a lease revoked up to that index cannot be renewed.
+        parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
+        machineState.publishApplied(machine.appliedIndex());
+        hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
+        env.meters().watches().bindHub(hub::load);
+        parts.watches().tell(new HubStarted(command -> keyspace.tell(new ToHub(command)), hub.token()));
+        parts.guardian().tell(GuardianCommand.MembersChanged.INSTANCE);
+        opening.openIfWhole();
+    }
+
+    /** Call after each batch. */
+    void announce(List<LeaseChange> leaseChanges, boolean membersChanged) {
+        if (hub == null) {
+            publishIfCaughtUp();
+            return;
+        }
+        hub.flush();
+        if (!leaseChanges.isEmpty()) {
+            parts.leases().tell(new LeaseCommand.Changed(leaseChanges));
+        }
+        if (membersChanged) {
+            parts.guardian().tell(GuardianCommand.MembersChanged.INSTANCE);
+        }
+        machineState.publishApplied(machine.appliedIndex());
+        opening.openIfWhole();
+    }
+
+    void releaseReads() {
+        if (hub != null) {
+            inFlight.confirmedReads.release(machine.appliedIndex(), parts.readers()::read);
+        }
+    }
+
+    /** Reported from here, like every lease change, so that the full state and the changes arrive in order. */
+    void reportLeases() {
+        if (hub != null) {
+            parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.akkad.member.keyspace;
+
+import akka.actor.typed.ActorRef;
+import dev.akkad.machine.Machine;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.store.CheckpointStore;
+
+/**
+ * Starts the writes of {@link StoreWriter}, one at a time, and acknowledges applied batches to RaftMember. If the store
+ * lags too far, the acknowledgements wait for the next write, and with them the applying.
+ */
+final class StoreWrites {
+    private final CheckpointStore store;
+    private final Machine machine;
+    private final WriteBehind batches;
+    private final StoreSchedule schedule;
+    private final ActorRef<StoreWriter.Write> writer;
+    private final long unstoredBytesMax;
+    private ActorRef<RaftCommand> raft;
+    private boolean writing;
+    private int unconfirmed;
+
+    /** @param raft until {@link #reportTo} */
+    StoreWrites(
+            CheckpointStore store,
+            Machine machine,
+            WriteBehind batches,
+            StoreSchedule schedule,
+            ActorRef<StoreWriter.Write> writer,
+            long unstoredBytesMax,
+            ActorRef<RaftCommand> raft) {
+        this.store = store;
+        this.machine = machine;
+        this.batches = batches;
+        this.schedule = schedule;
+        this.writer = writer;
+        this.unstoredBytesMax = unstoredBytesMax;
+        this.raft = raft;
+    }
+
+    /** RaftMember has started or restarted, and expects no acknowledgement for earlier batches. */
+    void reportTo(ActorRef<RaftCommand> started) {
+        raft = started;
+        unconfirmed = 0;
+    }
+
+    /** Call after each batch of entries. */
+    void applied() {
+        unconfirmed++;
+        confirm();
+    }
+
+    /** The timer of the {@link StoreSchedule} has fired. */
+    void due() {
+        schedule.fired();
+        writeIfDue();
+    }
+
+    private void writeIfDue() {
+        if (!writing && schedule.take(store.pendingBytes()) && batches.seal()) {
+            writeSealed();
+        }
+    }
+
+    void writeSealed() {
+        if (!writing) {
+            writing = true;
+            writer.tell(StoreWriter.Write.NOW);
+        }
+    }
+
+    void written(long durableIndex) {
+        writing = false;
+        raft.tell(new RaftCommand.StoreDurable(durableIndex));
+    }
+
+    /** Starts a write if one is due, and acknowledges as far as the store's lag allows. */
+    void confirm() {
+        writeIfDue();
+        if (store.pendingBytes() > unstoredBytesMax) {
+            return;
+        }
+        for (; unconfirmed > 0; unconfirmed--) {
+            raft.tell(new RaftCommand.Applied(machine.appliedIndex(), store.durableIndex()));
+        }
+    }
+}
