@@ -683,7 +683,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Before the tests, which look for it beside the directory of classes. -->
+            <!-- mutants.jar, before the tests that load it. -->
             <id>mutants</id>
             <phase>process-classes</phase>
             <goals>
@@ -693,18 +693,6 @@
               <target>
                 <property name="classpath" refid="maven.compile.classpath" />
                 <ant antfile="src/main/mutants/build.xml" />
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>mutants-beside-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <copy file="${project.build.directory}/mutants.jar" todir="${program.directory}" overwrite="true" />
               </target>
             </configuration>
           </execution>

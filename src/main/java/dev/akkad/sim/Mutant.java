@@ -4,15 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The member's code with one deliberate bug. The simulation must detect it, which proves that its checks can fail. */
-public final class Mutant {
+public record Mutant(Defect defect) {
     /** The mutant of a sweep's self-test: one short run detects it. */
     public static final Mutant CANARY = new Mutant(Defect.READ_LOCAL);
-
-    private final Defect defect;
-
-    private Mutant(Defect defect) {
-        this.defect = defect;
-    }
 
     public static List<Mutant> all() {
         return Arrays.stream(Defect.values()).map(Mutant::new).toList();

@@ -16,11 +16,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Quiet.class)
 @Slow
 final class MutantsTest {
+    /** Each needs several long runs, which would take half of this package's time in the default tier. */
+    private static final List<Mutant> COSTLY =
+            named("append-unchecked,changes-overlap,published-unwritten,compaction-forgotten,founds-unanswered");
+
+    private static List<Mutant> named(String keys) {
+        return Arrays.stream(keys.split(",", -1)).map(Mutant::named).toList();
+    }
+
     static List<Mutant> mutants() {
-        String named = System.getProperty("akkad.mutants", "");
-        return named.isEmpty()
-                ? Rotation.choose(8, Mutant.all())
-                : Arrays.stream(named.split(",", -1)).map(Mutant::named).toList();
+        String keys = System.getProperty("akkad.mutants", "");
+        if (!keys.isEmpty()) {
+            return named(keys);
+        }
+        List<Mutant> affordable = Mutant.all().stream()
+                .filter(mutant -> Tier.current() != Tier.CHECK || !COSTLY.contains(mutant))
+                .toList();
+        return Rotation.choose(8, affordable);
     }
 
     @ParameterizedTest
