@@ -280,9 +280,15 @@ public final class ClusterMember implements AutoCloseable {
     public int awaitEnd(Duration limit) {
         MemberRun ending = Objects.requireNonNull(run);
         assertThat(ending.ends(limit))
-                .as(() -> "%s is gone within %s:%n%s".formatted(name, limit, log()))
+                .as(() -> "%s is gone within %s; its log ends:%n%s".formatted(name, limit, lastLines()))
                 .isTrue();
         return ending.exitCode();
+    }
+
+    /** Reports cut long messages at their end, where a log has the cause. */
+    private String lastLines() {
+        List<String> lines = log().lines().toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
     }
 
     public void pause() {
