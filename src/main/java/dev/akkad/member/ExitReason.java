@@ -8,7 +8,7 @@ public enum ExitReason {
     INVARIANT,
     /** An actor failed too often; the cause may be gone at the next start. */
     FAILING,
-    /** The actor system terminated and was not rebuilt. */
+    /** The actor system of the member terminated. */
     TERMINATED,
     /** A port is unavailable, or the other members refuse this start. */
     REFUSED,

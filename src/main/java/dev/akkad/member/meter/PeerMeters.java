@@ -46,7 +46,7 @@ public final class PeerMeters {
         public final Distributions durations = new Distributions(() -> Distribution.doubling(100_000_000, 10));
     }
 
-    /** Sets the sources of the transport's counters. A rebuilt transport brings new ones, which start at 0. */
+    /** Sets the sources of the transport's counters. */
     public void traffic(
             Supplier<Map<Long, Long>> sent, Supplier<Map<Long, Long>> received, LongSupplier fromOtherClusters) {
         sentBytes = sent;

@@ -76,8 +76,7 @@ import java.util.Optional;
  *                 ├─ reader-N, snapshots, publisher, compactor, timeouts
  *                 ├─ reclaimer              retries
  *                 ├─ checks                 repeats the comparison
- *                 ├─ membership             forwards its changes again
- *                 └─ peers, cluster         (member.remote)
+ *                 └─ membership             forwards its changes again
  * </pre>
  *
  * <p>{@link Supervision} decides what happens when one of them fails. An unwritable disk stops the member.

@@ -33,12 +33,10 @@ public interface PortDecorator {
         return real;
     }
 
-    /** Called again for each new ActorSystem of the member. */
     default PeerTransport transport(PeerTransport real) {
         return real;
     }
 
-    /** Called again for each new ActorSystem of the member. */
     default MemberPorts ports(MemberPorts real) {
         return real;
     }

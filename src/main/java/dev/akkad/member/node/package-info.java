@@ -3,11 +3,12 @@
  *
  * <p>Start with {@link dev.akkad.member.node.MemberNode}, where every client request enters, then {@link
  * dev.akkad.member.node.MemberGuardian}, which spawns the actors. {@link dev.akkad.member.node.HostedMember} joins the
- * two for any host, and {@link dev.akkad.member.node.MemberSystem} is the host in production. {@code AuthorizedMember}
- * and {@code GuardedWatch} add authorization; {@code PeerRouter} dispatches messages from peers.
+ * two for any host. {@link dev.akkad.member.node.MemberSystem} is the host in production, with {@code Remoting} for the
+ * Akka Cluster. {@code AuthorizedMember} and {@code GuardedWatch} add authorization; {@code PeerRouter} dispatches
+ * messages from peers.
  *
  * <p>Everything that clients wait for is kept in {@link dev.akkad.member.node.MemberContext}, outside the actors, so it
- * survives their restarts and the replacement of the ActorSystem. Each actor gets only the parts that it uses.
+ * survives their restarts. Each actor gets only the parts that it uses.
  *
  * <p>Calls never block. Until the store is open they are held, and authentication counts as enabled.
  *

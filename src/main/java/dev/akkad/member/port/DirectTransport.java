@@ -51,9 +51,11 @@ final class DirectTransport implements PeerTransport {
                         TimeUnit.MILLISECONDS);
     }
 
-    /** Sets the Artery of the current actor system, and the URLs that this member names to its peers. */
-    void attach(PeerTransport next, List<String> ownUrls) {
-        artery = next;
+    void attach(PeerTransport former) {
+        artery = former;
+    }
+
+    void advertise(List<String> ownUrls) {
         onLoop(() -> links.advertise(ownUrls));
     }
 

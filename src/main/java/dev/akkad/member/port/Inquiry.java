@@ -1,7 +1,6 @@
 package dev.akkad.member.port;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
@@ -9,7 +8,6 @@ import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterInfoQuery;
 import dev.akkad.member.remote.PeerAddress;
-import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,8 +30,7 @@ public final class Inquiry {
             RemoteSettings settings, List<PeerAddress> members, Duration patience) throws IOException {
         try (PeerPort port =
                 PeerPort.open(Greeting.NO_MEMBER, settings, TIMING, SizeLimits.FORMER, new Drops(), failure -> {})) {
-            ActorSystem<Void> system =
-                    ActorSystem.create(Behaviors.<Void>empty(), RemoteConfig.SYSTEM, port.setup(settings));
+            ActorSystem<Void> system = port.newSystem(settings);
             try {
                 port.relayTo(system);
                 port.accept();

@@ -1,6 +1,5 @@
 package dev.akkad.member.port;
 
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
@@ -30,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -149,9 +149,14 @@ public final class PeerPort implements AutoCloseable {
                 () -> listeners.forEach(listener -> listener.config().setAutoRead(true)));
     }
 
-    /** What an actor system behind this port is created from; its {@code raft-dispatcher} is the port's thread. */
-    public ActorSystemSetup setup(RemoteSettings settings) {
-        return RemoteConfig.setup(settings, context.origins(), context.loop());
+    /** The thread of the port, for Raft. */
+    public Executor thread() {
+        return context.loop();
+    }
+
+    /** Starts an actor system whose Artery can serve behind this port; see {@link #relayTo}. */
+    public ActorSystem<Void> newSystem(RemoteSettings settings) {
+        return RemoteConfig.newSystem(settings, context.origins());
     }
 
     /** From now on, connections that are not ours go to the Artery of this actor system. */
@@ -159,13 +164,18 @@ public final class PeerPort implements AutoCloseable {
         artery = RemoteConfig.boundAddress(system);
     }
 
+    /** Sets the URLs that this member names to its peers. */
+    public void advertise(RemoteSettings settings) {
+        transport.advertise(settings.ownUrls());
+    }
+
     /**
-     * The transport for one actor system.
+     * The member's transport.
      *
      * @param former reaches the members of former releases
      */
-    public PeerTransport transport(PeerTransport former, RemoteSettings settings) {
-        transport.attach(former, settings.ownUrls());
+    public PeerTransport transport(PeerTransport former) {
+        transport.attach(former);
         return transport;
     }
 

@@ -48,34 +48,38 @@ public final class ArteryPeerTransport implements PeerTransport {
 
     private final long clusterId;
     private final long selfId;
-    private final Bytes selfAddress;
-    private final ExtendedActorSystem classic;
-    private final ActorRefResolver resolver;
+    private final Supervision supervision;
     private final AtomicLong nextStreamId;
     private final PeerTraffic traffic;
-    private final PeerRejections rejections;
     private final Map<Long, PeerRoute> routes = new ConcurrentHashMap<>();
     private final Set<Long> removed = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Receiver receiver;
+    private volatile Host host;
+
+    /** The actor system that carries the frames. */
+    private record Host(
+            ExtendedActorSystem classic, ActorRefResolver resolver, Bytes address, PeerRejections rejections) {
+        static Host of(ActorSystem<?> system) {
+            ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
+            return new Host(
+                    classic,
+                    ActorRefResolver.get(system),
+                    Bytes.utf8(PeerAddress.of(system.address()).toString()),
+                    new PeerRejections(classic::uptime));
+        }
+    }
 
     private ArteryPeerTransport(
-            ActorSystem<?> system, PeerTraffic traffic, long clusterId, long selfId, long firstStreamId) {
+            Host host, Supervision supervision, PeerTraffic traffic, long clusterId, long selfId, long firstStreamId) {
+        this.host = host;
+        this.supervision = supervision;
         this.traffic = traffic;
         this.clusterId = clusterId;
         this.selfId = selfId;
-        this.resolver = ActorRefResolver.get(system);
         this.nextStreamId = new AtomicLong(firstStreamId);
-        this.classic = (ExtendedActorSystem) Adapter.toClassic(system);
-        this.rejections = new PeerRejections(classic::uptime);
-        this.selfAddress = Bytes.utf8(
-                PeerAddress.of(classic.provider().getDefaultAddress()).toString());
     }
 
-    /**
-     * Starts the inboxes; once per ActorSystem.
-     *
-     * @param firstStreamId random, so that two incarnations of a member do not use the same payload ids
-     */
+    /** @param firstStreamId random, so that two incarnations of a member do not use the same payload ids */
     public static ArteryPeerTransport start(
             ActorSystem<?> system,
             Supervision supervision,
@@ -83,17 +87,27 @@ public final class ArteryPeerTransport implements PeerTransport {
             long clusterId,
             long selfId,
             long firstStreamId) {
-        ArteryPeerTransport transport = new ArteryPeerTransport(system, traffic, clusterId, selfId, firstStreamId);
+        ArteryPeerTransport transport =
+                new ArteryPeerTransport(Host.of(system), supervision, traffic, clusterId, selfId, firstStreamId);
+        transport.startInboxes(system);
+        return transport;
+    }
+
+    /** Goes on in a new actor system, with the same receiver, routes and removed members. */
+    public synchronized void moveTo(ActorSystem<?> system) {
+        startInboxes(system);
+        host = Host.of(system);
+        routes.replaceAll((id, route) -> route.resolvedAgain(this::inboxes));
+    }
+
+    private void startInboxes(ActorSystem<?> system) {
         DispatcherSelector dispatcher = DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER);
         system.systemActorOf(
-                supervision.permanent("peers", PeerInbox.create(transport, true), Children.STOP),
-                RAFT_INBOX,
-                dispatcher);
+                supervision.permanent("peers", PeerInbox.create(this, true), Children.STOP), RAFT_INBOX, dispatcher);
         system.systemActorOf(
-                supervision.permanent("peers-bulk", PeerInbox.create(transport, false), Children.STOP),
+                supervision.permanent("peers-bulk", PeerInbox.create(this, false), Children.STOP),
                 BULK_INBOX,
                 dispatcher);
-        return transport;
     }
 
     @Override
@@ -105,6 +119,7 @@ public final class ArteryPeerTransport implements PeerTransport {
         }
         long streamId = nextStreamId.getAndIncrement();
         ActorRef<PeerFrame> inbox = route.inbox(streamId, lane);
+        Bytes selfAddress = host.address;
         int total = payload.length();
         int offset = 0;
         do {
@@ -122,7 +137,7 @@ public final class ArteryPeerTransport implements PeerTransport {
     }
 
     @Override
-    public void resolve(long memberId, List<String> peerUrls) {
+    public synchronized void resolve(long memberId, List<String> peerUrls) {
         if (memberId == selfId) {
             return;
         }
@@ -134,7 +149,7 @@ public final class ArteryPeerTransport implements PeerTransport {
         try {
             PeerAddress address = PeerAddress.ofUrl(peerUrls.get(0));
             routes.compute(memberId, (id, known) -> PeerRoute.orNone(known).registered(address, this::inboxes));
-            if (classic.uptime() >= YOUNG_SECONDS) {
+            if (host.classic.uptime() >= YOUNG_SECONDS) {
                 greet(address);
             }
         } catch (IllegalArgumentException e) {
@@ -154,7 +169,8 @@ public final class ArteryPeerTransport implements PeerTransport {
             traffic.dropped(Reason.MISADDRESSED, from, 1);
             if (header.clusterId() != clusterId) {
                 traffic.otherCluster();
-                rejections.onOtherCluster(header.fromAddress().utf8(), from, header.clusterId(), selfId, clusterId);
+                host.rejections.onOtherCluster(
+                        header.fromAddress().utf8(), from, header.clusterId(), selfId, clusterId);
             }
             return false;
         }
@@ -193,10 +209,12 @@ public final class ArteryPeerTransport implements PeerTransport {
      * not; the handshake that it triggers is retried until it succeeds.
      */
     public void greet(PeerAddress address) {
-        classic.actorSelection(address.actor(RAFT_INBOX)).tell(new Identify("hello"), akka.actor.ActorRef.noSender());
+        host.classic
+                .actorSelection(address.actor(RAFT_INBOX))
+                .tell(new Identify("hello"), akka.actor.ActorRef.noSender());
     }
 
-    private void recordAddress(long from, Bytes hostAndPort) {
+    private synchronized void recordAddress(long from, Bytes hostAndPort) {
         try {
             PeerAddress address = PeerAddress.ofText(hostAndPort.utf8());
             PeerRoute route = routes.compute(
@@ -212,7 +230,7 @@ public final class ArteryPeerTransport implements PeerTransport {
     private PeerRoute.Inboxes inboxes(PeerAddress address) {
         return new PeerRoute.Inboxes(
                 address,
-                resolver.resolveActorRef(address.actor(RAFT_INBOX)),
-                resolver.resolveActorRef(address.actor(BULK_INBOX)));
+                host.resolver.resolveActorRef(address.actor(RAFT_INBOX)),
+                host.resolver.resolveActorRef(address.actor(BULK_INBOX)));
     }
 }

@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
  * one in the log. So the member starts with the address in its store and then follows each change that it applies. The
  * flags decide only for a member that is not in the log yet.
  *
- * <p>The address may have changed while the member was down. So if the flags name another, it asks its peers first: a
- * later switch would open the store again. Without an answer it starts at the stored address; if no peer is heard
- * there, it tries the one from the flags, and keeps alternating. Older entries that a rebuilt system replays are
+ * <p>The address may have changed while the member was down. So if the flags name another, it asks its peers first.
+ * Without an answer it starts at the stored address; if no peer is heard
+ * there, it tries the one from the flags, and keeps alternating. Older entries that a restarted actor replays are
  * ignored.
  */
 public final class OwnAddress {

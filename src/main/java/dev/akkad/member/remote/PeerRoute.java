@@ -38,6 +38,14 @@ record PeerRoute(@Nullable Inboxes registered, @Nullable Inboxes heard, Bytes he
         return new PeerRoute(registered, known(address, find), text);
     }
 
+    /** The same addresses, with the references of another actor system. */
+    PeerRoute resolvedAgain(Function<PeerAddress, Inboxes> find) {
+        return new PeerRoute(
+                registered == null ? null : find.apply(registered.address),
+                heard == null ? null : find.apply(heard.address),
+                heardText);
+    }
+
     boolean isHeardAt(Bytes text) {
         return heardText.equals(text);
     }

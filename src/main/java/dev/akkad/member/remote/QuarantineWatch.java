@@ -2,7 +2,7 @@ package dev.akkad.member.remote;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -66,7 +66,7 @@ public final class QuarantineWatch extends AbstractBehavior<QuarantineWatch.Comm
                     }
                 }),
                 "akkad-quarantine",
-                Props.empty());
+                DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER));
     }
 
     @Override

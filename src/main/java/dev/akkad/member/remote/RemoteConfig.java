@@ -4,27 +4,23 @@ import akka.actor.Address;
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.remote.BoundAddressesExtension;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import akka.remote.artery.tcp.TcpFraming;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValueFactory;
-import dev.akkad.member.system.BorrowedThread;
+import dev.akkad.member.system.SystemConfig;
 import dev.akkad.tls.TlsContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
-import java.util.concurrent.Executor;
 
-/**
- * The configuration of a member's ActorSystem: the libraries' {@code reference.conf}, overridden by {@code
- * akkad-member.conf}, overridden by the member's addresses. System properties and other files are ignored.
- */
+/** The configuration of the ActorSystem that runs Artery: {@link SystemConfig}, and the member's addresses. */
 public final class RemoteConfig {
-    /** Name of every member's ActorSystem; part of every actor's address, so it is the same everywhere. */
+    /** Part of every remote actor's address, so it is the same in all members and releases. */
     public static final String SYSTEM = "akkad";
 
     /** For Artery, the Akka Cluster, and our actors that use them. */
@@ -33,40 +29,36 @@ public final class RemoteConfig {
     private RemoteConfig() {}
 
     public static Config of(RemoteSettings settings) {
-        ClassLoader loader = RemoteConfig.class.getClassLoader();
         String artery = "akka.remote.artery.";
-        Config addresses = ConfigFactory.parseMap(Map.of(
+        return SystemConfig.with(Map.of(
+                // One pool is enough for this system.
+                "akka.loggers-dispatcher",
+                DISPATCHER,
                 artery + "canonical.hostname",
-                        PeerHost.forAkka(settings.advertise().host()),
-                artery + "canonical.port", settings.advertise().port(),
-                artery + "transport", settings.tls() == null ? "tcp" : "tls-tcp",
-                artery + "bind.hostname", InetAddress.getLoopbackAddress().getHostAddress(),
-                artery + "bind.port", 0));
-        return addresses
-                .withFallback(ConfigFactory.parseResources(loader, "akkad-member.conf"))
-                .withFallback(ConfigFactory.defaultReference(loader))
-                .resolve();
+                PeerHost.forAkka(settings.advertise().host()),
+                artery + "canonical.port",
+                settings.advertise().port(),
+                artery + "transport",
+                settings.tls() == null ? "tcp" : "tls-tcp",
+                artery + "bind.hostname",
+                InetAddress.getLoopbackAddress().getHostAddress(),
+                artery + "bind.port",
+                0));
     }
 
     /**
-     * The configuration and, if there is any, the TLS of the peer port. Every ActorSystem with a peer port is created
-     * from this.
+     * Starts an actor system whose Artery listens on loopback, with the TLS of the peer port if there is any.
      *
-     * @param raftThread runs the actors of {@code akkad.raft-dispatcher}
      * @throws UncheckedIOException if Akka's own {@link TcpFraming} was loaded instead of ours
      */
-    public static ActorSystemSetup setup(RemoteSettings settings, RelayedOrigins origins, Executor raftThread) {
+    public static ActorSystem<Void> newSystem(RemoteSettings settings, RelayedOrigins origins) {
         requireOwnFraming();
-        Config config = of(settings)
-                .withValue(
-                        "akkad.raft-dispatcher.executor",
-                        ConfigValueFactory.fromAnyRef(BorrowedThread.class.getName()));
-        ActorSystemSetup setup =
-                ActorSystemSetup.create(BootstrapSetup.create(config), new BorrowedThread.Lender(raftThread));
+        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(of(settings)));
         TlsContext tls = settings.tls();
-        return tls == null
-                ? setup
-                : setup.withSetup(SSLEngineProviderSetup.create(system -> new PeerTls(tls, origins, system::uptime)));
+        if (tls != null) {
+            setup = setup.withSetup(SSLEngineProviderSetup.create(system -> new PeerTls(tls, origins, system::uptime)));
+        }
+        return ActorSystem.apply(Behaviors.empty(), SYSTEM, setup, DispatcherSelector.fromConfig(DISPATCHER));
     }
 
     /** The port of loopback at which a system's Artery listens, behind the peer port. */

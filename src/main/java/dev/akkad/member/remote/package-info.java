@@ -8,8 +8,9 @@
  * </pre>
  *
  * <p>Start with {@link dev.akkad.member.remote.PeerTransport}, the contract, and {@link
- * dev.akkad.member.remote.ArteryPeerTransport}. {@link dev.akkad.member.remote.RemoteConfig} configures the
- * ActorSystem; {@link dev.akkad.member.remote.ClusterJoiner} maintains the cluster.
+ * dev.akkad.member.remote.ArteryPeerTransport}. {@link dev.akkad.member.remote.RemoteConfig} configures their
+ * ActorSystem, which holds none of the member's own actors and may be replaced at any time; {@link
+ * dev.akkad.member.remote.ClusterJoiner} maintains the cluster.
  *
  * <p>Raft's membership is authoritative. The Akka Cluster follows it and shows reachability, but nothing waits for it:
  * no remote death-watch, no receptionist, no automatic downing. Only this package imports {@code akka.cluster} and

@@ -17,7 +17,6 @@ import java.util.function.ToIntFunction;
 public final class Intake<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean signalled = new AtomicBoolean();
-    private volatile boolean isPaused;
 
     /** @param wake notifies the actor; called only if no wake-up is outstanding */
     public void offer(T item, Runnable wake) {
@@ -37,16 +36,6 @@ public final class Intake<T> {
         signalled.set(false);
     }
 
-    /** Until {@link #resume}, the queue appears empty to the actor; offered items are kept. */
-    public synchronized void pause() {
-        isPaused = true;
-    }
-
-    /** Does not wake the actor; its next tick finds the queued items. */
-    public void resume() {
-        isPaused = false;
-    }
-
     /** Drops the items that are no longer wanted. Thread-safe. */
     public void keepOnly(Predicate<T> wanted) {
         items.removeIf(wanted.negate());
@@ -58,14 +47,14 @@ public final class Intake<T> {
     }
 
     public boolean isEmpty() {
-        return isPaused || items.isEmpty();
+        return items.isEmpty();
     }
 
     /** Takes items in order until {@code sizeMax} is reached (at least one), leaving out those no longer wanted. */
-    public synchronized List<T> take(int sizeMax, ToIntFunction<T> size, Predicate<T> wanted) {
+    public List<T> take(int sizeMax, ToIntFunction<T> size, Predicate<T> wanted) {
         List<T> taken = new ArrayList<>();
         int total = 0;
-        for (T item; !isPaused && total < sizeMax && (item = items.poll()) != null; ) {
+        for (T item; total < sizeMax && (item = items.poll()) != null; ) {
             if (wanted.test(item)) {
                 taken.add(item);
                 total += size.applyAsInt(item);

@@ -2,7 +2,7 @@ package dev.akkad.member.system;
 
 import java.util.concurrent.Executor;
 
-/** Runs each task on a new thread; for rare work that must outlive the member's actor systems. */
+/** Runs each task on a new thread; for rare work that blocks until an actor system has ended. */
 public final class FreshThread implements Executor {
     private final String name;
 

@@ -134,14 +134,9 @@ public final class MortalCluster implements Members, AutoCloseable {
                 .findFirst();
     }
 
-    /** Its payloads from {@link #DELAYED_BYTES} on wait, as on a slow connection, and end with its actor system. */
+    /** Its payloads from {@link #DELAYED_BYTES} on wait, as on a slow connection. */
     public void delaySends(int index, Duration delay) {
         links.put(index, CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
-    }
-
-    /** How many actor systems the member has had since it was started. */
-    public int actorSystems(int index) {
-        return members.get(index).actorSystems.get();
     }
 
     /** Completes with the reason when the member stops by itself. */
@@ -217,7 +212,6 @@ public final class MortalCluster implements Members, AutoCloseable {
         private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
         private final Set<Call> open = ConcurrentHashMap.newKeySet();
-        private final AtomicInteger actorSystems = new AtomicInteger();
         private final Runnable opening;
         private final MemberSystem system;
         private final Endpoint endpoint;
@@ -317,7 +311,6 @@ public final class MortalCluster implements Members, AutoCloseable {
 
         @Override
         public MemberPorts ports(MemberPorts real) {
-            actorSystems.incrementAndGet();
             MemberPorts.StoreSource stores = new MemberPorts.StoreSource() {
                 @Override
                 public CheckpointStore open() throws IOException {

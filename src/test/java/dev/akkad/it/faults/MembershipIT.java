@@ -159,7 +159,7 @@ final class MembershipIT {
             assertThat(second.awaitEnd(LIMIT)).isOne();
             assertThat(second.log()).contains("has already been bootstrapped");
             cluster.client(1).execute(Action.Write.put("k", "v"), LIMIT);
-            assertThat(original.log()).doesNotContain("rebuilding the actor system");
+            assertThat(original.log()).doesNotContain("restarting the Akka Cluster node");
         }
     }
 
@@ -305,9 +305,9 @@ final class MembershipIT {
         }
     }
 
-    /** The change replaces its actor system; without a hand-over, clients would have to wait for an election. */
+    /** The change restarts only its node of the Akka Cluster. */
     @Test
-    void aLeaderHandsOverBeforeItsAddressChanges() {
+    void aLeaderKeepsLeadingWhenItsAddressChanges() {
         try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
@@ -316,18 +316,14 @@ final class MembershipIT {
             ClusterMember leader = cluster.member(cluster.leader());
             String id = changes.id(0, leader.name());
             String url = "http://localhost:" + leader.peerPort();
+            int logged = leader.log().length();
 
             changes.insist(0, "member", "update", id, "--peer-urls=" + url);
             Eventually.holds("it has its address", LIMIT, () -> leader.log().contains("own peer address is"));
             load.awaitProgress(20, LIMIT);
             List<Op> ops = load.stop();
 
-            assertThat(leader.log().lines().filter(line -> line.contains("(was " + id) || line.contains("own peer")))
-                    .as("another leads, and then its actor system ends")
-                    .hasSizeGreaterThanOrEqualTo(2)
-                    .element(0)
-                    .asString()
-                    .contains("(was " + id);
+            assertThat(leader.log().substring(logged)).as("nobody else leads").doesNotContain("(was " + id);
             Evidence.judge(cluster, ops, watchers);
         }
     }

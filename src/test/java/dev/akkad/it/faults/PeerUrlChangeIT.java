@@ -11,7 +11,7 @@ import dev.akkad.it.cluster.MortalCluster;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
-import dev.akkad.member.node.MemberSystem;
+import dev.akkad.member.node.Remoting;
 import dev.akkad.sim.Requests;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower whose peer URL changes replaces its actor system, and with it the connection that forwards writes. */
+/** A follower whose peer URL changes restarts its node of the Akka Cluster, and goes on forwarding writes. */
 @SharesTheMachine
 @Tier.Faults
 final class PeerUrlChangeIT {
@@ -35,7 +35,7 @@ final class PeerUrlChangeIT {
     private static final Duration SLOW_OPENING = Duration.ofSeconds(4);
 
     @RegisterExtension
-    final LoggedLines lines = new LoggedLines(MemberSystem.class);
+    final LoggedLines lines = new LoggedLines(Remoting.class);
 
     @TempDir
     private Path directory;
@@ -49,14 +49,16 @@ final class PeerUrlChangeIT {
             cluster.delaySends(follower, Duration.ofMillis(600));
             List<CompletableFuture<Outcome>> puts = new ArrayList<>();
             for (int change = 0; change < CHANGES; change++) {
-                int systems = cluster.actorSystems(follower);
                 List<String> urls = List.of(cluster.peerUrl(follower, change % 2 == 0 ? "localhost" : "127.0.0.1"));
                 var updated = cluster.ask(
                         leader,
                         "update",
                         (member, reply) -> member.changeMembers(
                                 MemberChange.Kind.UPDATE, MortalCluster.id(follower), urls, reply));
-                putUntil(cluster, follower, puts, () -> updated.isDone() && cluster.actorSystems(follower) > systems);
+                BooleanSupplier hasMoved = () -> cluster.nodes(leader).stream()
+                        .anyMatch(node -> urls.get(0).endsWith("/" + node.address())
+                                && node.status().equals("Up"));
+                putUntil(cluster, follower, puts, () -> updated.isDone() && hasMoved.getAsBoolean());
                 putUntil(cluster, follower, puts, puts.get(puts.size() - 1)::isDone);
             }
 
@@ -80,7 +82,10 @@ final class PeerUrlChangeIT {
 
             assertThat(MortalCluster.await("the store is open", loggedUntilOpen))
                     .noneMatch(line -> line.contains("no peer has connected"));
-            Eventually.holds("it tries the other address", MortalCluster.LIMIT, () -> cluster.actorSystems(2) > 1);
+            Eventually.holds(
+                    "it tries the other address",
+                    MortalCluster.LIMIT,
+                    () -> lines.all().stream().anyMatch(line -> line.contains("no peer has connected")));
         }
     }
 

@@ -36,7 +36,8 @@ final class Peer implements AutoCloseable {
                 SIZES,
                 new Drops(),
                 failures::add);
-        transport = port.transport(new Artery(), settings);
+        port.advertise(settings);
+        transport = port.transport(new Artery());
         transport.receiver(new PeerTransport.Receiver() {
             @Override
             public void receive(long from, Bytes payload) {

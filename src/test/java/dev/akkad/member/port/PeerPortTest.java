@@ -9,7 +9,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Behaviors;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -450,17 +449,50 @@ final class PeerPortTest {
         assertThat(next(one.leftToArtery)).isEqualTo(HELLO);
     }
 
-    private PeerTransport artery(Peer peer, long id, RemoteSettings settings) {
-        ActorSystem<Void> system =
-                ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, peer.port.setup(settings));
+    /** The order of {@code Remoting}: the new system takes over, then the old one ends. */
+    @Test
+    void nothingThatIsSentByArteryIsLostWhileItsSystemIsReplaced() throws Exception {
+        useTls(false);
+        Peer one = peer(1);
+        Peer two = peer(2);
+        PeerTransport former = artery(two, 2, settings(2));
+        ArteryPeerTransport moving = artery(one, 1, settings(1));
+        ActorSystem<?> old = lastSystem;
+        moving.resolve(2, url(2));
+        moving.send(2, RAFT, HELLO);
+        assertThat(next(two.received)).isEqualTo(HELLO);
+
+        ActorSystem<?> started = system(one, settings(1));
+        moving.send(2, RAFT, Bytes.utf8("before"));
+        moving.moveTo(started);
+        moving.send(2, RAFT, Bytes.utf8("after"));
+        old.terminate();
+
+        assertThat(List.of(next(two.received).utf8(), next(two.received).utf8()))
+                .containsExactlyInAnyOrder("before", "after");
+        old.getWhenTerminated().toCompletableFuture().join();
+        Eventually.holds("the new system receives", () -> {
+            former.send(1, RAFT, HELLO);
+            return HELLO.equals(one.received.poll());
+        });
+    }
+
+    private ActorSystem<?> system(Peer peer, RemoteSettings settings) {
+        ActorSystem<Void> system = peer.port.newSystem(settings);
         opened.push(() -> {
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().join();
         });
         lastSystem = system;
         peer.port.relayTo(system);
+        return system;
+    }
+
+    private ArteryPeerTransport artery(Peer peer, long id, RemoteSettings settings) {
+        ActorSystem<?> system = system(peer, settings);
         Supervision supervision = new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {});
-        PeerTransport artery = ArteryPeerTransport.start(system, supervision, peer.port.traffic(), CLUSTER, id, 0);
+        ArteryPeerTransport artery =
+                ArteryPeerTransport.start(system, supervision, peer.port.traffic(), CLUSTER, id, 0);
         artery.receiver((from, payload) -> peer.received.add(payload));
         return artery;
     }

@@ -1,0 +1,284 @@
+package dev.akkad.member.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.ExitReason;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.port.PeerPort;
+import dev.akkad.member.remote.ArteryPeerTransport;
+import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.ClusterInfoQuery;
+import dev.akkad.member.remote.ClusterInfoResponder;
+import dev.akkad.member.remote.ClusterJoiner;
+import dev.akkad.member.remote.JoinerCommand;
+import dev.akkad.member.remote.OwnAddress;
+import dev.akkad.member.remote.PeerAddress;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.remote.QuarantineWatch;
+import dev.akkad.member.remote.RemoteListener;
+import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.member.system.FreshThread;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs Artery and the member's node of the Akka Cluster, in an actor system of their own. Thread-safe.
+ *
+ * <p>A quarantine or a downing is permanent for an actor system, and its address is fixed. So this class replaces the
+ * system when it is excluded, when it has terminated, and when the member's address changes. The member's own actors
+ * notice nothing, except that messages of a former release's members pause until Artery has connected again.
+ */
+public final class Remoting {
+    private static final Logger LOG = LoggerFactory.getLogger(Remoting.class);
+    private static final Duration JOIN_INTERVAL = Duration.ofSeconds(1);
+    private static final int PATIENT_ROUNDS = 4;
+
+    /** Between two replacements, so that a lasting cause costs little processor time. */
+    private static final long PAUSE_MILLIS = 1000;
+
+    private final MemberContext member;
+    private final MemberSettings self;
+    private final PeerPort port;
+    private final OwnAddress ownAddress;
+    private final Supervision supervision;
+    private final ArteryPeerTransport artery;
+    private final CompletableFuture<Void> knowsPeers = new CompletableFuture<>();
+    private final CountDownLatch stopped = new CountDownLatch(1);
+
+    // Guarded by this.
+    private RemoteSettings settings;
+    private Incarnation current;
+    private JoinerCommand leader = new JoinerCommand.LeaderChanged(0, false);
+    private List<MemberInfo> members = List.of();
+    private boolean isReplacing;
+    private CompletableFuture<Void> replacements = CompletableFuture.completedFuture(null);
+
+    Remoting(
+            MemberContext member,
+            PeerPort port,
+            OwnAddress ownAddress,
+            RemoteSettings settings,
+            Supervision supervision,
+            long firstStreamId) {
+        this.member = member;
+        this.self = member.env().settings();
+        this.port = port;
+        this.ownAddress = ownAddress;
+        this.settings = settings;
+        this.supervision = supervision;
+        ActorSystem<?> system = port.newSystem(settings);
+        this.artery = ArteryPeerTransport.start(
+                system, supervision, port.traffic(), self.clusterId(), self.memberId(), firstStreamId);
+        // The probes also show whether the address works, which must be known before the other is tried.
+        this.current = new Incarnation(system, settings, settings.otherwise() == null ? PATIENT_ROUNDS : 0);
+        activate();
+    }
+
+    /** One actor system, and what it has reported. */
+    private final class Incarnation implements RemoteListener {
+        private final ActorSystem<?> system;
+        private final RemoteSettings settings;
+        private final ActorRef<JoinerCommand> joiner;
+        private volatile boolean isHeard;
+        private volatile boolean isExcluded;
+
+        Incarnation(ActorSystem<?> system, RemoteSettings settings, int patientRounds) {
+            this.system = system;
+            this.settings = settings;
+            ClusterInfoResponder.start(system, supervision, self.clusterId(), Remoting.this::appliedMembers);
+            QuarantineWatch.start(system, supervision, this);
+            this.joiner = ClusterJoiner.start(
+                    system,
+                    supervision,
+                    new ClusterJoiner.Settings(self.clusterId(), self.memberId(), JOIN_INTERVAL, patientRounds),
+                    this);
+        }
+
+        @Override
+        public void rebuildNeeded(String reason) {
+            synchronized (Remoting.this) {
+                if (this == current && !isExcluded) {
+                    isExcluded = true;
+                    replaceSoon(reason);
+                }
+            }
+        }
+
+        @Override
+        public void peerHeard() {
+            isHeard = true;
+        }
+
+        @Override
+        public void peerQuarantined(String address) {
+            LOG.warn("quarantined {}", address);
+        }
+    }
+
+    /** Reaches the members of former releases, through whichever system is current. */
+    PeerTransport transport() {
+        return artery;
+    }
+
+    synchronized ActorSystem<?> system() {
+        return current.system;
+    }
+
+    synchronized CompletionStage<ClusterInfo.Answer> askRoster(List<PeerAddress> others) {
+        return ClusterInfoQuery.ask(current.system, current.settings.advertise(), others);
+    }
+
+    private List<MemberRecord> appliedMembers() {
+        Machine machine = member.machineState().machine();
+        return machine == null ? List.of() : machine.members();
+    }
+
+    synchronized void leaderChanged(long leaderId, boolean selfLeads) {
+        leader = new JoinerCommand.LeaderChanged(leaderId, selfLeads);
+        current.joiner.tell(leader);
+    }
+
+    synchronized void membersChanged(List<MemberInfo> changed) {
+        members = changed;
+        current.joiner.tell(membership());
+        Machine machine = member.machineState().machine();
+        // The initial cluster from the flags is reported at every start, before the store is open.
+        if (changed != self.founding() && machine != null) {
+            knowsPeers.complete(null);
+            ownAddress
+                    .changedAddress(changed, machine.appliedIndex())
+                    .filter(address -> !address.equals(settings.advertise()))
+                    .ifPresent(address -> moveTo(address, "own peer address is " + address + " now"));
+        }
+    }
+
+    private JoinerCommand membership() {
+        SortedMap<Long, String> urls = new TreeMap<>();
+        members.forEach(info -> info.peerUrls().stream().findFirst().ifPresent(url -> urls.put(info.id(), url)));
+        return new JoinerCommand.MembersChanged(urls);
+    }
+
+    /** Keeps the previous address as a fallback, in case the new one is a typo. */
+    private void moveTo(PeerAddress address, String reason) {
+        settings = settings.withAdvertised(address, settings.advertise());
+        replaceSoon(reason);
+    }
+
+    /** Only Artery depends on the advertised address, so only its silence counts. The only voter expects no peer. */
+    private synchronized void moveUnlessHeard(Incarnation waiting, PeerAddress other) {
+        boolean isOnlyVoter = members.stream().allMatch(info -> info.learner() || info.id() == self.memberId());
+        if (waiting == current && !isOutdated() && !waiting.isHeard && !isOnlyVoter) {
+            moveTo(other, "no peer has connected at " + settings.advertise() + ", trying " + other);
+        }
+    }
+
+    /** Connects the current system to the peer port, and tells it what it has missed. */
+    private synchronized void activate() {
+        Incarnation next = current;
+        var unused = next.system
+                .getWhenTerminated()
+                .thenRunAsync(() -> next.rebuildNeeded("its actor system has terminated"), Runnable::run);
+        port.relayTo(next.system);
+        port.advertise(next.settings);
+        next.settings.greeted().forEach(artery::greet);
+        next.joiner.tell(membership());
+        next.joiner.tell(leader);
+        PeerAddress other = next.settings.otherwise();
+        if (other != null) {
+            Duration silenceMax = OwnAddress.patience(next.settings);
+            // Not from the start: the peers are in the store, which may take longer than that to open.
+            var unusedTimer = knowsPeers.thenApply(known -> next.system
+                    .scheduler()
+                    .scheduleWithFixedDelay(
+                            silenceMax,
+                            silenceMax,
+                            () -> moveUnlessHeard(next, other),
+                            next.system.executionContext()));
+        }
+    }
+
+    private boolean isOutdated() {
+        return current.isExcluded || !current.settings.equals(settings);
+    }
+
+    private boolean isStopping() {
+        return stopped.getCount() == 0 || member.inFlight().isStopping();
+    }
+
+    private void replaceSoon(String reason) {
+        if (isStopping()) {
+            return;
+        }
+        LOG.warn("restarting the Akka Cluster node: {}", reason);
+        if (!isReplacing) {
+            isReplacing = true;
+            replacements = CompletableFuture.runAsync(this::replaceWhileOutdated, new FreshThread("akkad-remoting"))
+                    .exceptionally(error -> {
+                        supervision.end(ExitReason.INVARIANT, "cannot restart remoting: " + error, error);
+                        return null;
+                    });
+        }
+    }
+
+    /** The settings of the next system; null if none is needed, which ends the replacing thread. */
+    private synchronized @Nullable RemoteSettings due() {
+        isReplacing = isOutdated() && !isStopping();
+        return isReplacing ? settings : null;
+    }
+
+    private void replaceWhileOutdated() {
+        for (RemoteSettings next = due(); next != null; next = due()) {
+            try {
+                replace(next);
+            } catch (Exception e) { // Akka throws checked exceptions undeclared
+                LOG.error("cannot restart the Akka Cluster node; trying again", e);
+            }
+            try {
+                boolean unused = stopped.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException("nothing may interrupt this thread", e);
+            }
+        }
+    }
+
+    /** The new system starts first, so that payloads wait in its queues while the old one flushes and ends. */
+    private void replace(RemoteSettings next) {
+        ActorSystem<?> started = port.newSystem(next);
+        ActorSystem<?> surplus = started;
+        try {
+            synchronized (this) {
+                artery.moveTo(started);
+                Incarnation old = current;
+                current = new Incarnation(started, next, 0);
+                surplus = old.system;
+                activate();
+            }
+        } finally {
+            terminate(surplus).join();
+        }
+    }
+
+    /** Completes when no system is left. */
+    synchronized CompletableFuture<Void> stop() {
+        stopped.countDown();
+        return replacements.thenCompose(done -> terminate(system()));
+    }
+
+    static CompletableFuture<Void> terminate(ActorSystem<?> system) {
+        system.terminate();
+        return system.getWhenTerminated().toCompletableFuture().thenAcceptAsync(done -> {}, Runnable::run);
+    }
+}

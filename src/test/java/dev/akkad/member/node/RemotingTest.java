@@ -1,0 +1,275 @@
+package dev.akkad.member.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.Cluster;
+import akka.remote.RemoteActorRefProvider;
+import dev.akkad.Eventually;
+import dev.akkad.Ports;
+import dev.akkad.Quiet;
+import dev.akkad.Slow;
+import dev.akkad.Tier;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.Reply;
+import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchStream;
+import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.remote.ClusterNode;
+import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.supervision.BehaviorDecorator;
+import dev.akkad.mvcc.KeyRange;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.Identity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import scala.Option;
+
+/** The Akka Cluster recovers from trouble while every member serves puts and a watch, in one term. */
+@ExtendWith(Quiet.class)
+@Slow
+final class RemotingTest {
+    private static final long CLUSTER = 0xa77a;
+    private static final int SIZE = 3;
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Bytes KEY = Bytes.utf8("k");
+
+    private final List<Integer> ports = Ports.free(SIZE + 1);
+    private final List<Observed> members = new ArrayList<>();
+    private final Queue<String> harm = new ConcurrentLinkedQueue<>();
+    private int puts;
+    private long term;
+    private Observed leader;
+    private Observed follower;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        for (int id = 1; id <= SIZE; id++) {
+            members.add(new Observed(id, directory.resolve("m" + id)));
+        }
+        members.forEach(member -> within(member.system.whenReady()));
+        members.forEach(Observed::watch);
+        Eventually.holds("the Akka Cluster forms", LIMIT, this::areAllUp);
+        var status = members.get(0).system.node().status();
+        term = status.raft().term();
+        leader = members.get((int) status.leaderId() - 1);
+        follower = members.get((int) status.leaderId() % SIZE);
+    }
+
+    @AfterEach
+    void stop() {
+        members.stream()
+                .map(member -> member.system.stop().toCompletableFuture())
+                .toList()
+                .forEach(RemotingTest::within);
+    }
+
+    @Test
+    void aQuarantineAndADowningCostClientsNothing() {
+        heals(leader, () -> quarantine(follower.akka, leader.akka));
+        heals(follower, () -> Cluster.get(leader.akka).down(follower.akka.address()));
+    }
+
+    @Test
+    @Tier.Faults
+    void soDoesTheEndOfTheActorSystemThatRunsArtery() {
+        heals(leader, () -> leader.akka.terminate());
+        heals(follower, () -> follower.akka.terminate());
+    }
+
+    @Test
+    @Tier.Faults
+    void soDoesAQuarantineOfAllByAll() {
+        List<ActorSystem<?>> before =
+                members.stream().<ActorSystem<?>>map(member -> member.akka).toList();
+
+        heals(
+                leader,
+                () -> IntStream.range(0, SIZE)
+                        .forEach(index -> quarantine(before.get(index), before.get((index + 1) % SIZE))));
+    }
+
+    @Test
+    @Tier.Faults
+    void soDoesANewPeerUrlOfTheLeader() {
+        heals(leader, () -> move(leader, "http://localhost:" + ports.get(leader.id - 1)));
+
+        assertThat(follower.system.cluster())
+                .extracting(ClusterNode::address)
+                .contains("localhost:" + ports.get(leader.id - 1));
+    }
+
+    @Test
+    @Tier.Faults
+    void aLeaderReturnsFromAPeerUrlWhereItDoesNotListen() {
+        move(leader, url(SIZE + 1));
+        serveUntil("it has moved", () -> leader.akka.address().getPort().get().equals(ports.get(SIZE)));
+
+        heals(leader, () -> {});
+    }
+
+    private static void quarantine(ActorSystem<?> judge, ActorSystem<?> other) {
+        var provider = (RemoteActorRefProvider) ((ExtendedActorSystem) judge.classicSystem()).provider();
+        long uid = ((ExtendedActorSystem) other.classicSystem()).uid();
+        provider.transport().quarantine(other.address(), Option.apply(uid), "the test says so");
+    }
+
+    private void move(Observed member, String url) {
+        call(reply -> follower.system.node().changeMembers(MemberChange.Kind.UPDATE, member.id, List.of(url), reply));
+    }
+
+    private void heals(Observed victim, Runnable trouble) {
+        ActorSystem<?> before = victim.akka;
+        trouble.run();
+        serveUntil("the Akka Cluster has its new node", () -> victim.akka != before && areAllUp());
+
+        for (Observed member : members) {
+            Eventually.holds("the watch has every put", LIMIT, () -> member.events.get() == puts);
+            assertThat(member.system.node().status().raft().term()).isEqualTo(term);
+            assertThat(member.storeOpenings).hasValue(1);
+            assertThat(member.system.mailboxes()).containsKeys("raft", "akkad-joiner");
+        }
+        within(before.getWhenTerminated().toCompletableFuture());
+        assertThat(harm).isEmpty();
+    }
+
+    private void serveUntil(String what, BooleanSupplier condition) {
+        Request put = new Request.Put(KEY, KEY, 0, false, false, false);
+        Eventually.holds(what, LIMIT, () -> {
+            Observed member = members.get(puts++ % SIZE);
+            call(reply -> member.system.node().submit(put, reply));
+            assertThat(harm).isEmpty();
+            return condition.getAsBoolean();
+        });
+    }
+
+    private boolean areAllUp() {
+        return members.stream()
+                .map(member -> member.system.cluster())
+                .allMatch(nodes -> nodes.size() == SIZE
+                        && nodes.stream().allMatch(node -> node.status().equals("Up") && node.reachable()));
+    }
+
+    private static void call(Consumer<Reply<Outcome>> request) {
+        CompletableFuture<Outcome> answer = new CompletableFuture<>();
+        request.accept(answer::complete);
+        assertThat(within(answer)).isInstanceOf(Outcome.Done.class);
+    }
+
+    private static <T> T within(CompletableFuture<T> future) {
+        return future.copy().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+    }
+
+    private String url(int id) {
+        return "http://127.0.0.1:" + ports.get(id - 1);
+    }
+
+    /** The election time-out is long, so that a busy machine causes no election. */
+    private MemberSettings settings(int id, Path directory) {
+        return new MemberSettings(
+                "m" + id,
+                directory,
+                CLUSTER,
+                id,
+                IntStream.rangeClosed(1, SIZE)
+                        .mapToObj(i -> new MemberInfo(i, "m" + i, List.of(url(i)), List.of(), false))
+                        .toList(),
+                List.of("http://127.0.0.1:1"),
+                new MemberSettings.Timing(Duration.ofMillis(20), 5, 250, Duration.ofMinutes(10), LIMIT),
+                new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 16 << 20),
+                MemberSettings.AutoCompaction.OFF,
+                MemberSettings.Maintenance.DEFAULT,
+                AuthSettings.DEFAULT,
+                MemberSettings.Reconfiguration.DEFAULT);
+    }
+
+    /** A member with one watch. It finds the Akka Cluster's actor system where the joiner starts. */
+    private final class Observed implements PortDecorator, BehaviorDecorator, WatchListener {
+        private final int id;
+        private final AtomicInteger storeOpenings = new AtomicInteger();
+        private final AtomicInteger events = new AtomicInteger();
+        private final CompletableFuture<Void> watching = new CompletableFuture<>();
+        private final MemberSystem system;
+        private volatile ActorSystem<?> akka;
+
+        Observed(int id, Path directory) throws IOException {
+            this.id = id;
+            DataDir data = DataDir.open(directory);
+            data.found(new Identity(CLUSTER, id, "m" + id));
+            system = MemberSystem.start(
+                    settings(id, directory),
+                    RemoteSettings.ofUrls(url(id), url(id)),
+                    true,
+                    data,
+                    this,
+                    (ending, reason) -> harm.add("member " + id + " ends: " + reason));
+        }
+
+        void watch() {
+            WatchStream stream = system.node().openWatch(this);
+            stream.request(Integer.MAX_VALUE);
+            stream.create(new WatchStream.Create(0, KeyRange.single(KEY), 0, false, false, false, false, false));
+            RemotingTest.within(watching);
+        }
+
+        @Override
+        public void onResponse(WatchResponse response) {
+            watching.complete(null);
+            events.addAndGet(response.events().size());
+        }
+
+        @Override
+        public void onError(EtcdError error) {
+            harm.add("the watch of member " + id + " ends: " + error);
+        }
+
+        @Override
+        public MemberPorts ports(MemberPorts real) {
+            return new MemberPorts(real.incoming(), real.stores(), real.reclaim(), real.cluster(), real.fatal(), this);
+        }
+
+        @Override
+        public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
+            return behavior;
+        }
+
+        @Override
+        public <T> Behavior<T> within(String name, Behavior<T> behavior) {
+            return Behaviors.setup(context -> {
+                if (name.equals("joiner")) {
+                    akka = context.getSystem();
+                } else if (name.equals("keyspace")) {
+                    storeOpenings.incrementAndGet();
+                }
+                return behavior;
+            });
+        }
+    }
+}
