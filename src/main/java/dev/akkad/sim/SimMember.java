@@ -11,6 +11,7 @@ import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.state.MemoryPorts;
 import dev.akkad.member.system.RequestIds;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.sim.loop.Host;
@@ -26,7 +27,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -410,17 +410,6 @@ final class SimMember {
                 keepBusy(openingNanos());
             }
         };
-        MemberPorts.Incoming incoming = new MemberPorts.Incoming() {
-            @Override
-            public CheckpointStore.Incoming open(long index) throws IOException {
-                return directory.incoming();
-            }
-
-            @Override
-            public void discard(Set<Long> wanted) throws IOException {
-                directory.discard(wanted);
-            }
-        };
         MemberPorts.ClusterView noGossip = new MemberPorts.ClusterView() {
             @Override
             public void leaderChanged(long leader, boolean selfLeads) {
@@ -433,7 +422,7 @@ final class SimMember {
             }
         };
         return new MemberPorts(
-                incoming,
+                new MemoryPorts(directory),
                 stores,
                 () -> {},
                 noGossip,

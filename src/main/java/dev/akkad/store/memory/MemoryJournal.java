@@ -1,7 +1,6 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.store.journal.JournalLog;
-import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.util.List;
 
@@ -9,11 +8,12 @@ import java.util.List;
 final class MemoryJournal implements JournalLog {
     private final Disk disk;
     private final Object process;
-    private boolean failed;
+    private final Writes writes;
 
     MemoryJournal(Disk disk, Object process) {
         this.disk = disk;
         this.process = process;
+        this.writes = new Writes(disk, DiskFaults.File.JOURNAL);
     }
 
     @Override
@@ -26,21 +26,10 @@ final class MemoryJournal implements JournalLog {
                 throw new IllegalArgumentException("sequence: " + record.sequence() + " (expected: " + expected + ")");
             }
         }
-        if (failed) {
+        if (writes.hasFailed()) {
             throw new IOException("the journal failed before and must be opened again");
         }
-        boolean written = false;
-        try {
-            disk.faults().begins(DiskFaults.File.JOURNAL);
-            disk.append(records, compactedTo);
-            disk.faults().ends(DiskFaults.File.JOURNAL);
-            written = true;
-        } catch (NoSpaceException e) {
-            written = true; // nothing was written, so a retry is safe
-            throw e;
-        } finally {
-            failed = !written;
-        }
+        writes.run(() -> disk.append(records, compactedTo));
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.LogOverflow;
-import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ final class MemoryStore implements CheckpointStore {
             implements Sealed {}
 
     private final Disk disk;
+    private final Writes writes;
     private final Object process;
     private final Contents files;
     private final Contents visible;
@@ -39,10 +39,10 @@ final class MemoryStore implements CheckpointStore {
     private long written;
     private final AtomicLong pendingBytes = new AtomicLong();
     private volatile long durable;
-    private boolean failed;
 
     MemoryStore(Disk disk, Object process, Contents files) {
         this.disk = disk;
+        this.writes = new Writes(disk, DiskFaults.File.STORE);
         this.process = process;
         this.files = files;
         this.visible = files.copy();
@@ -189,25 +189,16 @@ final class MemoryStore implements CheckpointStore {
     private void writeBatch(Batch next) throws IOException {
         check(next.number() == written, "batch %d (expected: %d)", next.number(), written);
         disk.require(process);
-        if (!disk.isWriter(this) || failed) {
-            throw new IOException(failed ? "the store failed before" : "the store has a new writer");
+        if (!disk.isWriter(this) || writes.hasFailed()) {
+            throw new IOException(writes.hasFailed() ? "the store failed before" : "the store has a new writer");
         }
-        boolean done = false;
-        try {
-            disk.faults().begins(DiskFaults.File.STORE);
+        writes.run(() -> {
             next.changes().forEach(change -> change.applyTo(disk.store()));
             knownRemovals = files.removals();
             disk.store().applied(next.appliedIndex(), next.term());
             durable = next.appliedIndex();
             disk.listener().stored(durable);
-            disk.faults().ends(DiskFaults.File.STORE);
-            done = true;
-        } catch (NoSpaceException e) {
-            done = true; // nothing was written, so a retry is safe
-            throw e;
-        } finally {
-            failed = !done;
-        }
+        });
         written++;
         pendingBytes.addAndGet(-next.bytes());
     }
