@@ -1,5 +1,6 @@
 package dev.akkad.lab;
 
+import dev.akkad.member.FaultApi.Answer;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -14,17 +15,17 @@ final class GofailPages {
         this.points = points;
     }
 
-    LabServer.Answer answer(String method, String name, String body) {
+    Answer answer(String method, String name, String body) {
         try {
             return switch (method) {
                 case "PUT" -> put(name, body);
                 case "GET" -> name.isEmpty() ? list() : get(name);
                 case "DELETE" -> delete(name);
-                default -> LabServer.Answer.of(405, "Method not allowed\n");
+                default -> Answer.of(405, "Method not allowed\n");
             };
         } catch (IllegalArgumentException e) {
             int status = method.equals("GET") ? 404 : 400;
-            return LabServer.Answer.of(status, failure(method) + e.getMessage() + "\n");
+            return Answer.of(status, failure(method) + e.getMessage() + "\n");
         }
     }
 
@@ -36,17 +37,17 @@ final class GofailPages {
         };
     }
 
-    private LabServer.Answer put(String name, String body) {
+    private Answer put(String name, String body) {
         if (name.equalsIgnoreCase(ALL)) {
             points.enableAll(body);
         } else {
             points.enable(name, body);
         }
-        return LabServer.Answer.of(204, "");
+        return Answer.of(204, "");
     }
 
-    private LabServer.Answer list() {
-        return LabServer.Answer.of(
+    private Answer list() {
+        return Answer.of(
                 200,
                 Arrays.stream(Point.values())
                         .map(Point::text)
@@ -60,17 +61,17 @@ final class GofailPages {
         return terms == null ? "" : terms.text();
     }
 
-    private LabServer.Answer get(String name) {
+    private Answer get(String name) {
         boolean isCount = name.endsWith(COUNT);
         Terms terms = points.get(isCount ? name.substring(0, name.length() - COUNT.length()) : name);
         if (terms == null) {
-            return LabServer.Answer.of(isCount ? 500 : 404, failure("GET") + Points.DISABLED + "\n");
+            return Answer.of(isCount ? 500 : 404, failure("GET") + Points.DISABLED + "\n");
         }
-        return LabServer.Answer.of(200, isCount ? Integer.toString(terms.count()) : terms.text() + "\n");
+        return Answer.of(200, isCount ? Integer.toString(terms.count()) : terms.text() + "\n");
     }
 
-    private LabServer.Answer delete(String name) {
+    private Answer delete(String name) {
         points.disable(name);
-        return LabServer.Answer.of(204, "");
+        return Answer.of(204, "");
     }
 }

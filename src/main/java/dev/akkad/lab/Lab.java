@@ -1,6 +1,7 @@
 package dev.akkad.lab;
 
 import dev.akkad.member.Clock;
+import dev.akkad.member.FaultApi;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.PortDecorator;
@@ -88,10 +89,9 @@ public final class Lab implements PortDecorator, Closeable {
         return servers.get(0).url();
     }
 
-    /** Answers a request of the fault API that has come another way: the status, and the JSON. */
-    public Map.Entry<Integer, String> answer(String method, String path, String body) {
-        LabServer.Answer answer = new LabApi(this).answer(method, path, body);
-        return Map.entry(answer.status(), answer.body());
+    /** For requests that come another way than by the lab's port. */
+    public FaultApi api() {
+        return new LabApi(this);
     }
 
     /** The URL of the gofail-only listener, for tests. */

@@ -1,5 +1,6 @@
 package dev.akkad.lab;
 
+import dev.akkad.member.FaultApi;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.supervision.ActorKind;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The answer is {@code {"done":"…"}}, or {@code {"error":"…"}} with a status of 400 or 404.
  */
-final class LabApi {
+final class LabApi implements FaultApi {
     static final long PAUSE_MILLIS_MAX = 600_000;
     static final long SLOW_MILLIS_MAX = 60_000;
     static final long DELAY_MILLIS_MAX = 60_000;
@@ -50,14 +51,14 @@ final class LabApi {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** @param path what follows {@code /lab} */
-    LabServer.Answer answer(String method, String path, String body) {
+    @Override
+    public Answer answer(String method, String path, String body) {
         try {
             if (path.isEmpty()) {
-                return method.equals("GET") ? LabServer.Answer.of(200, LabState.json(lab)) : notAllowed("GET");
+                return method.equals("GET") ? Answer.of(200, LabState.json(lab)) : notAllowed("GET");
             }
             if (path.equals("/points")) {
-                return method.equals("GET") ? LabServer.Answer.of(200, LabState.points(lab)) : notAllowed("GET");
+                return method.equals("GET") ? Answer.of(200, LabState.points(lab)) : notAllowed("GET");
             }
             if (!method.equals("POST")) {
                 return notAllowed("POST");
@@ -78,7 +79,7 @@ final class LabApi {
         }
     }
 
-    private LabServer.Answer kill(Fields fields) {
+    private Answer kill(Fields fields) {
         ActorKind victim = actor(fields);
         fields.end();
         if (!lab.kill(victim)) {
@@ -87,7 +88,7 @@ final class LabApi {
         return done(text(victim) + " is killed");
     }
 
-    private LabServer.Answer pause(Fields fields) {
+    private Answer pause(Fields fields) {
         ActorKind victim = actor(fields);
         long millis = fields.required("millis", 1, PAUSE_MILLIS_MAX);
         fields.end();
@@ -99,7 +100,7 @@ final class LabApi {
         return ActorKind.values()[ACTORS.indexOf(fields.word("actor", ACTORS))];
     }
 
-    private LabServer.Answer disk(Fields fields) {
+    private Answer disk(Fields fields) {
         DiskFile file = DiskFile.values()[FILES.indexOf(fields.word("file", FILES))];
         OptionalLong failures = fields.number("failNext", 0, FAILURES_MAX);
         OptionalLong slow = fields.number("slowMillis", 0, SLOW_MILLIS_MAX);
@@ -119,7 +120,7 @@ final class LabApi {
         return done(String.join("; ", effects));
     }
 
-    private LabServer.Answer link(Fields fields) {
+    private Answer link(Fields fields) {
         String name = fields.text("peer");
         List<Links.Direction> directions = switch (fields.word("direction", List.of("out", "in", "both"))) {
             case "out" -> List.of(Links.Direction.OUT);
@@ -167,35 +168,35 @@ final class LabApi {
         return found;
     }
 
-    private LabServer.Answer clock(Fields fields) {
+    private Answer clock(Fields fields) {
         long millis = fields.required("jumpMillis", -JUMP_MILLIS_MAX, JUMP_MILLIS_MAX);
         fields.end();
         lab.jump(millis);
         return done("the clock is " + lab.aheadMillis() + " ms ahead");
     }
 
-    private LabServer.Answer crash(Fields fields) {
+    private Answer crash(Fields fields) {
         fields.end();
-        LabServer.Answer answer = done("the process ends");
-        return new LabServer.Answer(200, answer.body(), () -> lab.points().crash("crash"));
+        Answer answer = done("the process ends");
+        return new Answer(200, answer.body(), () -> lab.points().crash("crash"));
     }
 
-    private LabServer.Answer heal(Fields fields) {
+    private Answer heal(Fields fields) {
         fields.end();
         lab.heal();
         return done("all is healed");
     }
 
-    private LabServer.Answer done(String what) {
+    private Answer done(String what) {
         LOG.warn("lab: {}", what);
-        return LabServer.Answer.of(200, LabState.single("done", lab.name() + ": " + what));
+        return Answer.of(200, LabState.single("done", lab.name() + ": " + what));
     }
 
-    private static LabServer.Answer error(int status, String text) {
-        return LabServer.Answer.of(status, LabState.single("error", text));
+    private static Answer error(int status, String text) {
+        return Answer.of(status, LabState.single("error", text));
     }
 
-    private static LabServer.Answer notAllowed(String expected) {
+    private static Answer notAllowed(String expected) {
         return error(405, "expected: " + expected);
     }
 }

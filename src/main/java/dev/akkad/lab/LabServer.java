@@ -2,6 +2,7 @@ package dev.akkad.lab;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.akkad.member.FaultApi.Answer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -25,16 +26,6 @@ final class LabServer implements AutoCloseable {
     private final Points points;
     private final GofailPages gofail;
     private final @Nullable LabApi api;
-
-    /**
-     * @param body empty = none
-     * @param afterwards runs once the answer is sent; null = nothing
-     */
-    record Answer(int status, String body, @Nullable Runnable afterwards) {
-        static Answer of(int status, String body) {
-            return new Answer(status, body, null);
-        }
-    }
 
     private LabServer(HttpServer server, ExecutorService threads, Points points, @Nullable LabApi api) {
         this.server = server;

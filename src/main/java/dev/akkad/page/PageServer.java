@@ -2,6 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.api.ClientPort;
 import dev.akkad.machine.Privilege;
+import dev.akkad.member.FaultApi;
 import dev.akkad.member.Startup;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.tls.TlsContext;
@@ -41,7 +42,7 @@ public final class PageServer {
             @Nullable TlsContext tls,
             List<String> hosts,
             @Nullable String restriction,
-            @Nullable LabRelay lab) {}
+            @Nullable FaultApi lab) {}
 
     private final Vertx vertx;
     private final Context loop;
@@ -145,7 +146,7 @@ public final class PageServer {
         }));
     }
 
-    private void routeLab(LabRelay lab) {
+    private void routeLab(FaultApi lab) {
         route("GET /api/lab", Privilege.ROOT, exchange -> relay(exchange, lab.answer("GET", "", "")));
         for (String fault : FAULTS) {
             routes.put(
@@ -155,8 +156,8 @@ public final class PageServer {
         }
     }
 
-    private static void relay(Exchange exchange, LabRelay.Answer answer) {
-        exchange.answer(answer.status(), answer.json().strip());
+    private static void relay(Exchange exchange, FaultApi.Answer answer) {
+        exchange.answer(answer.status(), answer.body().strip());
     }
 
     private void serve(HttpServerRequest request) {

@@ -40,6 +40,7 @@ public final class ActorMember implements RunningMember {
     private final long memberId;
     private final MemberSystem member;
     private final Vertx vertx;
+    private final PageHook.Page page;
     /** Closes the lab, the page and the metrics. */
     private final Runnable closeExtras;
 
@@ -51,11 +52,13 @@ public final class ActorMember implements RunningMember {
             long memberId,
             MemberSystem member,
             Vertx vertx,
+            PageHook.Page page,
             Runnable closeExtras,
             CompletableFuture<Integer> termination) {
         this.memberId = memberId;
         this.member = member;
         this.vertx = vertx;
+        this.page = page;
         this.closeExtras = closeExtras;
         this.termination = termination;
     }
@@ -110,10 +113,11 @@ public final class ActorMember implements RunningMember {
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
                 Vertx vertx = ClientPort.vertx(api.eventLoops());
-                Runnable closePage = PageHook.start(settings, member.inspection(), certificates.client(), lab);
-                Runnable closeExtras = () -> List.<Runnable>of(closePage, lab.close(), metrics::close)
+                PageHook.Page page = PageHook.start(settings, member.inspection(), certificates.client(), lab);
+                Runnable closeExtras = () -> List.<Runnable>of(page.close(), lab.close(), metrics::close)
                         .forEach(Runnable::run);
-                ActorMember running = new ActorMember(identity.memberId(), member, vertx, closeExtras, termination);
+                ActorMember running =
+                        new ActorMember(identity.memberId(), member, vertx, page, closeExtras, termination);
                 running.serve(api, metrics);
                 return running;
             } catch (IOException | RuntimeException e) {
@@ -216,6 +220,11 @@ public final class ActorMember implements RunningMember {
     @Override
     public CompletionStage<Void> ready() {
         return CompletableFuture.allOf(port, member.whenReady());
+    }
+
+    @Override
+    public CompletionStage<Optional<EtcdUrl>> page() {
+        return page.url();
     }
 
     @Override

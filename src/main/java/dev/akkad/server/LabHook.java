@@ -1,6 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.lab.Lab;
+import dev.akkad.member.FaultApi;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.server.config.LabFlags;
@@ -8,7 +9,6 @@ import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -23,15 +23,9 @@ import org.slf4j.LoggerFactory;
 record LabHook(
         PortDecorator portDecorator,
         List<String> notices,
-        @Nullable Api api,
+        @Nullable FaultApi api,
         Consumer<MemberNode> started,
         Runnable close) {
-    /** The lab's requests without its port. */
-    interface Api {
-        /** @return the status and the JSON */
-        Map.Entry<Integer, String> answer(String method, String path, String body);
-    }
-
     private static final LabHook NONE = withoutLab(PortDecorator.NONE);
 
     static LabHook withoutLab(PortDecorator portDecorator) {
@@ -48,7 +42,7 @@ record LabHook(
         try {
             Lab lab = Lab.open(new Lab.Settings(name, flags.address(), flags.gofailAddress(), flags.failpoints()));
             String notice = "lab: faults can be injected at " + lab.url();
-            return new LabHook(lab, List.of(notice), lab::answer, node -> started(lab, node, notice), lab::close);
+            return new LabHook(lab, List.of(notice), lab.api(), node -> started(lab, node, notice), lab::close);
         } catch (IOException e) {
             throw StartupException.refused("--lab: cannot listen at " + flags.listenUrl()
                     + (flags.gofailHttp().isEmpty() ? "" : " and " + flags.gofailHttp()) + ": " + e.getMessage());

@@ -11,8 +11,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.LoggerFactory;
 
 /** {@code akkad local}: a whole cluster on loopback in this process. */
@@ -47,12 +47,15 @@ final class LocalProgram {
         members.forEach(stopper::add);
         writeCluster(directory);
         out.println("endpoints: " + options.endpoints());
-        Optional.ofNullable(all.get(0).client().pageUrl()).ifPresent(page -> out.println("page: " + page));
+        CompletionStage<Void> page =
+                members.get(0).page().thenAccept(served -> served.ifPresent(url -> out.println("page: " + url)));
         CompletableFuture<?>[] ready = new CompletableFuture<?>[members.size()];
         for (int i = 0; i < ready.length; i++) {
             ServerSettings settings = all.get(i);
-            ready[i] =
-                    members.get(i).ready().thenRun(() -> printReady(settings)).toCompletableFuture();
+            ready[i] = members.get(i)
+                    .ready()
+                    .runAfterBoth(page, () -> printReady(settings))
+                    .toCompletableFuture();
         }
         if (options.training()) {
             new TrainingRun(server, stopper::add).run(all, members, directory);

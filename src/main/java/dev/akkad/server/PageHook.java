@@ -1,16 +1,16 @@
 package dev.akkad.server;
 
 import dev.akkad.member.node.Inspection;
-import dev.akkad.page.LabRelay;
 import dev.akkad.page.PageServer;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.PageAccess;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.tls.TlsContext;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
 /** The server's only link to the page. Without {@code --listen-page-url} it loads no class of it. */
 final class PageHook {
     private static final Logger LOG = LoggerFactory.getLogger(PageHook.class);
+
+    /** @param url completes with where it listens; empty if there is no page, or it cannot listen */
+    record Page(CompletionStage<Optional<EtcdUrl>> url, Runnable close) {}
 
     private PageHook() {}
 
@@ -29,20 +32,15 @@ final class PageHook {
                 : List.of("page: " + url + " is served without TLS beyond this machine");
     }
 
-    /**
-     * A page that cannot listen is a warning: the member must serve all the same.
-     *
-     * @return what closes it
-     */
-    static Runnable start(ServerSettings settings, Inspection member, @Nullable TlsContext tls, LabHook lab) {
+    /** A page that cannot listen is a warning: the member must serve all the same. */
+    static Page start(ServerSettings settings, Inspection member, @Nullable TlsContext tls, LabHook lab) {
         EtcdUrl url = settings.client().pageUrl();
         if (url == null) {
-            return () -> {};
+            return new Page(CompletableFuture.completedStage(Optional.empty()), () -> {});
         }
         notices(settings).forEach(LOG::warn);
         Optional<String> restriction = PageAccess.restriction(settings);
         restriction.ifPresent(text -> LOG.warn("page: {}: {}", url, text));
-        LabHook.Api api = lab.api();
         PageServer page = PageServer.start(
                 member,
                 new PageServer.Settings(
@@ -51,26 +49,19 @@ final class PageHook {
                         url.isTls() ? tls : null,
                         settings.client().hostWhitelist(),
                         restriction.orElse(null),
-                        api == null ? null : relay(api)));
-        var unused = page.port().whenComplete((port, failure) -> {
-            if (failure == null) {
-                member.reports().pageUrl(reachable(settings, url, port).text());
-                LOG.atInfo()
-                        .addKeyValue("url", new EtcdUrl(url.scheme(), url.host(), port))
-                        .log("serving the page");
-            } else {
+                        lab.api()));
+        CompletionStage<Optional<EtcdUrl>> served = page.port().handle((port, failure) -> {
+            if (failure != null) {
                 LOG.warn("cannot serve the page at {}: {}; clients are served all the same", url, failure.getMessage());
                 page.close();
+                return Optional.empty();
             }
+            EtcdUrl bound = new EtcdUrl(url.scheme(), url.host(), port);
+            member.reports().pageUrl(reachable(settings, url, port).text());
+            LOG.atInfo().addKeyValue("url", bound).log("serving the page");
+            return Optional.of(bound);
         });
-        return page::close;
-    }
-
-    private static LabRelay relay(LabHook.Api api) {
-        return (method, path, body) -> {
-            Map.Entry<Integer, String> answer = api.answer(method, path, body);
-            return new LabRelay.Answer(answer.getKey(), answer.getValue());
-        };
+        return new Page(served, page::close);
     }
 
     /** For links on the other members' pages. */

@@ -1,5 +1,8 @@
 package dev.akkad.server;
 
+import dev.akkad.server.config.EtcdUrl;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A member that has been started. Every call returns at once, from any thread. */
@@ -8,6 +11,11 @@ public interface RunningMember {
 
     /** Completes once clients are served, which for a new member takes a leader. */
     CompletionStage<Void> ready();
+
+    /** Completes with the URL of its page once that listens; empty if it has none, or the page cannot listen. */
+    default CompletionStage<Optional<EtcdUrl>> page() {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
 
     /**
      * Completes with an {@code ExitCode} once everything the member holds is released: 0 after {@link #stop} or when it

@@ -3,6 +3,7 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Etcdctl;
@@ -11,6 +12,8 @@ import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Stalls;
 import dev.akkad.server.config.ExitCode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,6 +114,20 @@ final class LocalIT {
             assertThat(second.leftOutsideItsData()).isEmpty();
             assertThat(new Etcdctl(first.endpoints(3)).run("put", "k", "v").ok())
                     .isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void aPageWhosePortIsTakenIsNotAnnounced() throws IOException {
+        int basePort = Ports.freePairs(1);
+        try (ServerSocket taken = new ServerSocket(basePort + 3, 1, InetAddress.getLoopbackAddress());
+                LocalProcess local = LocalProcess.start(directory.resolve("a"), basePort, "--members=1")) {
+            local.awaitReady(1);
+
+            Eventually.holds(
+                    "it warns",
+                    () -> local.stderr().contains("cannot serve the page at http://127.0.0.1:" + taken.getLocalPort()));
+            assertThat(local.stdout()).contains("endpoints: ").doesNotContain("page: ");
         }
     }
 
