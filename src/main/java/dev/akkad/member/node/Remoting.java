@@ -272,7 +272,7 @@ public final class Remoting {
     }
 
     /** Completes when no system is left. */
-    synchronized CompletableFuture<Void> stop() {
+    public synchronized CompletableFuture<Void> stop() {
         stopped.countDown();
         return replacements.thenCompose(done -> terminate(system()));
     }

@@ -3,6 +3,7 @@ package dev.akkad.it.cluster;
 import akka.actor.typed.ActorSystem;
 import dev.akkad.member.node.DiskPorts;
 import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.node.Remoting;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.server.ActorMember;
 import io.netty.channel.group.ChannelGroup;
@@ -61,6 +62,7 @@ final class ServerParts {
         ActorSystem<?> actors = field(member.system(), ActorSystem.class);
         actors.terminate();
         await(actors.getWhenTerminated());
+        await(field(member.system(), Remoting.class).stop());
         peerPort.close();
         field(member.system(), DiskPorts.class).close();
         for (Path snapshot : partial) {

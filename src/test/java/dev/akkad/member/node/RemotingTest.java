@@ -27,7 +27,6 @@ import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.store.DataDir;
@@ -252,12 +251,7 @@ final class RemotingTest {
 
         @Override
         public MemberPorts ports(MemberPorts real) {
-            return new MemberPorts(real.incoming(), real.stores(), real.reclaim(), real.cluster(), real.fatal(), this);
-        }
-
-        @Override
-        public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
-            return behavior;
+            return PortDecorator.of(this).ports(real);
         }
 
         @Override
