@@ -18,8 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compacts and defragments in the background, on the thread of {@link KeyspaceActor}. A compaction is hashed before it deletes anything, and its deletions
- * are made durable before a defragmentation starts, which would otherwise free nothing.
+ * Compacts and defragments in the background, on the thread of {@link KeyspaceActor}. A compaction is hashed before it
+ * deletes anything, and its deletions are made durable before a defragmentation starts, which would otherwise free
+ * nothing.
  */
 final class StoreMaintenance {
     /** Most compaction hashes in progress; further compactions are not hashed. */

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the watchers of one stream and queues their events in the {@link Outbox}: from the hub while they keep up, from
- * history while they lag. {@link #accept} decides when a slow watcher leaves the hub, and {@link #catchUp} how it returns.
+ * history while they lag. {@link #accept} decides when a slow watcher leaves the hub, and {@link #catchUp} how it
+ * returns.
  *
- * <p>{@link Watcher#nextRevision} is the first revision that is neither sent nor queued. A synced watcher without events
- * is up to date to {@link HubLink#revision}, because the hub reports a revision only after all events up to it.
+ * <p>{@link Watcher#nextRevision} is the first revision that is neither sent nor queued. A synced watcher without
+ * events is up to date to {@link HubLink#revision}, because the hub reports a revision only after all events up to it.
  */
 final class EventFeed {
     static final int READS_MAX = 4;

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One watch stream, without thread, clock or actor: commands come in through {@link #handle}, and effects go out
- * through {@link SessionPorts}. {@link WatchRequests} answers the client and {@link EventFeed} fetches events; both only
- * queue responses and hub commands, which {@link #settle} sends after each command.
+ * through {@link SessionPorts}. {@link WatchRequests} answers the client and {@link EventFeed} fetches events; both
+ * only queue responses and hub commands, which {@link #settle} sends after each command.
  *
  * <p><b>Actor failure.</b> This object and the mailbox outlive the actor. {@link #resume} repeats the interrupted
- * command and goes on after the last response sent. If that fails too, the stream ends with a retryable error. Two rules
- * make the repetition safe, and {@code SessionRecoveryTest} checks them by failing at every step:
+ * command and goes on after the last response sent. If that fails too, the stream ends with a retryable error. Two
+ * rules make the repetition safe, and {@code SessionRecoveryTest} checks them by failing at every step:
  *
  * <ul>
  *   <li>A step first does what can fail (a port, a permit, a computation), and only then changes state or takes its

@@ -21,6 +21,8 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.supervision.ActorKiller;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
@@ -28,7 +30,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -70,7 +75,7 @@ final class ActorDeathsTest {
     private final Deaths deaths = new Deaths();
     private final String url = "http://127.0.0.1:" + Ports.free(1).get(0);
 
-    private MemberSystem start(Consumer<String> ended) throws Exception {
+    private MemberSystem start(ActorKiller killer, Consumer<String> ended) throws Exception {
         MemberSettings settings = new MemberSettings(
                 "m1",
                 directory,
@@ -91,7 +96,7 @@ final class ActorDeathsTest {
                 RemoteSettings.ofUrls(url, url),
                 true,
                 data,
-                PortDecorator.of(deaths.of(0)),
+                PortDecorator.of(killer),
                 (ending, reason) -> ended.accept(ending + ": " + reason));
         within(system.whenReady());
         return system;
@@ -158,21 +163,20 @@ final class ActorDeathsTest {
         return over;
     }
 
-    private static void watch(MemberNode node) {
-        WatchStream stream = node.openWatch(new WatchListener() {
+    private static WatchStream watch(MemberNode node) {
+        return node.openWatch(new WatchListener() {
             @Override
             public void onResponse(WatchResponse response) {}
 
             @Override
             public void onError(EtcdError error) {}
         });
-        stream.close();
     }
 
     @Test
     void noCallHangsWhenAnyActorFails() throws Exception {
         List<String> ends = new ArrayList<>();
-        MemberSystem system = start(ends::add);
+        MemberSystem system = start(deaths.of(0), ends::add);
         try {
             MemberNode node = system.node();
             within(ask(reply -> node.submit(new Request.LeaseGrant(LEASE, 600), reply)));
@@ -185,7 +189,7 @@ final class ActorDeathsTest {
                     var death = deaths.next(actor, 0, false, Deaths::exception);
                     List<CompletableFuture<Outcome>> answers = askForEverything(node, key);
                     CompletableFuture<Void> copied = copy(node);
-                    watch(node);
+                    watch(node).close();
                     CompletableFuture<Outcome> renewed = ask(reply -> node.keepAlive(LEASE, reply));
 
                     assertThat(death).as(actor).succeedsWithin(60, TimeUnit.SECONDS);
@@ -209,12 +213,54 @@ final class ActorDeathsTest {
         }
     }
 
+    /** A kill finds its victim by the actor's path, which a renamed actor would no longer match. */
+    @Test
+    void aKillReachesEachKindOfActor() throws Exception {
+        Map<ActorKind, String> names = Map.of(
+                ActorKind.RAFT_MEMBER, "raft",
+                ActorKind.RAFT_JOURNAL, "journal",
+                ActorKind.KEYSPACE, "keyspace",
+                ActorKind.LEASE_MANAGER, "leases",
+                ActorKind.WATCH_SESSIONS, "watch-session");
+        BlockingQueue<String> failures = new LinkedBlockingQueue<>();
+        CompletableFuture<Void> watching = new CompletableFuture<>();
+        ActorKiller killer = new ActorKiller(new ActorKiller.Plan() {
+            @Override
+            public ActorKiller.Strike strike(String actor, Object message) {
+                if (actor.equals("watch-session")) {
+                    watching.complete(null);
+                }
+                return null;
+            }
+
+            @Override
+            public void failed(String actor, RuntimeException failure) {
+                failures.add(actor + ": " + failure.getMessage());
+            }
+        });
+        assertThat(killer.kill(ActorKind.KEYSPACE)).as("before the start").isFalse();
+        MemberSystem system = start(killer, ended -> {});
+        try {
+            watch(system.node());
+            within(watching);
+            for (ActorKind kind : ActorKind.values()) {
+                assertThat(killer.kill(kind)).isTrue();
+
+                assertThat(failures.poll(60, TimeUnit.SECONDS))
+                        .isEqualTo(names.get(kind) + ": crash injected: kill " + kind);
+                assertThat(within(put(system.node(), kind.name(), 0))).isInstanceOf(Outcome.Done.class);
+            }
+        } finally {
+            within(system.stop().toCompletableFuture());
+        }
+    }
+
     @Test
     void anErrorInAnyActorStopsTheMemberAndLosesNoData() throws Exception {
         int keys = 0;
         for (String actor : ACTORS) {
             CompletableFuture<String> end = new CompletableFuture<>();
-            MemberSystem system = start(end::complete);
+            MemberSystem system = start(deaths.of(0), end::complete);
             try {
                 MemberNode node = system.node();
                 assertThat(within(put(node, actor, 0))).isInstanceOf(Outcome.Done.class);
@@ -225,7 +271,7 @@ final class ActorDeathsTest {
                 var death = deaths.next(actor, 0, false, Deaths::error);
                 var unusedAnswers = askForEverything(node, actor);
                 var unusedCopy = copy(node);
-                watch(node);
+                watch(node).close();
                 var unusedRenewal = ask(reply -> node.keepAlive(LEASE, reply));
 
                 assertThat(death).as(actor).succeedsWithin(60, TimeUnit.SECONDS);
