@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
-import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
@@ -13,7 +12,9 @@ import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.Stalls;
 import dev.akkad.it.cluster.TestCluster;
+import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,30 +25,30 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * How much a member can hold. Runs a fraction by default, and with {@code -Dakkad.it.capacity=full} a million keys in a
- * heap of 1 GiB, a million puts with continuous compaction, and a snapshot of 1 GiB.
+ * How much a member can hold. With {@code -Dakkad.it.capacity=full} it compacts 4 GiB of history, and saves a snapshot
+ * of 1 GiB.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@SharesTheMachine
 @Tier.Faults
 @AsProcesses
 final class CapacityIT {
     private static final boolean FULL = "full".equals(System.getProperty("akkad.it.capacity"));
-    private static final int KEYS = FULL ? 1_000_000 : 20_000;
-    private static final int PUTS = FULL ? 1_000_000 : 20_000;
-    private static final int COMPACTED_KEYS = 1_000;
-    private static final int VALUE_BYTES = 256;
-    private static final long DISK_BYTES_MAX = 1L << 30;
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** The promise is fifteen seconds for a million keys; a fraction on a busy machine proves less. */
-    private static final Duration RESTART_LIMIT = Duration.ofSeconds(FULL ? 15 : 60);
+    private static final int KEYS = 1_000_000;
+    private static final int KEYS_PER_TXN = 1_000;
+    private static final int VALUE_BYTES = 256;
+    private static final Duration RESTART_LIMIT = Duration.ofSeconds(15);
+
+    /** The store and the journal may each keep 64 MiB of garbage; the rest is for the log and the live keys. */
+    private static final long DISK_BYTES_MAX = 192L << 20;
+
+    private static final int HISTORY_MEBIBYTES = FULL ? 4096 : 384;
+    private static final int HISTORY_KEYS = 64;
 
     /** Larger than any heap in these tests, so that no process can buffer it. */
     private static final int SNAPSHOT_VALUES = FULL ? 16_384 : 5_120;
@@ -59,66 +60,65 @@ final class CapacityIT {
 
     @Test
     void aMillionKeysFitInOneGibibyteAndRestartQuickly() {
-        try (TestCluster cluster = TestCluster.create(1)) {
+        try (TestCluster cluster = TestCluster.create(1, "--max-txn-ops=" + KEYS_PER_TXN)) {
             ClusterMember member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
             cluster.startAll();
-            long begin = System.nanoTime();
-            try (Bulk bulk = new Bulk(member.endpoint())) {
-                for (int i = 0; i < KEYS; i++) {
-                    bulk.put(key(i), value());
-                }
-                assertThat(bulk.await()).isEqualTo(KEYS + 1L);
+            for (int first = 0; first < KEYS; first += KEYS_PER_TXN) {
+                cluster.client(0).kv(LIMIT).txn(putsFrom(first));
             }
-            Duration loading = since(begin);
-            assertThat(cluster.client(0).count("key/", "key0")).isEqualTo(KEYS);
-            String hash = cluster.client(0).hash();
-            assertThat(hash).startsWith(KEYS + 1 + ":");
+            String hash = hash(cluster);
             long resident = member.peakResidentBytes();
-            assertThat(member.terminate(RESTART_LIMIT)).isIn(0, 128 + 15);
-            long disk = FileTree.bytes(member.dataDirectory());
+            assertThat(member.terminate(LIMIT)).isZero();
 
-            begin = System.nanoTime();
-            cluster.start(0);
-            Duration starting = since(begin);
+            long begin = System.nanoTime();
+            Stalls.within(RESTART_LIMIT, () -> {
+                cluster.start(0);
+                return member;
+            });
             report(
-                    "%d keys: loaded in %s, %s resident at most, %s on disk; ready again after %s with %s resident",
+                    "%d keys: %s resident at most, %s on disk; ready again after %.1f s with %s resident",
                     KEYS,
-                    seconds(loading),
                     mebibytes(resident),
-                    mebibytes(disk),
-                    seconds(starting),
+                    mebibytes(FileTree.bytes(member.dataDirectory())),
+                    (System.nanoTime() - begin) / 1e9,
                     mebibytes(member.peakResidentBytes()));
+            assertThat(hash(cluster)).isEqualTo(hash);
+            cluster.client(0).hurry();
             assertThat(cluster.client(0).count("key/", "key0")).isEqualTo(KEYS);
-            assertThat(cluster.client(0).hash()).isEqualTo(hash);
-            assertThat(starting).isLessThan(RESTART_LIMIT);
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"revision, 1000", "periodic, 1m"})
-    void theDirectoryStaysSmallWhileHistoryIsCompacted(String mode, String retention) {
-        try (TestCluster cluster = TestCluster.create(
-                        1, "--auto-compaction-mode=" + mode, "--auto-compaction-retention=" + retention);
-                Peak peak = new Peak(cluster.member(0).dataDirectory())) {
-            ClusterMember member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
-            cluster.startAll();
-            long begin = System.nanoTime();
-            try (Bulk bulk = new Bulk(member.endpoint())) {
-                for (int i = 0; i < PUTS; i++) {
-                    bulk.put(key(random.nextInt(COMPACTED_KEYS)), value());
+    private TxnRequest putsFrom(int first) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        for (int i = first; i < first + KEYS_PER_TXN; i++) {
+            txn.addSuccessBuilder()
+                    .getRequestPutBuilder()
+                    .setKey(ByteString.copyFromUtf8(key(i)))
+                    .setValue(value(VALUE_BYTES));
+        }
+        return txn.build();
+    }
+
+    /**
+     * The history is twice the bound, in the store and again in the journal, so both must give space back. Writes wait
+     * while the directory is too large, because how far reclaiming lags behind depends on the machine.
+     */
+    @Test
+    void theDirectoryStaysSmallWhileHistoryIsCompacted() {
+        try (TestCluster cluster = TestCluster.of(1, "--auto-compaction-retention=1s");
+                Bulk bulk = new Bulk(cluster.member(0).endpoint())) {
+            Path directory = cluster.member(0).dataDirectory();
+            for (int mebibytes = 1; mebibytes <= HISTORY_MEBIBYTES; mebibytes++) {
+                for (int i = 0; i < HISTORY_KEYS; i++) {
+                    bulk.put(key(i), value((1 << 20) / HISTORY_KEYS));
                 }
-                assertThat(bulk.await()).isEqualTo(PUTS + 1L);
+                assertThat(bulk.await()).isEqualTo(1L + (long) mebibytes * HISTORY_KEYS);
+                Eventually.holds(
+                        "the directory shrinks after " + mebibytes + " MiB of history",
+                        LIMIT,
+                        () -> FileTree.bytes(directory) < DISK_BYTES_MAX);
             }
-            report(
-                    "%d puts over %d keys, compaction by %s: %s, %s resident at most, %s on disk at most, %s now",
-                    PUTS,
-                    COMPACTED_KEYS,
-                    mode,
-                    seconds(since(begin)),
-                    mebibytes(member.peakResidentBytes()),
-                    mebibytes(peak.bytes()),
-                    mebibytes(FileTree.bytes(member.dataDirectory())));
-            assertThat(peak.bytes()).isLessThan(DISK_BYTES_MAX);
+            report("%d MiB of history: %s on disk", HISTORY_MEBIBYTES, mebibytes(FileTree.bytes(directory)));
         }
     }
 
@@ -128,11 +128,9 @@ final class CapacityIT {
                 TestCluster restored = TestCluster.create(1)) {
             ClusterMember member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx256m");
             cluster.startAll();
-            byte[] value = new byte[SNAPSHOT_VALUE_BYTES];
             try (Bulk bulk = new Bulk(member.endpoint())) {
                 for (int i = 0; i < SNAPSHOT_VALUES; i++) {
-                    random.nextBytes(value);
-                    bulk.put(key(i), ByteString.copyFrom(value));
+                    bulk.put(key(i), value(SNAPSHOT_VALUE_BYTES));
                     if (i % 16 == 15) { // a megabyte at a time: what this measures is not the disk
                         bulk.await();
                     }
@@ -202,18 +200,11 @@ final class CapacityIT {
         return String.format(Locale.ROOT, "key/%08x/%019d", Integer.reverse(i), i);
     }
 
-    private ByteString value() {
-        byte[] bytes = new byte[VALUE_BYTES];
+    /** Random, so that LevelDB cannot compress it. */
+    private ByteString value(int length) {
+        byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return ByteString.copyFrom(bytes);
-    }
-
-    private static Duration since(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos);
-    }
-
-    private static String seconds(Duration duration) {
-        return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1000.0);
     }
 
     private static String mebibytes(long bytes) {
@@ -222,35 +213,5 @@ final class CapacityIT {
 
     private static void report(String format, Object... values) {
         System.err.println("capacity: " + String.format(Locale.ROOT, format, values));
-    }
-
-    /** Samples the size of a directory as often as possible, and keeps the maximum. */
-    private static final class Peak implements AutoCloseable {
-        private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-        private final AtomicLong bytes = new AtomicLong();
-        private volatile boolean closed;
-
-        Peak(Path directory) {
-            Thread thread = new Thread(
-                    () -> {
-                        while (!closed) {
-                            bytes.accumulateAndGet(FileTree.bytes(directory), Math::max);
-                            LockSupport.parkNanos(LOOK_NANOS);
-                        }
-                    },
-                    "peak");
-            thread.setDaemon(true);
-            thread.start();
-        }
-
-        long bytes() {
-            return bytes.get();
-        }
-
-        @Override
-        public void close() {
-            closed = true;
-        }
     }
 }

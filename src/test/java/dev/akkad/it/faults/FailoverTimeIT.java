@@ -2,6 +2,7 @@ package dev.akkad.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Tier;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Evidence;
@@ -20,8 +21,12 @@ import org.junit.jupiter.api.Timeout;
 /** How long writes stop when the leader crashes. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Tier.Faults
+@AlsoOnEtcd
 final class FailoverTimeIT {
     private static final int KILLS = 3;
+
+    /** One split vote is allowed for. */
+    private static final int TERMS_MAX = 2;
 
     /** The default of {@code --election-timeout}. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
@@ -32,7 +37,7 @@ final class FailoverTimeIT {
     /**
      * A survivor waits at most two election time-outs before it campaigns; one more is for two rounds of votes and the
      * first entry of the new term. That is the three seconds that are promised, unless the vote was split. Other load
-     * on the machine can only partly be measured, so the best of several kills must meet the limit.
+     * on the machine can only partly be measured, so the median of several kills must meet the limit.
      */
     @Test
     void writesResumeWithinThreeElectionTimeoutsOfALeaderCrash() {
@@ -46,7 +51,8 @@ final class FailoverTimeIT {
             }
             List<Op> ops = load.stop();
 
-            assertThat(Collections.min(beyond))
+            Collections.sort(beyond);
+            assertThat(beyond.get(KILLS / 2))
                     .as("%s beyond the promise", beyond)
                     .isNegative();
 
@@ -78,7 +84,8 @@ final class FailoverTimeIT {
             assertThat(terms).as("terms until there was a leader").isPositive();
             cluster.start(leader);
             load.awaitProgress(WARM_UP_WRITES, PROGRESS_LIMIT);
-            return gap.minus(ELECTION_TIMEOUT.multipliedBy(2 * terms + 1)).minus(stalled);
+            return gap.minus(ELECTION_TIMEOUT.multipliedBy(2 * Math.min(terms, TERMS_MAX) + 1))
+                    .minus(stalled);
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @SharesTheMachine
 @Tier.Faults
 @AsProcesses
+@AlsoOnEtcd
 final class FaultsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WARM_UP_WRITES = Tier.size(100, 300);

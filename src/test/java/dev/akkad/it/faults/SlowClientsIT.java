@@ -3,6 +3,7 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @Tier.Faults
 @AsProcesses
+@AlsoOnEtcd
 final class SlowClientsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String LIST = "/l/";
@@ -160,7 +162,8 @@ final class SlowClientsIT {
                 sleeper.watch("/w/");
             }
             Duration first = putAndBeTold(cluster);
-            Duration then = putAndBeTold(cluster);
+            // Their buffers are full by now. Work for each of them would multiply the time by far more.
+            Duration then = Stalls.within(alone.multipliedBy(5), () -> putAndBeTold(cluster));
             System.err.printf(
                     "slow clients: %d puts told in %s alone, in %s and %s beside %d that sleep; %d MiB%n",
                     WATCHED_PUTS,

@@ -3,6 +3,7 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @SharesTheMachine
 @Tier.Faults
 @AsProcesses
+@AlsoOnEtcd
 final class StreamsIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final ByteString VALUE = ByteString.copyFrom(new byte[64]);

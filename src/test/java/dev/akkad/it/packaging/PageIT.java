@@ -153,7 +153,12 @@ final class PageIT {
             cluster.startAll();
 
             browser.shows("older release");
-            Eventually.pass(Duration.ofSeconds(2));
+            // m1 asks its peers after each sample, and a put reaches m2 after whatever m1 has sent before.
+            for (int revision = 2; revision <= 3; revision++) {
+                cluster.etcdctl(0).run("put", "k", "v").ok();
+                browser.shows("writes/s, revision " + revision);
+            }
+            cluster.member(1).terminate(Duration.ofMinutes(1)); // completes its log
 
             assertThat(cluster.member(1).log()).doesNotContain("damaged");
         }

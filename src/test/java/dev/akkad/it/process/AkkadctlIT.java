@@ -20,6 +20,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -296,14 +298,35 @@ final class AkkadctlIT {
                 .contains("ENDPOINT", "leader", akkadctl.endpoints(), "top/a/", "leases");
     }
 
+    /** Whether the figures pass depends on the machine's load; {@link CheckPerfIT} runs alone and judges them. */
     @ParameterizedTest
     @EnumSource
     void aShortLoadIsMeasured(Server server) {
         Etcdctl akkadctl = server.akkadctl();
+        long before = Long.parseLong(put(akkadctl, "before-perf", "1"));
+
         Shell.Result ran = akkadctl.run(LIMIT, "check", "perf", "--duration=2s", "--auto-compact");
 
-        assertThat(ran.stdout()).contains("Throughput", "lowest request took", "tddev", "Compacted with revision");
+        assertThat(ran.stdout()).contains("lowest request took", "tddev").doesNotContain("too many errors");
+        assertThat(number(ran, "Compacted with revision (\\d+)") - before)
+                .as("150 puts a second, their deletion, and leases of other tests that ran out")
+                .isBetween(301L, 305L);
+        long throughput = number(ran, "Throughput (?:is|too low:) (\\d+) writes/s");
+        assertThat(throughput).isBetween(300 / LIMIT.toSeconds(), 160L);
+        assertThat(ran.stdout().contains("PASS: Throughput") ? throughput >= 135 : throughput <= 135)
+                .as("it passes from 90 %% on: %s", ran)
+                .isTrue();
+        boolean isGood =
+                ran.stdout().lines().filter(line -> line.startsWith("PASS: ")).count() == 3;
+        assertThat(ran.stdout()).endsWith(isGood ? "\nPASS\n" : "\nFAIL\n");
+        assertThat(ran.exit()).isEqualTo(isGood ? 0 : 1);
         assertThat(seats(akkadctl, "/etcdctl-check-perf/")).isZero();
+    }
+
+    private static long number(Shell.Result ran, String pattern) {
+        Matcher found = Pattern.compile(pattern).matcher(ran.stdout());
+        assertThat(found.find()).as("%s in %s", pattern, ran).isTrue();
+        return Long.parseLong(found.group(1));
     }
 
     @Test

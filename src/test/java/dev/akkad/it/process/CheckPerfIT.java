@@ -2,6 +2,7 @@ package dev.akkad.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.TestCluster;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /** {@code etcdctl check perf}: a minute of 150 puts a second, of which it demands 90 %. */
 @Tier.Judges
 @AsProcesses
+@AlsoOnEtcd
 final class CheckPerfIT {
     private static final Duration LIMIT = Duration.ofSeconds(150);
     private static final int PUTS_MIN = 60 * 150 * 9 / 10;

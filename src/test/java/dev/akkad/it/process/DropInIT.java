@@ -1,5 +1,6 @@
 package dev.akkad.it.process;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Judges
+@AlsoOnEtcd
 final class DropInIT {
     private static final Path SCRIPTS = Program.CHECKOUT.resolve("src/test/resources/drop-in");
 

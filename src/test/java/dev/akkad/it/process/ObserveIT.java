@@ -129,9 +129,13 @@ final class ObserveIT {
                     look(cluster);
                     return moved.contains("etcd_debugging_server_lease_expired_total");
                 });
-                assertThat(keepAlive.output()).isNotNull();
+                Eventually.holds(
+                        "a lease that is renewed",
+                        LIMIT,
+                        () -> keepAlive.output().contains("keepalived"));
             }
-            assertThat(watch.output()).isNotNull();
+            Eventually.holds(
+                    "the other watcher reads on", LIMIT, () -> watch.output().contains("DELETE"));
         }
     }
 
@@ -182,7 +186,7 @@ final class ObserveIT {
                     .start("get", "a")) {
                 Eventually.pass(Duration.ofMillis(1_200));
                 leader.resume();
-                assertThat(read.output()).isNotNull();
+                Eventually.holds("the read ends", LIMIT, () -> !read.isAlive());
             }
             look(cluster);
             return moved.contains("etcd_server_heartbeat_send_failures_total");
@@ -200,7 +204,7 @@ final class ObserveIT {
                 look(cluster);
                 return moved.contains("etcd_server_proposals_pending");
             });
-            assertThat(put.output()).isNotNull();
+            assertThat(put.output()).doesNotContain("OK");
         }
         Curl curl = new Curl(cluster.member(leader).clientUrl());
         Eventually.holds("proposals fail, and nodes are missed", LIMIT, () -> {

@@ -3,6 +3,7 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @AsProcesses
+@AlsoOnEtcd
 final class RefusedStartIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -2,6 +2,7 @@ package dev.akkad.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tier.Faults
 @AsProcesses
+@AlsoOnEtcd
 final class StartStopIT {
     /** Two seconds are promised; the rest is for {@code kill} and for detecting the exit. */
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
