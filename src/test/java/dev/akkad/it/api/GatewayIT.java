@@ -168,6 +168,7 @@ final class GatewayIT {
     }
 
     @Test
+    @Tier.Judges
     void etcd3gwFindsEverythingItCalls() {
         for (String path : List.of("/v3/", "/v3beta/")) {
             assertThat(python("etcd3gw_session.py", path))
@@ -178,6 +179,7 @@ final class GatewayIT {
     }
 
     @Test
+    @Tier.Judges
     void patroniKeepsItsStateThere() {
         assertThat(python("patroni_session.py"))
                 .contains("one leads", "the leader is seen", "the other leads")

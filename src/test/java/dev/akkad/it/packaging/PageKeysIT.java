@@ -8,6 +8,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** What clients have stored, watched and leased, in a browser. */
 @SharesTheMachine
 @Tier.Packaging
+@AsProcesses
 final class PageKeysIT {
     private static final List<String> PAYLOADS = List.of(
             "<script>alert(1)</script>",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Program;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Judges
+@AsProcesses
 final class AkkadctlIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

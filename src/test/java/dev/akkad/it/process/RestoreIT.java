@@ -8,6 +8,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Judges
+@AsProcesses
 final class RestoreIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

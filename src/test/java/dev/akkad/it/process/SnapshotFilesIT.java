@@ -13,6 +13,7 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.ctl.SnapshotProgram;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Judges
+@AsProcesses
 final class SnapshotFilesIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Judges
+@AsProcesses
 final class TlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<Path> CLIENTS = List.of(Judges.etcdctl(), Program.CHECKOUT.resolve("bin/akkadctl"));
@@ -326,7 +327,6 @@ final class TlsIT {
      * or several on a busy machine: hence the put beforehand.)
      */
     @Test
-    @AsProcesses
     void slowHandshakesBlockNoOtherClient() throws IOException {
         String url = url();
         List<Socket> slow = new ArrayList<>();
