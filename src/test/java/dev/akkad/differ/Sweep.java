@@ -109,7 +109,10 @@ final class Sweep {
             throw new AssertionError(
                     "seed %d, step %d of etcd %s: %s"
                             .formatted(
-                                    seed, steps.size(), Judges.etcdVersion(), steps.get(Math.max(0, steps.size() - 1))),
+                                    seed,
+                                    steps.size(),
+                                    Judges.etcdVersion(),
+                                    steps.isEmpty() ? "the start" : steps.get(steps.size() - 1)),
                     e);
         }
     }

@@ -86,7 +86,8 @@ final class JvmRun implements MemberRun {
         int code = (Integer) CompletableFuture.anyOf(halted, ended, terminated).get();
         if (!halted.isDone() && code != ExitCode.INTERNAL) {
             member.stop();
-            CompletableFuture.anyOf(halted, parts.released())
+            parts.released()
+                    .copy()
                     .completeOnTimeout(false, STOP_SECONDS_MAX, TimeUnit.SECONDS)
                     .get();
         }

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 final class MemberThreads extends ThreadGroup {
     static {
         // The JDK has one thread for all time-outs of futures, which would join the group of its first user.
+        // What a member logs on it goes to the test's output.
         var unused = new CompletableFuture<Boolean>().completeOnTimeout(true, 0, TimeUnit.MILLISECONDS);
     }
 
