@@ -15,12 +15,10 @@ import org.junit.jupiter.api.Test;
 /**
  * akkad against etcd itself.
  *
- * <p>{@code -Dakkad.differ.requests} sets the number of requests, {@code -Dakkad.differ.seed} the first seed. The first
- * rounds run a whole server in this JVM, the next third an embedded cluster, and the last round a process.
+ * <p>{@code -Dakkad.differ.requests} sets the number of requests, {@code -Dakkad.differ.seed} the first seed. The last
+ * round runs a process, the others a server in this JVM.
  */
 @SharesTheMachine
-@Tier.Check
-@Tier.Judges
 final class DifferentialIT {
     private static final long REQUESTS = Long.getLong("akkad.differ.requests", Tier.size(5_000, 20_000));
     private static final long SEED = Long.getLong("akkad.differ.seed", 1);
@@ -33,20 +31,17 @@ final class DifferentialIT {
     private static final long TAMPERED_REQUESTS = 150;
 
     @Test
+    @Tier.Check
+    @Tier.Judges
     void akkadAnswersAsEtcdDoes() {
         Sweep here = new Sweep(Sweep.akkadIn(Form.THIS_JVM));
-        Sweep embedded = new Sweep(Sweep.akkadEmbedded());
         Sweep process = new Sweep(Sweep.akkadIn(Form.PROCESS));
 
         long apart = REQUESTS >= 2 * Sweep.ROUND_REQUESTS ? Sweep.ROUND_REQUESTS : 0;
-        long inMemory = REQUESTS / Sweep.ROUND_REQUESTS / 3 * Sweep.ROUND_REQUESTS;
-        long onDisk = REQUESTS - apart - inMemory;
-        here.run(SEED, onDisk);
-        embedded.run(SEED + onDisk / Sweep.ROUND_REQUESTS, inMemory);
+        here.run(SEED, REQUESTS - apart);
         process.run(SEED + REQUESTS / Sweep.ROUND_REQUESTS, apart);
 
         Coverage coverage = here.coverage();
-        coverage.add(embedded.coverage());
         coverage.add(process.coverage());
         System.out.println(coverage);
         assertThat(coverage.succeeded())
@@ -57,6 +52,19 @@ final class DifferentialIT {
                     .as("never occurred")
                     .isEmpty();
         }
+    }
+
+    /** Only this tier builds akkad-embed. */
+    @Test
+    @Tier.Packaging
+    void anEmbeddedMemberAnswersAsEtcdDoes() {
+        Sweep embedded = new Sweep(Sweep.akkadEmbedded());
+
+        embedded.run(SEED, REQUESTS / 3);
+
+        assertThat(embedded.coverage().succeeded())
+                .as("share of requests that etcd answers")
+                .isGreaterThan(0.9);
     }
 
     @Test

@@ -39,7 +39,7 @@ final class Sweep {
 
     /** Falsifies akkad's answers. It does not shrink, because each try restarts both servers. */
     static Sweep tampered(Tampering tampering) {
-        return new Sweep(akkadEmbedded(), tampering, 0);
+        return new Sweep(akkadIn(Form.THIS_JVM), tampering, 0);
     }
 
     static Supplier<ServerHandle> akkadEmbedded() {

@@ -215,8 +215,9 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private MemberRun startInThisJvm(List<String> command) {
+        // A failpoint may halt the JVM.
         boolean needsProcess = !tracer.isEmpty()
-                || extraEnvironment.keySet().stream().anyMatch(variable -> variable.startsWith("AKKAD_"))
+                || extraEnvironment.keySet().stream().anyMatch(variable -> variable.matches("(AKKAD|GOFAIL)_.*"))
                 || extraFlags.stream().anyMatch(flag -> flag.startsWith("--log-"));
         assertThat(needsProcess).as(NEEDS_PROCESS, name).isFalse();
         return JvmRun.start(name, command.subList(1, command.size()), Map.copyOf(extraEnvironment), ports, logFile());

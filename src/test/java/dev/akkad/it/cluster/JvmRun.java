@@ -75,12 +75,8 @@ final class JvmRun implements MemberRun {
     }
 
     private int serve(ServerSettings settings) throws Exception {
-        if (settings.lab() != null) {
-            throw new IllegalStateException("the lab may halt the JVM: mark the test @AsProcesses");
-        }
-        ActorMember member = (ActorMember) new Server(started -> server = ActorMember.start(started, ports))
-                .start(List.of(settings))
-                .get(0);
+        new Server(this::create).start(List.of(settings));
+        ActorMember member = server();
         ServerParts parts = new ServerParts(member);
         CompletableFuture<Integer> ended = member.termination().toCompletableFuture();
         int code = (Integer) CompletableFuture.anyOf(halted, ended, terminated).get();
@@ -96,6 +92,11 @@ final class JvmRun implements MemberRun {
             parts.halt(settings.dataDir());
         }
         return halted.getNow(code);
+    }
+
+    private ActorMember create(ServerSettings settings) {
+        server = ports.equals(PortDecorator.NONE) ? ActorMember.start(settings) : ActorMember.start(settings, ports);
+        return server();
     }
 
     /** Only once it is ready. */

@@ -9,7 +9,6 @@ import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whom the page's port answers, and what a viewer may cost. */
 @SharesTheMachine
-@Tier.Packaging
 final class PagePortIT {
     private static final List<String> DATA_ROUTES =
             List.of("follow", "folders", "value", "download", "history", "size", "largest", "watches", "leases");
