@@ -39,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The client port with certificates, for the clients that people have. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Judges
 @AsProcesses
 final class TlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -327,6 +326,7 @@ final class TlsIT {
      * or several on a busy machine: hence the put beforehand.)
      */
     @Test
+    @Tier.Faults
     void slowHandshakesBlockNoOtherClient() throws IOException {
         String url = url();
         List<Socket> slow = new ArrayList<>();
