@@ -16,14 +16,12 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Dispatch;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.journal.JournalCommand;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.RaftCommand.Applied;
 import dev.akkad.member.protocol.RaftCommand.ApplyFrom;
@@ -44,19 +42,12 @@ import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.PendingRequests;
-import dev.akkad.member.state.Proposal;
 import dev.akkad.member.supervision.Supervision;
-import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
-import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
-import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.Step;
-import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +84,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     .on(Step.ChangeDropped.class, run((raft, dropped) -> raft.changes.dropped(dropped.change())))
                     .on(Step.SnapshotNeeded.class, run((raft, needed) -> raft.senders.start(needed.to())))
                     .on(Step.OverflowNeeded.class, run((raft, needed) -> raft.senders.read(needed)))
-                    .on(Step.SnapshotAccepted.class, run(RaftMember::onSnapshotAccepted))
+                    .on(Step.SnapshotAccepted.class, run((raft, it) -> raft.keyspace.snapshotAccepted(it.index())))
                     .on(Step.ReadDropped.class, run((raft, dropped) -> raft.rounds.dropped(dropped.context())))
                     .on(Step.LeadershipYielded.class, run((raft, yielded) -> raft.leadership.yielded(yielded.to())))
                     .on(Step.YieldedWhileLoading.class, run((raft, yielded) -> raft.leadership.loading(yielded.to())))
@@ -123,10 +114,12 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final ReadRounds rounds;
     private final LinearizableReads reads;
     private final Outbox outbox;
-    private final ApplyFeed feed;
+    private final Proposer proposer;
+    private final KeyspaceLink keyspace;
     private final LogTrimmer trimmer;
     private final LogPressure pressure;
     private final SnapshotSenders senders;
+    private final RaftViewPublisher view;
     private final LeadershipLog leadership;
     private final ElectionLog elections;
     private final MemberChanges changes;
@@ -134,14 +127,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private final LostProposals lost;
     private final LogLossDetector logLoss;
-    private final SnapshotAdoption adoption;
     private final FirstElection firstElection;
     private final Fencing fencing;
     private final TickCounter ticker;
 
     private boolean isNoticeTimerSet;
-    private Optional<ActorRef<KeyspaceCommand>> keyspace = Optional.empty();
-    private long received;
 
     /** Rebuilds from the journal, then runs. Supervise with restart: its children stop with it. */
     public static Behavior<RaftCommand> create(
@@ -188,30 +178,22 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.journalReplies = journalReplies;
         this.timers = timers;
         MemberSettings settings = env.settings();
-        boolean founding = log.lastIndex() == 0
-                && log.membership().voters().isEmpty()
-                && !settings.founding().isEmpty();
-        if (founding) {
-            RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
-                    settings.founding().stream().map(MemberInfo::id).toList()));
-            log.apply(founded);
-            journal.tell(new JournalCommand.Persist(0, List.of(founded), journalReplies));
-        }
         long stored = Math.max(machineState.appliedIndex(), machineState.durableIndex());
         long applied = Math.max(stored, log.baseIndex());
         this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
         this.outbox = Outbox.of(env, shared.peerState());
-        this.feed = new ApplyFeed(applied);
+        this.keyspace = new KeyspaceLink(machineState, guardian, raft, applied, this::stepIfAny);
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
         this.pressure = new LogPressure(env, machineState);
+        this.proposer = new Proposer(shared, pressure, context.getSelf(), raft, this::stepIfAny);
         this.trimmer = new LogTrimmer(settings.limits(), settings.timing());
         this.senders = new SnapshotSenders(context, shared, supervision, raft, this::stepIfAny, outbox);
-        this.leadership = new LeadershipLog(env, raftState, machineState, guardian);
+        this.leadership = new LeadershipLog(env, raftState.stall());
+        this.view = new RaftViewPublisher(shared, guardian, leadership);
         this.elections = new ElectionLog(env.clock());
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
         this.lost = new LostProposals(inFlight);
         this.logLoss = new LogLossDetector(guardian);
-        this.adoption = new SnapshotAdoption(guardian);
         this.firstElection = new FirstElection(env, shared.peerState().connections);
         this.fencing = new Fencing(env, machineState);
         this.ticker = new TickCounter(
@@ -227,8 +209,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         getContext().getSelf().tell(DrainReads.INSTANCE);
         String range = raft.firstIndex() + ".." + raft.lastIndex();
         context.getLog().info("raft recovered: term {} log {} applied {}", raft.term(), range, applied);
-        leadership.observe(raft);
-        awaitKeyspace();
+        view.publish(raft);
+        keyspace.disconnect();
     }
 
     @Override
@@ -242,9 +224,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onMessageEquals(SendCommitNotices.INSTANCE, this::onSendCommitNotices)
                 .onMessage(StoreDurable.class, this::onStoreDurable)
-                .onMessage(ApplyFrom.class, this::onApplyFrom)
-                .onMessageEquals(RaftCommand.KeyspaceLoading.INSTANCE, this::awaitKeyspace)
-                .onMessage(ProposeInTerm.class, this::onProposeInTerm)
+                .onMessage(ApplyFrom.class, from -> settleAfter(() -> keyspace.connect(from)))
+                .onMessageEquals(RaftCommand.KeyspaceLoading.INSTANCE, this::onKeyspaceLoading)
+                .onMessage(ProposeInTerm.class, proposal -> settleAfter(() -> proposer.proposeInTerm(proposal)))
                 .onMessage(AskChange.class, this::onAskChange)
                 .onMessage(MoveLeader.class, this::onMoveLeader)
                 .onMessage(HandOver.class, this::onHandOver)
@@ -276,7 +258,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         }
         tick(ticker.passed());
         for (Message message : batch.messages()) {
-            if (message instanceof Message.InstallSnapshot install && !isInstallable(install)) {
+            if (message instanceof Message.InstallSnapshot install && !keyspace.isInstallable(install)) {
                 senders.refuse(install); // a previous incarnation received it
                 continue;
             }
@@ -291,47 +273,16 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    /** A snapshot beyond the commit index must be on the local disk: the journal must never name a missing one. */
-    private boolean isInstallable(Message.InstallSnapshot install) {
-        return install.index() == received || install.index() <= raft.committed();
-    }
-
     private Behavior<RaftCommand> onSnapshotReceived(SnapshotReceived snapshot) {
-        received = snapshot.index();
-        discardSnapshots();
+        keyspace.snapshotReceived(snapshot.index());
         return this;
-    }
-
-    /** Deletes obsolete snapshots, but not while one that the journal names has yet to be adopted. */
-    private void discardSnapshots() {
-        if (!adoption.isUnderWay() && raft.firstIndex() - 1 <= machineState.durableIndex()) {
-            guardian.tell(new GuardianCommand.DiscardSnapshots(received));
-        }
     }
 
     private Behavior<RaftCommand> onDrain() {
         tick(ticker.passed());
         inFlight.proposals.rearm();
-        drain();
+        proposer.drain();
         return settle();
-    }
-
-    private void drain() {
-        boolean isTaken = raft.leader() != 0 && raft.transferring() == 0;
-        if (!isTaken || inFlight.proposals.isEmpty() || !pressure.admitsBatch(raft)) {
-            return; // they stay queued; a new leader or the next tick retries
-        }
-        List<Proposal> taken = inFlight.proposals.take(
-                env.settings().limits().queues().batchBytes(),
-                p -> p.payload().length(),
-                p -> inFlight.pending.handOver(new PendingRequests.Handed(p, raft.term(), raft.committed())));
-        if (!taken.isEmpty()) {
-            perform(raft.step(
-                    new Input.Propose(taken.stream().map(Proposal::payload).toList())));
-        }
-        if (!inFlight.proposals.isEmpty()) {
-            getContext().getSelf().tell(Drain.INSTANCE);
-        }
     }
 
     private Behavior<RaftCommand> onDrainReads() {
@@ -350,7 +301,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (message.reply() instanceof JournalReply.Persisted persisted && persisted.sequence() > 0) {
             outbox.addAll(writes.persisted(persisted.sequence()));
             perform(raft.step(new Input.Persisted(persisted.sequence())));
-            adoption.advance(raft);
+            keyspace.persisted();
         }
         return settle();
     }
@@ -379,7 +330,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         // A wake-up sent to a previous incarnation is lost, but the intake still counts it as sent.
         inFlight.proposals.rearm();
         inFlight.reads.rearm();
-        drain();
+        proposer.drain();
         rounds.tick(now, inFlight.pending::isWaiting);
         drainReads();
         long successor = pressure.successor(raft, now);
@@ -391,7 +342,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onApplied(Applied applied) {
-        feed.confirmed();
+        keyspace.batchApplied();
         trimmer.applied(applied.applied(), applied.durable());
         return settle();
     }
@@ -401,35 +352,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    private Behavior<RaftCommand> onApplyFrom(ApplyFrom from) {
-        if (from.applied() + 1 < raft.firstIndex()) {
-            awaitKeyspace();
-            adoption.begin(raft.firstIndex() - 1, raft);
-        } else {
-            keyspace = Optional.of(from.keyspace());
-            perform(raft.step(new Input.Loading(false)));
-            feed.restart(from.applied());
-            discardSnapshots();
-            from.keyspace().tell(KeyspaceCommand.ReadsConfirmed.INSTANCE); // reads may have been confirmed meanwhile
-        }
-        return settle();
-    }
-
-    /** A store is being opened, or replaced by a snapshot. Entries and reads wait for the next {@link ApplyFrom}. */
-    private Behavior<RaftCommand> awaitKeyspace() {
-        feed.pause();
-        keyspace = Optional.empty();
-        perform(raft.step(new Input.Loading(true)));
+    private Behavior<RaftCommand> onKeyspaceLoading() {
+        keyspace.disconnect();
         return this;
-    }
-
-    private Behavior<RaftCommand> onProposeInTerm(ProposeInTerm proposal) {
-        // During a transfer the core drops proposals, and dropped proposals are requeued for the next leader.
-        boolean isTaken = raft.leader() == raft.id() && raft.transferring() == 0;
-        if (isTaken && raft.term() == proposal.term()) {
-            perform(raft.step(new Input.Propose(proposal.payloads())));
-        }
-        return settle();
     }
 
     private Behavior<RaftCommand> onAskChange(AskChange ask) {
@@ -467,10 +392,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private void perform(Step step) {
         outbox.addAll(step.messages());
         outbox.addAll(writes.add(step));
-        feed.committed(raft.released());
+        keyspace.stepped();
         for (Step.ReadReady ready : step.reads()) {
             if (reads.confirm(ready, raft)) {
-                keyspace.ifPresent(machine -> machine.tell(KeyspaceCommand.ReadsConfirmed.INSTANCE));
+                keyspace.readsConfirmed();
             }
         }
         for (Step.Signal signal : step.signals()) {
@@ -484,14 +409,12 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
         stepIfAny(fencing.next(raft));
         compactLog();
-        raftState.publishRecoveryIndex(raft.recoveryIndex());
-        leadership.noteConfirmedChange(raft);
-        leadership.notePromotion(raft);
-        keyspace.ifPresent(this::feedMachine); // first, because a client may be waiting
+        view.publishBeforeApply(raft);
+        keyspace.sendEntries(); // first, because a client may be waiting
         flush();
         boolean hasLost = lost.putBackLost(raft);
-        if (leadership.observe(raft) || hasLost) {
-            drain();
+        if (view.publish(raft) || hasLost) {
+            proposer.drain();
             drainReads();
             flush();
         }
@@ -541,18 +464,5 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (trimmer.needsStore(raft, neededAfter)) {
             machineState.storeSoon();
         }
-    }
-
-    private void feedMachine(ActorRef<KeyspaceCommand> machine) {
-        List<Entry> batch = feed.nextBatch(raft);
-        while (!batch.isEmpty()) {
-            machine.tell(new KeyspaceCommand.Apply(batch));
-            batch = feed.nextBatch(raft);
-        }
-    }
-
-    private void onSnapshotAccepted(Step.SnapshotAccepted snapshot) {
-        adoption.begin(snapshot.index(), raft);
-        awaitKeyspace(); // the log now starts after the entry that the state machine needs next
     }
 }

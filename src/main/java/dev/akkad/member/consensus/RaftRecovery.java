@@ -6,6 +6,8 @@ import akka.actor.typed.ChildFailed;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -14,6 +16,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.raft.ForceNewCluster;
+import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import java.util.List;
@@ -45,6 +48,7 @@ final class RaftRecovery {
             Function<RaftLog, Behavior<RaftCommand>> becoming) {
         Function<RaftLog, Behavior<RaftCommand>> running = log -> {
             raftState.journalRecovered();
+            bootstrapIfFounding(env.settings(), log, persist);
             return becoming.apply(log);
         };
         return Behaviors.receive(RaftCommand.class)
@@ -73,6 +77,17 @@ final class RaftRecovery {
                 .onAnyMessage(any -> Behaviors.same())
                 .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
                 .build();
+    }
+
+    /** A founder's empty log begins with the founders as its voters. */
+    private static void bootstrapIfFounding(MemberSettings settings, RaftLog log, Consumer<List<RaftEvent>> persist) {
+        boolean isEmpty = log.lastIndex() == 0 && log.membership().voters().isEmpty();
+        if (isEmpty && !settings.founding().isEmpty()) {
+            RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
+                    settings.founding().stream().map(MemberInfo::id).toList()));
+            log.apply(founded);
+            persist.accept(List.of(founded));
+        }
     }
 
     private static List<RaftEvent> alone(MemberEnvironment env, MutableRaftState raftState, RaftLog log) {

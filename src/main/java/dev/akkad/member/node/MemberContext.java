@@ -63,7 +63,7 @@ public record MemberContext(
                 new WatchCommandQueue());
     }
 
-    RaftMember.Shared forRaft() {
+    public RaftMember.Shared forRaft() {
         return new RaftMember.Shared(env, raftState, machineState, inFlight, peerState, identities);
     }
 

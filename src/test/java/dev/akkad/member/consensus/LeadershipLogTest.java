@@ -30,11 +30,10 @@ final class LeadershipLogTest {
     final LoggedLines lines = new LoggedLines(LeadershipLog.class);
 
     private final MemberContext member = MemberContexts.of(SELF, new ArrayList<>());
-    private final LeadershipLog log = new LeadershipLog(
-            member.env(),
-            member.raftState(),
-            member.machineState(),
-            TestInbox.<GuardianCommand>create().getRef());
+    private final LeadershipLog log =
+            new LeadershipLog(member.env(), member.raftState().stall());
+    private final RaftViewPublisher view = new RaftViewPublisher(
+            member.forRaft(), TestInbox.<GuardianCommand>create().getRef(), log);
     private final Raft raft = follower();
 
     private Raft follower() {
@@ -58,11 +57,11 @@ final class LeadershipLogTest {
     @Test
     void anElectedAndALostLeaderAreLoggedOnceEach() {
         step(new Input.Receive(new Message.Heartbeat(1, PEER, SELF, 0, 0)));
-        log.observe(raft);
-        log.observe(raft);
+        view.publish(raft);
+        view.publish(raft);
         step(Input.Campaign.INSTANCE);
-        log.observe(raft);
-        log.observe(raft);
+        view.publish(raft);
+        view.publish(raft);
 
         assertThat(lines.all())
                 .containsExactly(
@@ -86,7 +85,7 @@ final class LeadershipLogTest {
     void aLeaderWhoseEntryNoMajorityTakesIsStalledAndSaysSoOnce() {
         long timeout = member.env().settings().timing().requestTimeout().toMillis();
         winElection();
-        log.observe(raft);
+        view.publish(raft);
 
         log.ticked(raft, timeout);
         log.ticked(raft, timeout + 1);
@@ -96,7 +95,7 @@ final class LeadershipLogTest {
                 .hasSize(1);
 
         step(new Input.Receive(new Message.AppendResponse(raft.term(), PEER, SELF, true, raft.lastIndex(), 0, 0)));
-        log.observe(raft);
+        view.publish(raft);
         assertThat(member.raftState().stall().isOwn(2 * timeout)).isFalse();
     }
 
