@@ -164,7 +164,8 @@ final class Authenticator {
 
     private void issue(Machine machine, Accounts accounts, User user, Reply<Outcome> reply) {
         if (identities.settings().jwt().isEmpty()) {
-            node.propose(machine, Principal.NOBODY, new AuthRequest.Authenticate(user.name(), letters()), reply);
+            node.admission.propose(
+                    machine, Principal.NOBODY, new AuthRequest.Authenticate(user.name(), letters()), reply);
             return;
         }
         Jwt jwt = identities.settings().jwt().get();

@@ -142,7 +142,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.peerState = member.peerState();
         this.ports = ports;
         this.reports = node.reports;
-        this.noSpace = node::raiseNoSpace;
+        this.noSpace = node.admission.alarms::raiseNoSpace;
         this.supervision = supervision;
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         WatchSettings watchSettings = WatchSettings.of(

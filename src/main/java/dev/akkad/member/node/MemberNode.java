@@ -3,7 +3,6 @@ package dev.akkad.member.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import dev.akkad.base.Bytes;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
@@ -12,7 +11,6 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
@@ -25,7 +23,6 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
-import dev.akkad.member.consensus.LogPressure;
 import dev.akkad.member.keyspace.Readers;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -37,14 +34,11 @@ import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberRecords;
-import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
-import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchStreamHandle;
-import dev.akkad.wire.EntryCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,8 +49,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The running member as the client port sees it. Validates a request, assigns it an id, and queues it outside the
@@ -66,19 +58,15 @@ import org.slf4j.LoggerFactory;
  * authorized at all. While authentication is enabled, clients must go through {@link #as}.
  */
 public final class MemberNode implements Member {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberNode.class);
-
     final MemberReports reports;
+    final Admission admission;
     private final MemberContext member;
     private final MemberEnvironment env;
     private final RaftState raftState;
     private final MachineState machineState;
     private final InFlight inFlight;
-    private final PeerState peerState;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final MembershipCalls membership;
-    private final EntryCheck entries;
-    private final AlarmsUnderWay alarms = new AlarmsUnderWay();
     private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ActorRef<RaftCommand> raft;
     private volatile @Nullable Readers readers;
@@ -92,10 +80,8 @@ public final class MemberNode implements Member {
         this.raftState = member.raftState();
         this.machineState = member.machineState();
         this.inFlight = member.inFlight();
-        this.peerState = member.peerState();
-        this.membership = new MembershipCalls(env, raftState, machineState, inFlight, peerState);
-        this.entries = new EntryCheck(
-                env.settings().memberId(), env.settings().limits().requestBytesMax(), peerState, env.clock());
+        this.membership = new MembershipCalls(env, raftState, machineState, inFlight, member.peerState());
+        this.admission = new Admission(member, this::wakeProposals);
         env.meters().raft().bindProposalsPending(inFlight.pending::proposals);
     }
 
@@ -283,12 +269,12 @@ public final class MemberNode implements Member {
         } else if (Machine.isReadOnly(request)) {
             read(caller, request, request instanceof AuthRequest ? endingAsProposal(reply) : reply);
         } else if (caller == Credentials.NOBODY) {
-            propose(machine, Principal.NOBODY, request, reply);
+            admission.propose(machine, Principal.NOBODY, request, reply);
         } else {
             identified(
                     caller,
                     reply,
-                    (same, principal) -> propose(same, same.proposer(principal, request), request, reply));
+                    (same, principal) -> admission.propose(same, same.proposer(principal, request), request, reply));
         }
     }
 
@@ -315,77 +301,9 @@ public final class MemberNode implements Member {
         }
     }
 
-    void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
-        Request request = withLeaseDefaults(asked);
-        if (raftState.view().committed() - machineState.appliedIndex()
-                        > env.settings().limits().queues().unappliedEntries()
-                || LogPressure.refusesWrites(env, raftState, inFlight)) {
-            refuse(reply, EtcdError.TOO_MANY_REQUESTS);
-            return;
-        }
-        if (machineState.spaceLow() && Machine.cost(request) > 0) {
-            raiseNoSpace();
-            refuse(reply, EtcdError.NO_SPACE); // do not wait for the alarm, which a full disk may delay
-            return;
-        }
-        if (machine.overQuota(request)) {
-            // As in etcd, the alarm is already listed when the client gets the error.
-            raise(Request.AlarmType.NOSPACE, env.settings().memberId(), () -> refuse(reply, EtcdError.NO_SPACE));
-            return;
-        }
-        long id = env.nextId();
-        Bytes payload = EntryCodec.encode(id, principal, request);
-        Optional<EtcdError> refusal = entries.refusal(request, payload, machine::members, machineState.protocol());
-        if (refusal.isPresent()) {
-            refuse(reply, refusal.get());
-        } else {
-            enqueue(id, payload, reply);
-        }
-    }
-
-    private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
-        if (inFlight.pending.register(new PendingRequests.Waiting(
-                id, PendingRequests.Kind.PROPOSAL, env.clock().monotonicMillis(), payload.length(), reply))) {
-            inFlight.proposals.offer(new Proposal(id, payload), this::wakeProposals);
-        }
-    }
-
-    void raiseNoSpace() {
-        raise(Request.AlarmType.NOSPACE, env.settings().memberId(), null);
-    }
-
     /** Raises the CORRUPT alarm for the member whose hash differs; 0 = not known which. */
     public void raiseCorrupt(long memberId) {
-        raise(Request.AlarmType.CORRUPT, memberId, null);
-    }
-
-    /**
-     * Proposes an alarm unless it is active or already proposed. It goes through the log so that all members act alike.
-     */
-    private void raise(Request.AlarmType type, long memberId, @Nullable Runnable then) {
-        Response.AlarmMember raised = new Response.AlarmMember(memberId, type);
-        if (!alarms.join(raised, then)) {
-            return;
-        }
-        Machine machine = machineState.machine();
-        if (machine == null || machine.alarms().contains(raised)) {
-            alarms.answered(raised);
-            return;
-        }
-        LOG.warn("raising alarm {} of member {}", type, Long.toHexString(memberId));
-        Request alarm = new Request.Alarm(Request.Alarm.Action.ACTIVATE, memberId, type);
-        long id = env.nextId();
-        enqueue(id, EntryCodec.encode(id, Principal.SELF, alarm), outcome -> alarms.answered(raised));
-    }
-
-    /** Fixes a lease's id and minimum TTL before the proposal, so that all members apply the same values. */
-    private Request withLeaseDefaults(Request request) {
-        if (request instanceof Request.LeaseGrant grant) {
-            long id = grant.id() != 0 ? grant.id() : Math.max(1, env.nextId() & Long.MAX_VALUE);
-            long ttl = Math.max(grant.ttlSeconds(), env.settings().timing().leaseTtlSecondsMin());
-            return new Request.LeaseGrant(id, ttl);
-        }
-        return request;
+        admission.alarms.raiseCorrupt(memberId);
     }
 
     @Override

@@ -142,7 +142,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     /** Not as a client's request, which would wait for the publication. */
     private void propose(Machine machine, Request request, long now) {
         proposedAtMillis = now;
-        node.propose(machine, Principal.SELF, request, outcome -> {});
+        node.admission.propose(machine, Principal.SELF, request, outcome -> {});
     }
 
     private Behavior<Command> check(Machine machine) {

@@ -1,0 +1,104 @@
+package dev.akkad.member.node;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Principal;
+import dev.akkad.machine.Request;
+import dev.akkad.member.Reply;
+import dev.akkad.member.consensus.LogPressure;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PendingRequests;
+import dev.akkad.member.state.Proposal;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.wire.EntryCodec;
+import java.util.Optional;
+
+/**
+ * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space, or because a peer could
+ * not take its entry. Thread-safe.
+ */
+final class Admission {
+    final Alarms alarms;
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final EntryCheck entries;
+    private final Runnable wakeRaft;
+
+    /** @param wakeRaft tells the current RaftMember that proposals wait */
+    Admission(MemberContext member, Runnable wakeRaft) {
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.machineState = member.machineState();
+        this.inFlight = member.inFlight();
+        this.entries = new EntryCheck(
+                env.settings().memberId(), env.settings().limits().requestBytesMax(), member.peerState(), env.clock());
+        this.wakeRaft = wakeRaft;
+        this.alarms = new Alarms(env.settings().memberId(), machineState, this::proposeUnchecked);
+    }
+
+    void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
+        Request request = withLeaseDefaults(asked);
+        if (isOverloaded()) {
+            refuse(reply, EtcdError.TOO_MANY_REQUESTS);
+            return;
+        }
+        if (machineState.spaceLow() && Machine.cost(request) > 0) {
+            alarms.raiseNoSpace();
+            refuse(reply, EtcdError.NO_SPACE); // do not wait for the alarm, which a full disk may delay
+            return;
+        }
+        if (machine.overQuota(request)) {
+            // As in etcd, the alarm is already listed when the client gets the error.
+            alarms.raiseNoSpace(() -> refuse(reply, EtcdError.NO_SPACE));
+            return;
+        }
+        long id = env.nextId();
+        Bytes payload = EntryCodec.encode(id, principal, request);
+        Optional<EtcdError> refusal = entries.refusal(request, payload, machine::members, machineState.protocol());
+        if (refusal.isPresent()) {
+            refuse(reply, refusal.get());
+        } else {
+            enqueue(id, payload, reply);
+        }
+    }
+
+    private boolean isOverloaded() {
+        long unapplied = raftState.view().committed() - machineState.appliedIndex();
+        return unapplied > env.settings().limits().queues().unappliedEntries()
+                || LogPressure.refusesWrites(env, raftState, inFlight);
+    }
+
+    /** Fixes a lease's id and minimum TTL before the proposal, so that all members apply the same values. */
+    private Request withLeaseDefaults(Request request) {
+        if (request instanceof Request.LeaseGrant grant) {
+            long id = grant.id() != 0 ? grant.id() : Math.max(1, env.nextId() & Long.MAX_VALUE);
+            long ttl = Math.max(grant.ttlSeconds(), env.settings().timing().leaseTtlSecondsMin());
+            return new Request.LeaseGrant(id, ttl);
+        }
+        return request;
+    }
+
+    /** For alarms, which are needed just when writes are refused. */
+    private void proposeUnchecked(Request request, Reply<Outcome> reply) {
+        long id = env.nextId();
+        enqueue(id, EntryCodec.encode(id, Principal.SELF, request), reply);
+    }
+
+    private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
+        if (inFlight.pending.register(new PendingRequests.Waiting(
+                id, PendingRequests.Kind.PROPOSAL, env.clock().monotonicMillis(), payload.length(), reply))) {
+            inFlight.proposals.offer(new Proposal(id, payload), wakeRaft);
+        }
+    }
+
+    private static void refuse(Reply<Outcome> reply, EtcdError error) {
+        reply.complete(new Outcome.Refused(error));
+    }
+}

@@ -1,0 +1,83 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.Reply;
+import dev.akkad.member.state.MachineState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Raises alarms through the log, so that all members act alike. An alarm that is active or already proposed is not
+ * proposed again: concurrent refused writes share one proposal. Thread-safe.
+ */
+final class Alarms {
+    private static final Logger LOG = LoggerFactory.getLogger(Alarms.class);
+
+    private final long self;
+    private final MachineState machineState;
+    private final BiConsumer<Request, Reply<Outcome>> propose;
+
+    /** The alarms that are proposed and not answered yet, with what waits for each. */
+    private final Map<Response.AlarmMember, List<Runnable>> waiting = new HashMap<>();
+
+    Alarms(long self, MachineState machineState, BiConsumer<Request, Reply<Outcome>> propose) {
+        this.self = self;
+        this.machineState = machineState;
+        this.propose = propose;
+    }
+
+    void raiseNoSpace() {
+        raise(Request.AlarmType.NOSPACE, self, null);
+    }
+
+    /** @param then runs when the proposal is answered, or at once if the alarm is active */
+    void raiseNoSpace(Runnable then) {
+        raise(Request.AlarmType.NOSPACE, self, then);
+    }
+
+    void raiseCorrupt(long memberId) {
+        raise(Request.AlarmType.CORRUPT, memberId, null);
+    }
+
+    private void raise(Request.AlarmType type, long memberId, @Nullable Runnable then) {
+        Response.AlarmMember alarm = new Response.AlarmMember(memberId, type);
+        if (!join(alarm, then)) {
+            return;
+        }
+        Machine machine = machineState.machine();
+        if (machine == null || machine.alarms().contains(alarm)) {
+            answered(alarm);
+            return;
+        }
+        LOG.warn("raising alarm {} of member {}", type, Long.toHexString(memberId));
+        propose.accept(new Request.Alarm(Request.Alarm.Action.ACTIVATE, memberId, type), outcome -> answered(alarm));
+    }
+
+    /** Returns whether the caller is the first, and so must propose the alarm. */
+    private synchronized boolean join(Response.AlarmMember alarm, @Nullable Runnable then) {
+        boolean isFirst = !waiting.containsKey(alarm);
+        List<Runnable> others = waiting.computeIfAbsent(alarm, first -> new ArrayList<>());
+        if (then != null) {
+            others.add(then);
+        }
+        return isFirst;
+    }
+
+    private void answered(Response.AlarmMember alarm) {
+        List<Runnable> waited;
+        synchronized (this) {
+            waited = Objects.requireNonNull(waiting.remove(alarm));
+        }
+        waited.forEach(Runnable::run);
+    }
+}
