@@ -24,8 +24,16 @@ public sealed interface PeerMessage {
     record KeepAliveRequest(
             long correlation, long leaseId, @LaterField Principal caller) implements PeerMessage {}
 
-    /** @param ttlSeconds 0 = no such lease, −1 = the responder is not the leader */
-    record KeepAliveResponse(long correlation, long ttlSeconds) implements PeerMessage {}
+    /** @param ttlSeconds 0 = no such lease; meaningless unless the responder {@link #leads} */
+    record KeepAliveResponse(long correlation, long ttlSeconds) implements PeerMessage {
+        public static KeepAliveResponse notLeader(long correlation) {
+            return new KeepAliveResponse(correlation, -1);
+        }
+
+        public boolean leads() {
+            return ttlSeconds >= 0;
+        }
+    }
 
     record TimeToLiveRequest(
             long correlation,
@@ -39,7 +47,11 @@ public sealed interface PeerMessage {
     /** @param leads whether the responder is the leader; if not, the other fields are meaningless */
     record TimeToLiveResponse(
             long correlation, boolean leads, long ttlSeconds, long grantedTtlSeconds, List<Bytes> keys)
-            implements PeerMessage {}
+            implements PeerMessage {
+        public static TimeToLiveResponse notLeader(long correlation) {
+            return new TimeToLiveResponse(correlation, false, -1, 0, List.of());
+        }
+    }
 
     /**
      * One piece of the machine's state at ({@code index}, {@code term}), from a leader to a follower that is behind.

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * call may not have applied the latest change of users and roles.
  */
 final class LeaseCallers {
+    /** In place of the forwarding member's id: the client called this member. */
+    static final long LOCAL = 0;
+
     private LeaseCallers() {}
 
     static PeerMessage forwarded(LeaseCommand command, long leader, PeerProtocols protocols) {
@@ -33,7 +36,7 @@ final class LeaseCallers {
     /**
      * Why the caller is refused, or null. Without a machine the leader has no leases either, and answers nothing.
      *
-     * @param from the forwarding member, 0 = a local client
+     * @param from the forwarding member, or {@link #LOCAL}
      */
     static @Nullable EtcdError refusal(@Nullable Machine machine, long from, LeaseCommand command) {
         if (machine == null) {
@@ -52,7 +55,7 @@ final class LeaseCallers {
     }
 
     private static Principal caller(Machine machine, long from, Principal named) {
-        return (from == 0 ? named : machine.forwardedBy(from, named))
+        return (from == LOCAL ? named : machine.forwardedBy(from, named))
                 .at(machine.accounts().revision());
     }
 }

@@ -1,5 +1,7 @@
 package dev.akkad.member.keyspace;
 
+import static dev.akkad.member.keyspace.LeaseCallers.LOCAL;
+
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -16,9 +18,7 @@ import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
-import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.codec.PeerMessage;
@@ -51,7 +51,8 @@ import java.util.TreeSet;
 
 /**
  * Expires leases and serves keep-alives and TimeToLive. The machine owns the lease state (id, TTL, keys); this actor
- * keeps a timer per lease and can rebuild the timers from that state at any time.
+ * keeps a timer per lease and can rebuild the timers from that state at any time. A follower passes the calls on
+ * ({@link LeaseForwarder}).
  *
  * <p>Timers run only on the leader, and only after it has applied an entry of its own term. It responds to a keep-alive
  * or TimeToLive only after a quorum has confirmed its leadership. An expired lease is revoked through the log, and only
@@ -78,7 +79,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
      * The result of the leadership check that was started when {@code command} arrived.
      *
      * @param barrier request id of the confirming read
-     * @param from the forwarding member, 0 = a local client
+     * @param from the forwarding member, or {@link LeaseCallers#LOCAL}
      * @param inTime whether it is a keep-alive that arrived before its lease expired
      */
     private record Confirmed(long barrier, long from, LeaseCommand command, long term, boolean inTime, boolean leads)
@@ -103,8 +104,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private final RaftState raftState;
     private final MachineState machineState;
     private final InFlight inFlight;
-    private final PeerState peerState;
-    private final LeaseMessages messages;
+    private final LeaseReplies replies;
+    private final LeaseForwarder forwarder;
     private final ActorRef<RaftCommand> raft;
     private final LeaseWork unfinished;
     private final HeardTime time;
@@ -140,13 +141,14 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         this.raftState = shared.raftState();
         this.machineState = shared.machineState();
         this.inFlight = shared.inFlight();
-        this.peerState = shared.peerState();
-        this.messages = new LeaseMessages(env, peerState);
+        LeaseMessages messages = new LeaseMessages(env, shared.peerState());
+        this.replies = new LeaseReplies(shared, messages);
+        this.forwarder = new LeaseForwarder(shared, messages, replies);
         this.raft = raft;
         this.timers = timers;
         this.unfinished = shared.leaseWork();
         this.checkpoints = new LeaseCheckpointer(
-                env, machineState, inFlight, peerState, unfinished.checkpoints, context.getSelf(), raft);
+                env, machineState, inFlight, shared.peerState(), unfinished.checkpoints, context.getSelf(), raft);
         this.time = new HeardTime(env.clock().monotonicMillis(), CHECK_INTERVAL.toMillis());
         timers.startTimerWithFixedDelay(Check.INSTANCE, CHECK_INTERVAL);
     }
@@ -181,9 +183,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void sleepIfIdle() {
-        boolean hasWork = clock.isPromoted() && clock.hasLeases()
-                || !unfinished.forwarded.isEmpty()
-                || !unfinished.asked.isEmpty();
+        boolean hasWork = clock.isPromoted() && clock.hasLeases() || !forwarder.isIdle() || !unfinished.asked.isEmpty();
         if (hasWork) {
             wake();
         } else if (!isIdle) {
@@ -214,7 +214,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private void answerRevoked(long leaseId) {
         List<Renewal> waiting = unfinished.late.remove(leaseId);
         if (waiting != null) {
-            waiting.forEach(query -> answerKeepAlive(query.from(), query.keepAlive(), 0));
+            waiting.forEach(query -> replies.keepAlive(query.from(), query.keepAlive(), 0));
         }
     }
 
@@ -247,7 +247,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         term = change.term();
         leads = change.leads();
         if (!isSame) {
-            checkpoints.leadershipChanged(term, leads).forEach(held -> notLeading(held.from(), held.keepAlive()));
+            checkpoints.leadershipChanged(term, leads).forEach(held -> notLeader(held.from(), held.keepAlive()));
         }
         if (promoted) {
             promote();
@@ -259,7 +259,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             List<Renewal> late =
                     unfinished.late.values().stream().flatMap(List::stream).toList();
             unfinished.late.clear();
-            late.forEach(query -> notLeading(query.from(), query.keepAlive()));
+            late.forEach(query -> notLeader(query.from(), query.keepAlive()));
         }
         return this;
     }
@@ -276,24 +276,15 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private Behavior<LeaseCommand> onOwnClient(LeaseCommand command) {
         wake();
         if (raftState.leads()) {
-            confirm(0, command);
+            confirmLeadership(LOCAL, command);
         } else {
-            unfinished.forwarded.put(LeaseWork.idOf(command), command);
-            forward(command);
+            forwarder.forward(command);
         }
         return this;
     }
 
-    private void forward(LeaseCommand command) {
-        long leader = raftState.view().leader();
-        if (leader == 0 || leader == env.settings().memberId()) {
-            return; // retried at the next check, until the request times out
-        }
-        messages.send(leader, LeaseCallers.forwarded(command, leader, peerState.protocols));
-    }
-
     /** Confirms leadership with a quorum first, because a leader may have been deposed without knowing it. */
-    private void confirm(long from, LeaseCommand command) {
+    private void confirmLeadership(long from, LeaseCommand command) {
         ActorRef<LeaseCommand> self = getContext().getSelf();
         long barrier = env.nextId();
         long asked = term;
@@ -332,23 +323,13 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         EtcdError refusal =
                 canRespond ? LeaseCallers.refusal(machineState.machine(), confirmed.from(), confirmed.command()) : null;
         if (refusal != null) {
-            refuse(confirmed.from(), confirmed.command(), refusal);
+            replies.refuse(confirmed.from(), confirmed.command(), refusal);
         } else if (confirmed.command() instanceof KeepAlive keepAlive) {
             renew(confirmed.from(), keepAlive, confirmed.inTime(), canRespond);
         } else if (confirmed.command() instanceof TimeToLive query) {
             answerTimeToLive(confirmed.from(), query, canRespond);
         }
         return this;
-    }
-
-    private void refuse(long from, LeaseCommand command, EtcdError refusal) {
-        if (from == 0) {
-            inFlight.refuse(LeaseWork.idOf(command), refusal);
-        } else if (peerState.protocols.predates(from, Protocol.FIFTH)) {
-            notLeading(from, command); // the only refusal that it can read
-        } else {
-            messages.send(from, new PeerMessage.LeaseCallRefused(LeaseWork.idOf(command), refusal));
-        }
     }
 
     /** Also checks Raft's own view, which may be in a later term than this actor knows. */
@@ -372,7 +353,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private void renew(long from, KeepAlive keepAlive, boolean inTime, boolean canRespond) {
         if (!canRespond) {
-            notLeading(from, keepAlive);
+            notLeader(from, keepAlive);
             return;
         }
         boolean isRevoking = unfinished.revokingIn(term).contains(keepAlive.leaseId());
@@ -391,38 +372,22 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                     .computeIfAbsent(keepAlive.leaseId(), id -> new ArrayList<>())
                     .add(new Renewal(from, keepAlive));
         } else {
-            answerKeepAlive(from, keepAlive, ttlSeconds == LeaseClock.UNKNOWN ? 0 : ttlSeconds);
+            replies.keepAlive(from, keepAlive, ttlSeconds == LeaseClock.UNKNOWN ? 0 : ttlSeconds);
         }
     }
 
-    private void notLeading(long from, LeaseCommand command) {
-        if (from == 0) {
+    private void notLeader(long from, LeaseCommand command) {
+        if (from == LOCAL) {
             wake();
-            unfinished.forwarded.put(LeaseWork.idOf(command), command);
-        } else if (command instanceof KeepAlive keepAlive) {
-            messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), -1));
+            forwarder.retryLater(command);
         } else {
-            messages.send(from, new PeerMessage.TimeToLiveResponse(LeaseWork.idOf(command), false, -1, 0, List.of()));
+            replies.notLeader(from, command);
         }
-    }
-
-    private void answerKeepAlive(long from, KeepAlive keepAlive, long ttlSeconds) {
-        if (from == 0) {
-            completeKeepAlive(keepAlive, ttlSeconds);
-        } else {
-            messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds));
-        }
-    }
-
-    private void completeKeepAlive(KeepAlive keepAlive, long ttlSeconds) {
-        inFlight.pending.complete(
-                keepAlive.id(),
-                new Outcome.Done(new Response.LeaseKeepAlive(keepAlive.revision(), keepAlive.leaseId(), ttlSeconds)));
     }
 
     private void answerTimeToLive(long from, TimeToLive query, boolean canRespond) {
         if (!canRespond) {
-            notLeading(from, query);
+            notLeader(from, query);
             return;
         }
         long remaining = clock.remainingSeconds(query.leaseId(), now());
@@ -431,40 +396,19 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         Machine machine = machineState.machine();
         List<Bytes> keys =
                 query.keys() && lease != null && machine != null ? machine.leaseKeys(query.leaseId()) : List.of();
-        if (from == 0) {
-            completeTimeToLive(query, remaining, granted, keys);
-        } else {
-            messages.send(from, new PeerMessage.TimeToLiveResponse(query.id(), true, remaining, granted, keys));
-        }
-    }
-
-    private void completeTimeToLive(TimeToLive query, long remaining, long granted, List<Bytes> keys) {
-        inFlight.pending.complete(
-                query.id(),
-                new Outcome.Done(new Response.LeaseTimeToLive(
-                        machineState.revision(), query.leaseId(), remaining, granted, keys)));
+        replies.timeToLive(from, query, remaining, granted, keys);
     }
 
     private Behavior<LeaseCommand> onFromPeer(FromPeer peer) {
         if (peer.message() instanceof PeerMessage.KeepAliveRequest request) {
-            confirm(peer.from(), new KeepAlive(request.correlation(), request.caller(), request.leaseId(), 0));
+            confirmLeadership(
+                    peer.from(), new KeepAlive(request.correlation(), request.caller(), request.leaseId(), 0));
         } else if (peer.message() instanceof PeerMessage.TimeToLiveRequest request) {
-            confirm(
+            confirmLeadership(
                     peer.from(),
                     new TimeToLive(request.correlation(), request.caller(), request.leaseId(), request.keys()));
-        } else if (peer.message() instanceof PeerMessage.LeaseCallRefused refused) {
-            if (unfinished.forwarded.remove(refused.correlation()) != null) {
-                inFlight.refuse(refused.correlation(), refused.error());
-            }
-        } else if (peer.message() instanceof PeerMessage.KeepAliveResponse response) {
-            if (response.ttlSeconds() >= 0
-                    && unfinished.forwarded.remove(response.correlation()) instanceof KeepAlive keepAlive) {
-                completeKeepAlive(keepAlive, response.ttlSeconds());
-            }
-        } else if (peer.message() instanceof PeerMessage.TimeToLiveResponse response
-                && response.leads()
-                && unfinished.forwarded.remove(response.correlation()) instanceof TimeToLive query) {
-            completeTimeToLive(query, response.ttlSeconds(), response.grantedTtlSeconds(), response.keys());
+        } else {
+            forwarder.onResponse(peer.message());
         }
         return this;
     }
@@ -479,14 +423,13 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void answerList(ListLeases query) {
-        inFlight.pending.complete(
-                query.id(), new Outcome.Done(new Response.LeaseLeases(machineState.revision(), clock.byExpiry())));
+        replies.leases(query, clock.byExpiry());
     }
 
     private Behavior<LeaseCommand> onCheck() {
         now();
         unfinished.asked.keySet().removeIf(id -> !inFlight.pending.isWaiting(id));
-        askAgain();
+        forwarder.takeWaiting().forEach(this::onOwnClient);
         if (leads && raftState.leads()) {
             checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
@@ -505,16 +448,5 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private boolean isBeingRenewed(long leaseId) {
         return renewing.containsKey(leaseId) || checkpoints.isHeld(leaseId);
-    }
-
-    private void askAgain() {
-        List<LeaseCommand> open = new ArrayList<>();
-        for (Map.Entry<Long, LeaseCommand> entry : unfinished.forwarded.entrySet()) {
-            if (inFlight.pending.isWaiting(entry.getKey())) {
-                open.add(entry.getValue());
-            }
-        }
-        unfinished.forwarded.clear();
-        open.forEach(this::onOwnClient);
     }
 }

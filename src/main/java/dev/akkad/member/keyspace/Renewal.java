@@ -2,5 +2,5 @@ package dev.akkad.member.keyspace;
 
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
 
-/** @param from the forwarding member, 0 = a local client */
+/** @param from the forwarding member, or {@link LeaseCallers#LOCAL} */
 record Renewal(long from, KeepAlive keepAlive) {}
