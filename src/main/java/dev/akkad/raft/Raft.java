@@ -144,6 +144,11 @@ public final class Raft {
         return core.log.bytes();
     }
 
+    /** The entry at an index from {@link #firstIndex} to {@link #lastIndex}. */
+    public Entry entry(long index) {
+        return core.log.entry(index);
+    }
+
     /** Entries in [{@code from}, {@code to}] of the log, cut to {@code bytesMax} but at least one. */
     public List<Entry> slice(long from, long to, long bytesMax) {
         return core.log.slice(from, to, bytesMax);

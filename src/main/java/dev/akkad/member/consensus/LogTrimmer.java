@@ -2,9 +2,7 @@ package dev.akkad.member.consensus;
 
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
-import dev.akkad.raft.Entry;
 import dev.akkad.raft.Raft;
-import java.util.List;
 
 /**
  * Decides when and how far the log is compacted. Never past the store's durable index, so that journal and store
@@ -109,16 +107,14 @@ final class LogTrimmer {
         return slowest;
     }
 
+    /** The index before the newest entries that are kept for followers. */
     private long beforeReserve(Raft raft) {
-        long last = raft.lastIndex();
-        long from = Math.max(raft.firstIndex(), last - limits.catchUpEntries() + 1);
-        List<Entry> newest = raft.slice(from, last, Long.MAX_VALUE);
+        long index = raft.lastIndex();
+        long lowest = Math.max(raft.firstIndex() - 1, index - limits.catchUpEntries());
         long room = limits.logBytesMax() / 2;
-        int kept = 0;
-        while (kept < newest.size()
-                && (room -= newest.get(newest.size() - 1 - kept).sizeBytes()) >= 0) {
-            kept++;
+        while (index > lowest && (room -= raft.entry(index).sizeBytes()) >= 0) {
+            index--;
         }
-        return last - kept;
+        return index;
     }
 }

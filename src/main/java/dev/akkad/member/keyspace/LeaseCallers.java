@@ -39,7 +39,7 @@ final class LeaseCallers {
      * @param from the forwarding member, or {@link #LOCAL}
      */
     static @Nullable EtcdError refusal(@Nullable Machine machine, long from, LeaseCommand command) {
-        if (machine == null) {
+        if (machine == null || !machine.accounts().isEnabled()) {
             return null;
         }
 

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Expires leases and serves keep-alives and TimeToLive. The machine owns the lease state (id, TTL, keys); this actor
@@ -70,6 +71,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
 
     private static final int REVOKES_MAX = 500;
+    private static final long NEVER = -1;
 
     enum Check implements LeaseCommand.Internal {
         INSTANCE
@@ -81,8 +83,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
      * @param barrier request id of the confirming read
      * @param from the forwarding member, or {@link LeaseCallers#LOCAL}
      * @param inTime whether it is a keep-alive that arrived before its lease expired
+     * @param authorizedAt the applied index at which its caller was found to be permitted, or {@link #NEVER}
      */
-    private record Confirmed(long barrier, long from, LeaseCommand command, long term, boolean inTime, boolean leads)
+    private record Confirmed(
+            long barrier, long from, LeaseCommand command, long term, boolean inTime, long authorizedAt, boolean leads)
             implements LeaseCommand.Internal {}
 
     /** All lease changes up to {@code seenIndex} were delivered before this message. */
@@ -289,15 +293,17 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long barrier = env.nextId();
         long asked = term;
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
+        long applied = machineState.appliedIndex(); // read first, so the check sees at least this state
         // A refusal, like an unknown lease, may be outdated: it waits until all that is committed is applied.
         boolean isKnown =
                 clock.find(renewed) != null && LeaseCallers.refusal(machineState.machine(), from, command) == null;
+        long authorizedAt = isKnown ? applied : NEVER;
         boolean inTime = isKnown && isAlive(renewed);
         if (inTime) {
             renewing.merge(renewed, 1, Integer::sum);
         }
-        Reply<Outcome> reply = outcome ->
-                self.tell(new Confirmed(barrier, from, command, asked, inTime, outcome instanceof Outcome.Done));
+        Reply<Outcome> reply = outcome -> self.tell(
+                new Confirmed(barrier, from, command, asked, inTime, authorizedAt, outcome instanceof Outcome.Done));
         barriers.add(barrier);
         if (inFlight.pending.register(new PendingRequests.Waiting(
                 barrier, PendingRequests.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
@@ -320,8 +326,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (confirmed.inTime() && confirmed.command() instanceof KeepAlive keepAlive) {
             renewing.computeIfPresent(keepAlive.leaseId(), (id, count) -> count > 1 ? count - 1 : null);
         }
-        EtcdError refusal =
-                canRespond ? LeaseCallers.refusal(machineState.machine(), confirmed.from(), confirmed.command()) : null;
+        EtcdError refusal = canRespond ? refusal(confirmed) : null;
         if (refusal != null) {
             replies.refuse(confirmed.from(), confirmed.command(), refusal);
         } else if (confirmed.command() instanceof KeepAlive keepAlive) {
@@ -330,6 +335,13 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             answerTimeToLive(confirmed.from(), query, canRespond);
         }
         return this;
+    }
+
+    /** A check visits every key of the lease, so it is repeated only if entries were applied since the first. */
+    private @Nullable EtcdError refusal(Confirmed confirmed) {
+        return confirmed.authorizedAt() == machineState.appliedIndex()
+                ? null
+                : LeaseCallers.refusal(machineState.machine(), confirmed.from(), confirmed.command());
     }
 
     /** Also checks Raft's own view, which may be in a later term than this actor knows. */

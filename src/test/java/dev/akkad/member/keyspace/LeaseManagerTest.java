@@ -9,6 +9,8 @@ import akka.actor.typed.ActorRef;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
+import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
@@ -236,6 +238,25 @@ final class LeaseManagerTest {
         confirm();
 
         client.expectMessage(renewed(3));
+    }
+
+    @Test
+    void aRenewalIsAuthorizedAgainIfEntriesWereAppliedWhileItWaitedForAQuorum() {
+        Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
+        member.machineState().publishMachine(machine);
+        leads(true);
+        knowsALease(3);
+        renew();
+        List.of(
+                        new AuthRequest.UserAdd("root", Bytes.EMPTY, true),
+                        new AuthRequest.UserGrantRole("root", "root"),
+                        new AuthRequest.Enable())
+                .forEach(change -> machine.apply(machine.appliedIndex() + 1, TERM, Principal.SELF, change));
+        member.machineState().publishApplied(machine.appliedIndex());
+
+        confirm();
+
+        client.expectMessage(new Outcome.Refused(EtcdError.USER_EMPTY));
     }
 
     /** A later revision may be the one at which the lease ended. */
