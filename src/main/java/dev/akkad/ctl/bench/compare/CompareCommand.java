@@ -123,7 +123,7 @@ public final class CompareCommand {
     private final int keySize;
     private final int valueSize;
     private final @Nullable Path directory;
-    /** Whether a call of the Go load has failed, in a warm-up or in a measurement. */
+    /** Whether a call of the Go load has failed: in a warm-up, in a measurement, or in one that was kept. */
     private boolean goLoadFailed;
 
     private CompareCommand(Invocation call) {
@@ -208,7 +208,8 @@ public final class CompareCommand {
             out().print(table.markdown());
             out().flush();
         }
-        return complete && !(goLoad && (goLoadFailed || kept.hasErrors())) ? 0 : FAILED;
+        goLoadFailed |= goLoad && kept.hasErrors();
+        return complete && !goLoadFailed ? 0 : FAILED;
     }
 
     private LoadGenerator generator(KeySpace space) throws IOException, InterruptedException {
