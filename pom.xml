@@ -72,6 +72,7 @@
     <akkad.archive.skip>true</akkad.archive.skip>
     <program.directory>${project.build.directory}</program.directory>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
+    <embed.classes>${embed.files}.jar</embed.classes>
     <!-- Under which name and address akkad-embed is published; see docs/EMBEDDING.md. -->
     <akkad.embed.group>dev.akkad</akkad.embed.group>
     <akkad.url>https://akkad.dev</akkad.url>
@@ -520,7 +521,7 @@
           <reportsDirectory>${akkad.reports}</reportsDirectory>
           <summaryFile>${akkad.reports}/failsafe-summary.xml</summaryFile>
           <additionalClasspathElements>
-            <additionalClasspathElement>${embed.files}.jar</additionalClasspathElement>
+            <additionalClasspathElement>${embed.classes}</additionalClasspathElement>
           </additionalClasspathElements>
         </configuration>
         <executions>
@@ -819,6 +820,19 @@
       </build>
     </profile>
     <profile>
+      <!-- The tiers that build no packages take the classes of akkad-embed from the compiler. -->
+      <id>unpackaged</id>
+      <activation>
+        <property>
+          <name>akkad.packages.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <embed.classes>${project.build.outputDirectory}</embed.classes>
+      </properties>
+    </profile>
+    <profile>
       <!-- ./mvnw -Plint test-compile: javac's warnings, Error Prone, NullAway and the format, all as errors. -->
       <id>lint</id>
       <build>
@@ -849,6 +863,16 @@
                     <dependencyConvergence />
                   </rules>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutants</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>
