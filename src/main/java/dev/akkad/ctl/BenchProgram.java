@@ -17,7 +17,7 @@ public final class BenchProgram {
 
     static final Command<Invocation> COMMAND = Command.group(
             "bench",
-            "Loads for any endpoint of etcd v3; see docs/BENCHMARKS.md",
+            "Benchmarks for any etcd v3 endpoint; see docs/BENCHMARKS.md",
             Stream.concat(LoadCommands.ALL.stream(), Stream.of(CompareCommand.COMMAND))
                     .toList());
 

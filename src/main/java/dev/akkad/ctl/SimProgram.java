@@ -64,7 +64,7 @@ public final class SimProgram {
                     Flag.list("set", "", "NAME=VALUE: override a setting, or a fault's rate per minute"),
                     Flag.text("trace", "", "write the events of a single run to this file as JSON lines"),
                     Flag.text("scenario", "", "use settings and faults that provoke one kind of bug"),
-                    Flag.text("mutant", "", "switch this deliberate bug on in all members"),
+                    Flag.text("mutant", "", "enable this deliberate bug in all members"),
                     Flag.bool("mutants", "run every mutant in its scenario; each must be detected"),
                     Flag.bool("no-shrink", "do not look for the smallest options that fail"),
                     Flag.bool("list", "list all settings, faults, scenarios and mutants"))
@@ -76,7 +76,7 @@ public final class SimProgram {
                     "sim --seed 7 --trace run.jsonl",
                     "what happens, line by line",
                     "sim --seed 7 --only crash,partition",
-                    "with these faults alone",
+                    "with only these faults",
                     "sim --scenario stale-read --mutant read-local",
                     "a bug that must be found",
                     "sim --list",

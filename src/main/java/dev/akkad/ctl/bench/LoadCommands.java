@@ -55,7 +55,7 @@ public final class LoadCommands {
             Command.<Invocation>of(
                             "txn",
                             "",
-                            "Compare a random key's version (which always holds), then put the key",
+                            "Compare a random key's version (always true), then put the key",
                             call -> new LoadCommands(call).txn())
                     .examples("bench txn --clients 100 --json", "machine-readable output")
                     .with(LoadOptions.FLAGS),
@@ -96,7 +96,7 @@ public final class LoadCommands {
                             "Put with and without viewers of akkad's page in turn, and compare",
                             call -> new LoadCommands(call).page(),
                             Flag.text("page-url", "http://127.0.0.1:2382", "the page, without TLS or authentication"),
-                            Flag.integer("viewers", 5, "how many look at it"),
+                            Flag.integer("viewers", 5, "concurrent viewers of the page"),
                             Flag.integer("rounds", 5, "pairs of runs"))
                     .examples("bench page --clients 1000", "what five viewers cost akkad local")
                     .with(LoadOptions.FLAGS));

@@ -69,7 +69,7 @@ final class KeyCommands {
                     "put foo bar", "a key",
                     "put foo < file", "the value is the file's content",
                     "put foo -- -1", "a value that begins with a dash",
-                    "put foo bar --lease=694d5765fc71500b", "until the lease ends");
+                    "put foo bar --lease=694d5765fc71500b", "until the lease expires");
 
     static final Command<Session> DEL = Command.<Session>of(
                     "del",

@@ -27,7 +27,7 @@ final class LeaseCommands {
             "Lease related commands",
             List.of(
                     Command.<Session>of("grant", "<ttl>", "Creates leases", LeaseCommands::grant)
-                            .examples("lease grant 60", "a lease that ends a minute after its last keep-alive"),
+                            .examples("lease grant 60", "a lease that expires a minute after its last keep-alive"),
                     Command.<Session>of("revoke", "<leaseID>", "Revokes leases", LeaseCommands::revoke)
                             .examples("lease revoke 694d5765fc71500b", "its keys are deleted"),
                     Command.<Session>of(

@@ -20,14 +20,14 @@ public final class LabCommands {
             Command.<Invocation>of(
                             "kill",
                             "<actor>",
-                            "Kills an actor as a bug would; its supervisor starts it again from the disk",
+                            "Kills an actor as a bug would; the actor restarts from disk",
                             call -> ask(
                                     call,
                                     "kill",
                                     LabClient.request()
                                             .put("actor", call.words().get(0))),
                             ENDPOINT)
-                    .examples("lab kill keyspace --endpoint 127.0.0.1:2390", "it starts again from the disk"),
+                    .examples("lab kill keyspace --endpoint 127.0.0.1:2390", "the actor restarts from disk"),
             Command.<Invocation>of(
                             "pause",
                             "<actor>",
@@ -85,7 +85,7 @@ public final class LabCommands {
             Command.<Invocation>of(
                             "crash",
                             "",
-                            "Halts the process at once, or when it next reaches a named point",
+                            "Halts the process at once, or at a named failpoint",
                             LabCommands::crash,
                             ENDPOINT,
                             Flag.text("at", "", "a named point; akkad lab points shows all"))

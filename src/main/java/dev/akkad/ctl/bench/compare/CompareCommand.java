@@ -60,7 +60,7 @@ public final class CompareCommand {
                                     + " row's own load follows for a"
                                     + " third of that time. In the overview, all loads of the warm rows,"
                                     + " and 30 unless given"),
-                    Flag.text("servers", "etcd,akkad", "which to run, in this order"),
+                    Flag.text("servers", "etcd,akkad", "servers to run, in this order"),
                     Flag.text(
                             "etcd",
                             "",
@@ -70,10 +70,8 @@ public final class CompareCommand {
                             "spread", "with several members, spread the connections instead of using the leader alone"),
                     Flag.bool(
                             "together",
-                            "measure all rows of a round on one cluster, one after the"
-                                    + " other: a fraction of the time, and"
-                                    + " warmer members. Memory is then that of all rows so far. Rows"
-                                    + " that restart keep their own"),
+                            "measure all rows of a round on one cluster: much faster, with warmer members."
+                                    + " Memory then accumulates over rows. Restart rows still get their own cluster"),
                     Flag.text(
                             "h2load",
                             "",
@@ -93,7 +91,7 @@ public final class CompareCommand {
                     "bench compare --rows overview",
                     "from an idle cluster to full load: about 25 minutes",
                     "bench compare --rows idle,steady",
-                    "the quiet cluster alone",
+                    "only the quiet cluster",
                     "bench compare",
                     "the default rows: takes hours",
                     "bench compare --rows put1000,range1000 --members 3 --rounds 3 --seconds 5",
