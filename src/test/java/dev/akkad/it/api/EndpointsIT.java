@@ -2,6 +2,7 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The real etcdctl against three members; through a follower, whose requests pass the leader too. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@AlsoOnEtcd
 final class EndpointsIT {
     private static TestCluster cluster;
 

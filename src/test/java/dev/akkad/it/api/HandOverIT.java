@@ -2,6 +2,7 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the pre-stop hook {@code deploy/hand-over}. It uses the gateway, so it works with etcd as well. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@AlsoOnEtcd
 final class HandOverIT {
     /** Ten seconds for all its calls, and a busy machine. */
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** kube-apiserver's unary calls and what it expects of the responses, on the leader and on followers. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@AlsoOnEtcd
 final class KubeStorageIT {
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
     private static final String FUTURE = "etcdserver: mvcc: required revision is a future revision";

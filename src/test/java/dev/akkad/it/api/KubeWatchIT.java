@@ -3,6 +3,7 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.KubeStorage;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** Lists and watches together: what a watch cache is built from, at every member. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@AlsoOnEtcd
 final class KubeWatchIT {
     private static final String CORE = "/registry/core/";
     private static final String PODS = CORE + "pods/";

@@ -3,6 +3,7 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -40,6 +41,7 @@ final class QuorumIT {
 
     @ParameterizedTest(name = "{0} members tolerate {1} deaths")
     @CsvSource({"1, 0", "2, 0", "4, 1", "5, 2"})
+    @AlsoOnEtcd
     void quorumIsMoreThanHalf(int size, int tolerated) {
         try (TestCluster cluster = TestCluster.impatient(size)) {
             for (int deaths = 0; deaths < tolerated; deaths++) {

@@ -31,11 +31,11 @@ final class DropInIT {
 
     static Stream<Arguments> scripts() {
         // etcd 3.5 behaves differently in many of them.
-        List<Program> programs = List.of(Judges.isEtcd35() ? Program.AKKAD : Program.underTest());
-        return Stream.concat(
-                Stream.of("bytes", "port", "members", "directories")
-                        .flatMap(script -> programs.stream().map(program -> Arguments.of(script, program))),
-                Stream.of(Arguments.of("moving", Program.AKKAD), Arguments.of("starts", Program.AKKAD)));
+        Program program = Judges.isEtcd35() ? Program.AKKAD : Program.underTest();
+        Stream<String> onlyAkkad =
+                Program.underTest() == Program.AKKAD ? Stream.of("moving", "starts") : Stream.empty();
+        return Stream.concat(Stream.of("bytes", "port", "members", "directories"), onlyAkkad)
+                .map(script -> Arguments.of(script, program));
     }
 
     @ParameterizedTest

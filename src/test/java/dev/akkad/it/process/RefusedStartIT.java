@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @AsProcesses
-@AlsoOnEtcd
 final class RefusedStartIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -62,6 +61,7 @@ final class RefusedStartIT {
     }
 
     @Test
+    @AlsoOnEtcd
     void anOccupiedPortIsNamedAndNothingWritten() throws IOException {
         for (boolean peerPort : new boolean[] {false, true}) {
             try (TestCluster cluster = TestCluster.create(1)) {
@@ -77,6 +77,7 @@ final class RefusedStartIT {
     }
 
     @Test
+    @AlsoOnEtcd
     void anUnknownFlagIsNamedAndNothingWritten() throws IOException {
         try (TestCluster cluster = TestCluster.create(1, "--no-such-flag=1")) {
             assertRefused(cluster, ExitCode.FLAGS, "no-such-flag");
@@ -175,6 +176,7 @@ final class RefusedStartIT {
     }
 
     @Test
+    @AlsoOnEtcd
     void versionAndHelpStartNoMember() {
         Program program = Program.underTest();
         Shell.Result version = Shell.run(LIMIT, program.environment(), List.of(program.executable() + "", "--version"));

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tier.Faults
 @AsProcesses
-@AlsoOnEtcd
 final class StartStopIT {
     /** Two seconds are promised; the rest is for {@code kill} and for detecting the exit. */
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
@@ -50,6 +49,7 @@ final class StartStopIT {
 
     /** Without the hand-over there would be no leader until an election time-out, at least eight seconds. */
     @Test
+    @AlsoOnEtcd
     void aLeaderThatStopsHandsOver() {
         try (TestCluster cluster = TestCluster.of(3, "--heartbeat-interval=100", "--election-timeout=8000")) {
             int leader = cluster.leader();
