@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs the members of a test or a class as processes in every tier: for signals, heap limits, tracers, failpoints, other
- * releases, and whatever the launcher does.
+ * Runs the members of a test or a class as processes in every tier: for signals, heap limits, tracers, failpoints,
+ * other releases, and whatever the launcher does.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

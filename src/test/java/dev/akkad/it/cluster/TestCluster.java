@@ -57,8 +57,8 @@ public final class TestCluster implements Members, AutoCloseable {
     }
 
     /**
-     * A running cluster that, in this JVM, elects after half a second and changes its membership without five seconds of
-     * health first. A busy machine may unseat its leader.
+     * A running cluster that, in this JVM, elects after half a second and changes its membership without five seconds
+     * of health first. A busy machine may unseat its leader.
      */
     public static TestCluster impatient(int size, String... flags) {
         TestCluster cluster = create(size, flags);

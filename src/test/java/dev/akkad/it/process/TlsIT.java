@@ -39,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The client port with certificates, for the clients that people have. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@AsProcesses
 final class TlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<Path> CLIENTS = List.of(Judges.etcdctl(), Program.CHECKOUT.resolve("bin/akkadctl"));
@@ -326,6 +325,7 @@ final class TlsIT {
      * or several on a busy machine: hence the put beforehand.)
      */
     @Test
+    @AsProcesses
     @Tier.Faults
     void slowHandshakesBlockNoOtherClient() throws IOException {
         String url = url();
