@@ -317,7 +317,7 @@ final class SimMember {
                         random.split());
     }
 
-    /** Replaces the actor system, as a member does when its peers have shut that system out. */
+    /** Replaces the actor system, so that every actor restarts at once. No server does this. */
     void rebuild(Process rebuilding) {
         ActorSystem<GuardianCommand> old = system;
         if (!isPresent(rebuilding) || old == null) {

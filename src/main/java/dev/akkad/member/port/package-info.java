@@ -1,5 +1,5 @@
 /**
- * The peer port, on Netty. One listener owns it and outlives the member's actor systems. It reads the first bytes of
+ * The peer port, on Netty. One listener owns it and outlives Artery's actor systems. It reads the first bytes of
  * each connection: Raft's own connections are served here, and all others are passed on, unread, to Artery, which
  * listens on loopback for the Akka Cluster and for members of former releases.
  *

@@ -42,7 +42,7 @@ public sealed interface GuardianCommand {
     /** A rare peer message, whose decoding could hold up the transport's thread. */
     record Undecoded(long from, Bytes payload) implements GuardianCommand {}
 
-    /** This actor system is about to be replaced. */
+    /** The simulation is about to replace this actor system. */
     enum Retire implements GuardianCommand {
         INSTANCE
     }

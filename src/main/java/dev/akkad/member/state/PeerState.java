@@ -24,7 +24,7 @@ public final class PeerState {
         source = snapshotHash;
     }
 
-    /** Set before the first actor starts, and replaced when the actor system is rebuilt. */
+    /** Set before the first actor starts. */
     public PeerTransport transport() {
         PeerTransport current = transport;
         if (current == null) {

@@ -93,19 +93,26 @@ final class RemotingTest {
     @Test
     void aQuarantineAndADowningCostClientsNothing() {
         heals(leader, () -> quarantine(follower.akka, leader.akka));
-        heals(follower, () -> Cluster.get(leader.akka).down(follower.akka.address()));
+        survives(follower, this::downTheFollower, () -> true);
+    }
+
+    /** Akka removes the downed node only once its failure detector has given up on it. */
+    @Test
+    @Tier.Faults
+    void aDownedNodeJoinsAgain() {
+        heals(follower, this::downTheFollower);
     }
 
     @Test
     @Tier.Faults
-    void soDoesTheEndOfTheActorSystemThatRunsArtery() {
+    void theEndOfTheActorSystemThatRunsArteryCostsNothing() {
         heals(leader, () -> leader.akka.terminate());
         heals(follower, () -> follower.akka.terminate());
     }
 
     @Test
     @Tier.Faults
-    void soDoesAQuarantineOfAllByAll() {
+    void aQuarantineOfEveryMemberCostsNothing() {
         List<ActorSystem<?>> before =
                 members.stream().<ActorSystem<?>>map(member -> member.akka).toList();
 
@@ -117,7 +124,7 @@ final class RemotingTest {
 
     @Test
     @Tier.Faults
-    void soDoesANewPeerUrlOfTheLeader() {
+    void aNewPeerUrlOfTheLeaderCostsNothing() {
         heals(leader, () -> move(leader, "http://localhost:" + ports.get(leader.id - 1)));
 
         assertThat(follower.system.cluster())
@@ -140,14 +147,24 @@ final class RemotingTest {
         provider.transport().quarantine(other.address(), Option.apply(uid), "the test says so");
     }
 
+    private void downTheFollower() {
+        Cluster.get(leader.akka).down(follower.akka.address());
+    }
+
     private void move(Observed member, String url) {
         call(reply -> follower.system.node().changeMembers(MemberChange.Kind.UPDATE, member.id, List.of(url), reply));
     }
 
     private void heals(Observed victim, Runnable trouble) {
+        survives(victim, trouble, this::areAllUp);
+    }
+
+    private void survives(Observed victim, Runnable trouble, BooleanSupplier isOver) {
         ActorSystem<?> before = victim.akka;
         trouble.run();
-        serveUntil("the Akka Cluster has its new node", () -> victim.akka != before && areAllUp());
+        serveUntil(
+                "the node is replaced",
+                () -> victim.akka != before && before.whenTerminated().isCompleted() && isOver.getAsBoolean());
 
         for (Observed member : members) {
             Eventually.holds("the watch has every put", LIMIT, () -> member.events.get() == puts);
@@ -155,7 +172,6 @@ final class RemotingTest {
             assertThat(member.storeOpenings).hasValue(1);
             assertThat(member.system.mailboxes()).containsKeys("raft", "akkad-joiner");
         }
-        within(before.getWhenTerminated().toCompletableFuture());
         assertThat(harm).isEmpty();
     }
 

@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.meter.Drops;
@@ -234,6 +235,7 @@ class ArteryPeerTransportTest {
 
     /** Akka compresses frequently used references, and may have seen this one before its actor existed. */
     @Test
+    @Tier.Faults
     void aPeerContactedBeforeItListensStaysReachable() throws Exception {
         one.transport.resolve(3, List.of(Node.peerUrl(ports.get(2))));
         Config config = ConfigFactory.parseString(
@@ -281,6 +283,7 @@ class ArteryPeerTransportTest {
     }
 
     @Test
+    @Tier.Faults
     void anAbsentPeerBlocksNoOther() throws Exception {
         connect();
         two.close();

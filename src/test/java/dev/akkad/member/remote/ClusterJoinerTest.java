@@ -10,6 +10,7 @@ import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
@@ -85,6 +86,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Tier.Faults
     void aSilentMemberDoesNotKeepTheOthersApart() throws Exception {
         startAll(3);
         kill(3);
@@ -111,6 +113,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Tier.Faults
     void allRestartedTogetherBecomeOneClusterAgain() throws Exception {
         startAll(3);
         leader(1);
@@ -126,6 +129,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Tier.Faults
     void raftTrafficFlowsAtOnceWhenOneRestartsWhileAnotherIsGone() throws Exception {
         startAll(3);
         leader(1);
@@ -150,6 +154,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Tier.Faults
     void aMemberRemovedFromRaftIsDownedByTheLeaderAndMakesRoomForARestartedOne() throws Exception {
         startAll(3);
         leader(1);
@@ -168,6 +173,7 @@ class ClusterJoinerTest {
      * It could not move to its registered address. A member removed at the same time shows when the leader has decided.
      */
     @Test
+    @Tier.Faults
     void aMemberThatConnectsFromAnotherAddressIsNotDowned() throws Exception {
         startAll(4);
         leader(1);
@@ -184,6 +190,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Tier.Faults
     void anUnreachableMemberIsNeverDowned() throws Exception {
         startAll(3);
         leader(1);
@@ -229,6 +236,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Tier.Faults
     void anIslandAsksToBeRebuilt() throws Exception {
         startAll(2);
         Node one = nodes.get(0);
@@ -246,6 +254,7 @@ class ClusterJoinerTest {
 
     /** The founder welcomed the third and died before the second learned of it, so the second ignores its gossip. */
     @Test
+    @Tier.Faults
     void aMemberThatDoesNotKnowTheLeaderAsksToBeRebuiltAlthoughTheLeaderKnowsIt() throws Exception {
         startAll(2);
         leader(2);
