@@ -107,7 +107,7 @@ public final class HostedMember {
         });
     }
 
-    /** Terminates a system that the simulation replaces. Requests wait for the next one; watch streams fail retryably. */
+    /** Ends a system that the simulation replaces. Requests wait for the next one; watch streams fail retryably. */
     public void retire(ActorSystem<GuardianCommand> system) {
         node.endWatches(EtcdError.LEADER_CHANGED);
         system.tell(GuardianCommand.Retire.INSTANCE);
