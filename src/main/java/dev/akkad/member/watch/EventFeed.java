@@ -152,8 +152,9 @@ final class EventFeed {
         Watcher watcher = byTicket.get(overrun.ticket());
         if (watcher != null) {
             unregister(watcher);
-            watcher.nextRevision = Math.max(watcher.nextRevision, overrun.revision());
-            watcher.historyEnd = overrun.revision() + 1;
+            long missed = overrun.revision() + 1;
+            watcher.nextRevision = Math.max(watcher.nextRevision, missed);
+            watcher.historyEnd = missed + 1;
             lag(watcher);
         }
     }

@@ -11,7 +11,7 @@ public sealed interface HubReply extends SessionCommand {
     /** The sender. */
     HubToken hub();
 
-    /** The store's revision R when the reply was sent. */
+    /** The revision R: the store's when the reply was sent, or the one before it while a watcher is overrun. */
     long revision();
 
     /**
@@ -28,7 +28,7 @@ public sealed interface HubReply extends SessionCommand {
      */
     record Behind(HubToken hub, long revision, long ticket, long compactRevision) implements HubReply {}
 
-    /** The watcher is unregistered, because its events are too large to send at once: it must read history from R. */
+    /** The watcher is unregistered, because its events of R + 1 are too large to send at once: it must read history. */
     record Overrun(HubToken hub, long revision, long ticket) implements HubReply {}
 
     record RevisionRead(HubToken hub, long revision, long correlation) implements HubReply {}

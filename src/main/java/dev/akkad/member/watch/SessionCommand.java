@@ -4,7 +4,10 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchStream;
 import java.util.function.Consumer;
 
-/** Messages to a {@link WatchSession}: client requests, hub replies, history results and timers. */
+/**
+ * Messages to a {@link WatchSession}: client requests, hub replies, history results and timers. {@link
+ * SessionState#resume} tells them apart by identity, so one that must not be lost after an equal one is no singleton.
+ */
 public sealed interface SessionCommand permits SessionCommand.Local, HubReply, HubStarted {
     /** All messages that do not come from the hub. */
     sealed interface Local extends SessionCommand {}
@@ -17,14 +20,10 @@ public sealed interface SessionCommand permits SessionCommand.Local, HubReply, H
 
     record Cancel(long watchId) implements Local {}
 
-    enum RequestProgress implements Local {
-        INSTANCE
-    }
+    record RequestProgress() implements Local {}
 
     /** Permissions changed: cancel the watches that are no longer allowed, including idle ones. */
-    enum Recheck implements Local {
-        INSTANCE
-    }
+    record Recheck() implements Local {}
 
     record Describe(Consumer<StreamSummary> to) implements Local {}
 

@@ -150,6 +150,7 @@ public final class WatchHub {
             watchers.match(event.kv().key(), registration -> match(registration, one));
             formerBytes += one.bytes() - plain;
         }
+        unregisterOverrun();
         for (Registration registration : matched) {
             if (registration.overrun) {
                 continue;
@@ -161,38 +162,41 @@ public final class WatchHub {
             session.unflushed.add(new WatcherEvents(registration.ticket, revision, registration.matched));
             registration.matched = List.of();
         }
-        unregisterOverrun();
         matched.clear();
         recent.add(revision, shared);
     }
 
     /**
      * Unregisters overrun watchers. One small entry may delete a thousand large values, and a {@code prev_kv} watcher
-     * wants them all; it reads them from history instead, at its client's pace.
+     * wants them all; it reads them from history instead, at its client's pace. Until the session has heard of
+     * all of them, it must not hear of the current revision.
      */
     private void unregisterOverrun() {
+        long delivered = currentRevision - 1;
         for (Registration registration : matched) {
             if (registration.overrun) {
                 Session session = registration.session;
                 remove(session.subscriber, registration.ticket);
-                flush(session);
-                session.subscriber.tell(new HubReply.Overrun(token, currentRevision, registration.ticket));
+                flush(session, delivered);
+                session.subscriber.tell(new HubReply.Overrun(token, delivered, registration.ticket));
             }
         }
     }
 
     /** Sends each affected session one message with everything published since the last flush. */
     public void flush() {
-        unflushed.forEach(this::flush);
+        for (Session session : unflushed) {
+            flush(session, currentRevision);
+        }
         unflushed.clear();
         formerBytes = 0;
     }
 
-    private void flush(Session session) {
+    private void flush(Session session, long revision) {
         List<WatcherEvents> events = session.unflushed;
         if (!events.isEmpty()) {
             session.unflushed = new ArrayList<>();
-            session.subscriber.tell(new HubReply.EventsPublished(token, currentRevision, events));
+            session.subscriber.tell(new HubReply.EventsPublished(token, revision, events));
         }
     }
 

@@ -169,7 +169,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     }
 
     private Behavior<Next> onRecheck(Recheck recheck) {
-        tellAll(SessionCommand.Recheck.INSTANCE);
+        tellAll(new SessionCommand.Recheck());
         return this;
     }
 

@@ -38,7 +38,7 @@ public final class WatchStreamHandle implements WatchStream {
 
     @Override
     public void progress() {
-        tell(SessionCommand.RequestProgress.INSTANCE);
+        tell(new SessionCommand.RequestProgress());
     }
 
     @Override

@@ -82,7 +82,7 @@ class SessionModelTest {
             switch (random.nextInt(8)) {
                 case 0 -> create();
                 case 1 -> cancel();
-                case 2, 3 -> rig.toSession.add(SessionCommand.RequestProgress.INSTANCE);
+                case 2, 3 -> rig.toSession.add(new SessionCommand.RequestProgress());
                 case 4 -> rig.toSession.add(SessionCommand.ProgressDue.INSTANCE);
                 case 5 -> rig.toSession.add(SessionCommand.RetryDue.INSTANCE);
                 default -> rig.toSession.add(new SessionCommand.AddCredit(random.nextInt(6)));
@@ -155,7 +155,7 @@ class SessionModelTest {
             }
             rig.world.applyAll();
             rig.run();
-            rig.tell(SessionCommand.RequestProgress.INSTANCE);
+            rig.tell(new SessionCommand.RequestProgress());
             check();
             model.complete();
             assertThat(model.progressCount).isEqualTo(before + (model.watches().isEmpty() ? 0 : 1));

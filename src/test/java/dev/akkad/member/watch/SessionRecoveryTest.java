@@ -52,17 +52,17 @@ final class SessionRecoveryTest {
                 .mapToObj(i -> new Change("k" + i, "v".repeat(90)))
                 .toArray(Change[]::new));
         world.put("a", "1");
-        rig.credit(3).tell(new SessionCommand.Cancel(1), SessionCommand.RequestProgress.INSTANCE);
-        rig.credit(1_000).tell(SessionCommand.ProgressDue.INSTANCE, SessionCommand.RequestProgress.INSTANCE);
+        rig.credit(3).tell(new SessionCommand.Cancel(1), new SessionCommand.RequestProgress());
+        rig.credit(1_000).tell(SessionCommand.ProgressDue.INSTANCE, new SessionCommand.RequestProgress());
         world.write(new Change("a", "2"));
         world.put("a", "3");
         rig.run();
         rig.restartHub(world.applied - 1);
         refusal[0] = "denied";
         world.put("a", "4");
-        rig.tell(SessionCommand.Recheck.INSTANCE, new SessionCommand.Cancel(7), SessionRig.create(7, "a", "", 0, ""));
+        rig.tell(new SessionCommand.Recheck(), new SessionCommand.Cancel(7), SessionRig.create(7, "a", "", 0, ""));
         world.delete("a");
-        rig.tell(SessionCommand.RequestProgress.INSTANCE).tell(SessionCommand.Close.INSTANCE);
+        rig.tell(new SessionCommand.RequestProgress()).tell(SessionCommand.Close.INSTANCE);
         rig.state.stopped();
         rig.run();
         return rig;
@@ -135,6 +135,31 @@ final class SessionRecoveryTest {
         assertThat(forgetful.credit(10).take())
                 .extracting(WatchResponse::revision)
                 .containsExactly(2L, 3L, 4L);
+    }
+
+    @Test
+    void aPermissionCheckThatFollowsAnotherIsNotTakenForIt() {
+        String[] refusal = {null};
+        rig.credit(10)
+                .tell(new SessionCommand.Create(SessionRig.create("a", "", 0).create(), () -> refusal[0]))
+                .tell(new SessionCommand.Recheck())
+                .take();
+        refusal[0] = "denied";
+        rig.failsAt = 1; // before the command
+        rig.tell(new SessionCommand.Recheck());
+
+        assertThat(rig.take()).extracting(WatchResponse::cancelReason).containsExactly("denied");
+    }
+
+    @Test
+    void aProgressRequestThatFollowsAnotherIsNotTakenForIt() {
+        rig.credit(10).tell(SessionRig.create("a", "", 0)).take();
+        rig.toSession.add(new SessionCommand.RequestProgress());
+        rig.stepSession();
+        rig.failsAt = 1; // before the command
+        rig.tell(new SessionCommand.RequestProgress());
+
+        assertThat(rig.take()).extracting(WatchResponse::revision).containsExactly(1L, 1L);
     }
 
     @Test

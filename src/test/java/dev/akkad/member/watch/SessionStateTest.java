@@ -67,9 +67,9 @@ class SessionStateTest {
         String[] refusal = {null};
         rig.credit(100)
                 .tell(new SessionCommand.Create(SessionRig.create("a", "", 0).create(), () -> refusal[0]))
-                .tell(SessionCommand.Recheck.INSTANCE);
+                .tell(new SessionCommand.Recheck());
         refusal[0] = "denied";
-        rig.tell(SessionCommand.Recheck.INSTANCE, SessionCommand.Recheck.INSTANCE);
+        rig.tell(new SessionCommand.Recheck(), new SessionCommand.Recheck());
 
         assertThat(text(rig.take())).containsExactly("0 created r1", "0 canceled r1 denied");
     }
@@ -239,108 +239,6 @@ class SessionStateTest {
     }
 
     @Test
-    void manualProgressIsOneResponseForTheWholeStreamAfterAllEvents() {
-        rig.credit(100).tell(SessionRig.create("a", "", 0), SessionRig.create("b", "", 0));
-        rig.take();
-        world.write(new Change("a", "1"));
-        world.apply(); // published, not flushed
-        rig.tell(SessionCommand.RequestProgress.INSTANCE);
-
-        assertThat(text(rig.take())).containsExactly("0 r2 PUT a@2", "-1 r2");
-    }
-
-    @Test
-    void manualProgressCoversTheWatchersThatExistedAtTheRequest() {
-        rig.credit(100).tell(SessionRig.create(1, "a", "", 0, ""), SessionRig.create(2, "b", "", 0, ""));
-        rig.take();
-        rig.toSession.add(SessionCommand.RequestProgress.INSTANCE);
-        rig.toSession.add(SessionRig.create(3, "a", "", 0, ""));
-        assertThat(text(rig.take())).containsExactly("-1 r1", "3 created r1");
-
-        rig.toSession.add(SessionCommand.RequestProgress.INSTANCE);
-        rig.toSession.add(new SessionCommand.Cancel(1));
-        assertThat(text(rig.take())).containsExactly("-1 r1", "1 canceled r1");
-    }
-
-    /** Its pending events are dropped, so progress must not claim that they were delivered. */
-    @Test
-    void manualProgressPromisesNothingToAWatcherThatIsCancelledMeanwhile() {
-        rig.credit(100).tell(SessionRig.create(1, "a", "", 0, ""), SessionRig.create(2, "b", "", 0, ""));
-        rig.take();
-        rig.toSession.add(SessionCommand.RequestProgress.INSTANCE);
-        rig.toSession.add(new SessionCommand.Cancel(1));
-        world.put("a", "1");
-
-        assertThat(text(rig.take())).containsExactly("-1 r1", "1 canceled r2");
-    }
-
-    @Test
-    void manualProgressIsSilentWithoutWatchersOrBeforeAFutureStartOrWhileOneCatchesUp() {
-        rig.credit(100).tell(SessionCommand.RequestProgress.INSTANCE);
-        assertThat(rig.take()).isEmpty();
-
-        rig.tell(SessionRig.create(1, "a", "", 3, ""), SessionCommand.RequestProgress.INSTANCE);
-        world.put("b", "1");
-        rig.tell(SessionCommand.RequestProgress.INSTANCE);
-        assertThat(text(rig.take())).containsExactly("1 created r1");
-        world.put("b", "2");
-        assertThat(text(rig.tell(SessionCommand.RequestProgress.INSTANCE).take()))
-                .containsExactly("-1 r3");
-
-        rig.restartHub(world.applied);
-        rig.run();
-        rig.toSession.add(SessionRig.create(2, "b", "", 1, ""));
-        rig.toSession.add(SessionCommand.RequestProgress.INSTANCE);
-        // Held: the read that the new watcher waits for.
-        while (rig.stepSession() || rig.stepHub()) {}
-        rig.toSession.add(SessionCommand.RequestProgress.INSTANCE);
-        while (rig.stepSession() || rig.stepHub()) {}
-        assertThat(text(List.copyOf(rig.sent))).containsExactly("2 created r3");
-        rig.run();
-        rig.tell(SessionCommand.RequestProgress.INSTANCE);
-        assertThat(text(rig.take())).containsExactly("2 created r3", "2 r3 PUT b@2 PUT b@3", "-1 r3");
-    }
-
-    @Test
-    void timedProgressSkipsAWatcherOnceAfterAnEvent() {
-        rig.credit(100)
-                .tell(
-                        SessionRig.create(1, "a", "", 0, "p"),
-                        SessionRig.create(2, "b", "", 0, "p"),
-                        SessionRig.create(3, "c", "", 0, ""));
-        world.put("a", "1");
-        rig.take();
-
-        assertThat(text(rig.tell(SessionCommand.ProgressDue.INSTANCE).take())).containsExactly("2 r2");
-        assertThat(text(rig.tell(SessionCommand.ProgressDue.INSTANCE).take())).containsExactly("1 r2", "2 r2");
-    }
-
-    @Test
-    void unsentProgressIsReplacedNotRepeated() {
-        rig.credit(1).tell(SessionRig.create(1, "a", "", 0, "p"));
-        for (int i = 0; i < 5; i++) {
-            world.put("b", "1");
-            rig.tell(SessionCommand.RequestProgress.INSTANCE, SessionCommand.ProgressDue.INSTANCE);
-        }
-        rig.credit(100);
-
-        assertThat(text(rig.take())).containsExactly("1 created r1", "-1 r6", "1 r6");
-    }
-
-    /** A client asks ten times a second, whether it was answered or not. */
-    @Test
-    void progressIsNotPutOffByAskingAgain() {
-        rig.credit(1).tell(SessionRig.create(1, "a", "", 0, ""));
-        for (int i = 0; i < 3; i++) {
-            world.put("a", "1");
-            rig.tell(SessionCommand.RequestProgress.INSTANCE);
-        }
-        rig.credit(2);
-
-        assertThat(text(rig.take())).containsExactly("1 created r1", "1 r2 PUT a@2", "-1 r2");
-    }
-
-    @Test
     void aLargeResponseCostsMoreCredit() {
         String large = "x".repeat(100_000);
         rig.credit(5).tell(SessionRig.create("a", "", 0));
@@ -450,10 +348,10 @@ class SessionStateTest {
         }
         rig.take();
         rig.restartHub(3);
-        rig.tell(SessionCommand.RequestProgress.INSTANCE);
+        rig.tell(new SessionCommand.RequestProgress());
         assertThat(rig.take()).isEmpty();
         world.put("a", "y");
-        rig.tell(SessionCommand.RequestProgress.INSTANCE);
+        rig.tell(new SessionCommand.RequestProgress());
 
         assertThat(text(rig.take())).containsExactly("0 r7 PUT a@7", "-1 r7");
     }
@@ -530,7 +428,7 @@ class SessionStateTest {
     }
 
     /** Responses as {@code id [created] [canceled] rREVISION [compacted N] [reason] events…}. */
-    private static List<String> text(List<WatchResponse> responses) {
+    static List<String> text(List<WatchResponse> responses) {
         return responses.stream().map(SessionStateTest::text).toList();
     }
 

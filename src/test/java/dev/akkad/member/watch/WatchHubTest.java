@@ -141,7 +141,7 @@ class WatchHubTest {
                 .toList();
         assertThat(all).filteredOn(events -> events.ticket() == 2).hasSize(100);
         assertThat(all).filteredOn(events -> events.ticket() == 1).hasSize(42);
-        assertThat(told).contains(new HubReply.Overrun(world.hub.token(), 144, 1));
+        assertThat(told).contains(new HubReply.Overrun(world.hub.token(), 143, 1));
         assertThat(world.hub.watcherCount()).isEqualTo(1);
     }
 
