@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Tier.Check
+@Tier.Judges
 final class KubeProgressIT {
     private static final String PODS = "/registry/pods/";
     private static final String LEASES = "/registry/leases/";
@@ -51,7 +54,7 @@ final class KubeProgressIT {
                     var unused = principal.scheduleWithFixedDelay(stream::requestProgress, 0, 2, TimeUnit.MILLISECONDS);
                 }
             }
-            for (int round = 0; round < 5; round++) {
+            for (int round = 0; round < Tier.size(3, 5); round++) {
                 controllers.awaitMore(100);
                 streams.forEach(stream -> stream.create("/registry/", 2, false));
             }
