@@ -43,6 +43,7 @@ public final class Coverage {
             "packets doubled",
             "packets frozen",
             "packets lost",
+            "packets lost in a rebuild",
             "packets of the dead",
             "packets reordered",
             "packets replayed late",

@@ -71,7 +71,7 @@ public enum Fault {
     REMOVE(4),
     /** An actor of a process throws an exception at one of its next messages. */
     STRIKE(8),
-    /** A process shuts its actor system down cleanly and starts a new one. */
+    /** A process replaces the actor system of Artery: packets to and from former releases are lost for a moment. */
     REBUILD(4),
     /** An actor throws an Error: its state may be wrong, so the whole process must exit. */
     STRIKE_ERROR(8),

@@ -52,6 +52,7 @@ final class Network {
         private final @Nullable Links links;
         private final Set<Long> removedPeers = new HashSet<>();
         private @Nullable Receiver receiver;
+        private long arteryDownUntilNanos;
 
         private Endpoint(long self, Host host, boolean isFormer) {
             this.self = self;
@@ -98,6 +99,10 @@ final class Network {
             } else {
                 removedPeers.remove(memberId);
             }
+        }
+
+        private boolean isArteryDown() {
+            return !isCalm && loop.nowNanos() < arteryDownUntilNanos;
         }
 
         private void deliver(long from, Packet packet) {
@@ -163,15 +168,17 @@ final class Network {
         observer = next;
     }
 
-    /** The transport of one process, which outlives its actor systems. */
+    /** The transport of a new process. */
     PeerTransport transport(long self, Host host) {
-        Endpoint known = endpoints.get(self);
-        if (known != null && known.host == host) {
-            return known;
-        }
         Endpoint started = new Endpoint(self, host, chance.nextInt(PERCENT) < options.of(Setting.FORMER_PERCENT));
         endpoints.put(self, started);
         return started;
+    }
+
+    /** For this long, packets by Artery to and from the member's process are lost. Its links are not affected. */
+    void interruptArtery(long id, long nanos) {
+        Endpoint endpoint = Objects.requireNonNull(endpoints.get(id));
+        endpoint.arteryDownUntilNanos = Math.max(endpoint.arteryDownUntilNanos, loop.nowNanos() + nanos);
     }
 
     /** The process that a connection to a member would reach. */
@@ -324,6 +331,11 @@ final class Network {
         }
         Endpoint port = listening(link.to());
         if (port == null) {
+            return;
+        }
+        Endpoint source = Objects.requireNonNull(endpoints.get(link.from()));
+        if (packet.byArtery() && (port.isArteryDown() || source.isArteryDown())) {
+            tally.count("packets lost in a rebuild");
             return;
         }
         boolean isOfOldConnection = !packet.sender().isAlive() || port != packet.target();

@@ -137,10 +137,11 @@ public enum Scenario {
             "strike=200 watchers=4 leases=4 disconnect=20 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
                     + " blackhole=10 hand-over=10 read-percent=60",
             EnumSet.noneOf(Defect.class)),
-    /** Actor systems are shut down cleanly and replaced while clients wait. */
+    /** Members of two releases replace Artery's actor system while clients wait. */
     REBUILT(
             "rebuild=120 disk-stall=40 disk-full=40 watchers=4 leases=4 disconnect=60 kill-watch-sessions=20"
-                    + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60",
+                    + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60"
+                    + " former-percent=50",
             EnumSet.noneOf(Defect.class)),
     /** A firewall forgets the connections of a link that it had cut. */
     FIREWALL("freeze-percent=100 isolate-leader=40", EnumSet.of(Defect.SILENT_CONNECTION_KEPT)),
@@ -224,7 +225,7 @@ public enum Scenario {
     CHECK_BESIDE_THE_DEAD(
             Script.CHECK_BESIDE_THE_DEAD.setting() + " members=5 election-ticks=100 compare-millis=60000 queues=1",
             EnumSet.of(Defect.SNAPSHOT_RESTARTS_CHECK)),
-    /** A read arrives while the actor system is being replaced. */
+    /** RaftMember fails at the message that wakes it for a read. */
     LOST_WAKE_UP(Script.LOST_WAKE_UP.setting() + " tick-millis=100", EnumSet.of(Defect.READS_WAKE_NOBODY)),
     /** Every message kills an actor. */
     POISON(Script.POISON.setting(), EnumSet.of(Defect.RESTARTS_UNLIMITED)),

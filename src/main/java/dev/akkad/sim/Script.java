@@ -30,7 +30,7 @@ enum Script {
     SLOW_SYNCS(ElectionScripts::failOverWithSlowSyncs),
     LOADING_MEMBER(ElectionScripts::electBesideALoadingMember),
     CHECK_BESIDE_THE_DEAD(Script::startBesideADeadPeerUnderLoad),
-    LOST_WAKE_UP(Script::readWhileRebuilding),
+    LOST_WAKE_UP(Script::failAtAWakeUp),
     POISON(Script::failAtEveryMessage),
     OVERTAKEN_WATCH(Script::compactPastAWatcher),
     PROGRESS_AND_CREATE(Script::createBehindProgressRequest),
@@ -123,12 +123,14 @@ enum Script {
         stage.await("another member leads", soon, () -> followers.stream().anyMatch(SimMember::leads));
     }
 
-    private static void readWhileRebuilding(Stage stage) {
+    private static void failAtAWakeUp(Stage stage) {
         SimMember member = stage.followers().get(0);
-        SimMember.Process process = Objects.requireNonNull(member.process());
-        stage.on(member, () -> member.rebuild(process));
-        stage.await("another actor system starts", () -> stage.world.tally().of("actor systems rebuilt") > 0);
-        stage.response(stage.send(member, Member::linearize));
+        Strikes strikes = Objects.requireNonNull(member.process()).strikes();
+        stage.response(stage.send(member, (node, reply) -> {
+            strikes.after(1, "raft", false, false);
+            node.linearize(reply);
+        }));
+        stage.expect("RaftMember has failed", stage.world.tally().of(Coverage.STRUCK + "raft") == 1);
         Duration halfATick = Duration.ofMillis(stage.world.options().of(Setting.TICK_MILLIS) / 2);
         for (int i = 0; i < 5; i++) {
             List<Outcome> answer = stage.send(member, Member::linearize);

@@ -43,7 +43,7 @@ final class SimMember {
     private static final long HELD_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long BROKEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    /** One process, from its start to its death; actor systems may follow one another in it. */
+    /** One process, from its start to its death. */
     record Process(
             int number, Host host, HostedMember hosted, Strikes strikes, DataDirectory directory, JournalLog journal) {
         MemberNode node() {
@@ -64,8 +64,6 @@ final class SimMember {
     private final SimClock clock;
     private final SplittableRandom random;
     private @Nullable Process process;
-    /** The current process's actor system; null while it is being replaced. */
-    private @Nullable ActorSystem<GuardianCommand> system;
 
     /** When the store of the last adopted snapshot is open. */
     private long adoptedNanos;
@@ -307,7 +305,6 @@ final class SimMember {
                 HostedMember.root(),
                 "akkad",
                 world.options().count(Setting.THROUGHPUT));
-        system = booted;
         booting.hosted()
                 .start(
                         booted,
@@ -317,37 +314,18 @@ final class SimMember {
                         random.split());
     }
 
-    /** Replaces the actor system, so that every actor restarts at once. No server does this. */
+    /** Replaces the actor system of Artery, as after a quarantine. The member's own actors keep running. */
     void rebuild(Process rebuilding) {
-        ActorSystem<GuardianCommand> old = system;
-        if (!isPresent(rebuilding) || old == null) {
-            return;
-        }
-        system = null;
         world.disturbances().disturbed(id);
         world.tell("rebuild", name, () -> "process " + starts);
-        long pauseNanos = TimeUnit.MILLISECONDS.toNanos(random.nextInt(REBUILD_MILLIS_MAX));
-        rebuilding.hosted().retire(old);
-        refuseOverdue(rebuilding);
-        var unused = old.getWhenTerminated()
-                .thenRunAsync(
-                        () -> world.loop().later(rebuilding.host(), pauseNanos, () -> bootAgain(rebuilding)),
-                        Runnable::run);
-    }
-
-    private void refuseOverdue(Process rebuilding) {
-        if (system == null) {
-            rebuilding.hosted().refuseOverdue();
-            world.loop()
-                    .later(rebuilding.host(), HostedMember.OVERDUE_INTERVAL.toNanos(), () -> refuseOverdue(rebuilding));
-        }
-    }
-
-    private void bootAgain(Process rebuilding) {
-        if (isPresent(rebuilding)) {
-            world.tally().count("actor systems rebuilt");
-            boot(rebuilding);
-        }
+        world.tally().count("actor systems rebuilt");
+        long outageNanos = TimeUnit.MILLISECONDS.toNanos(random.nextInt(REBUILD_MILLIS_MAX));
+        world.network().interruptArtery(id, outageNanos);
+        world.loop()
+                .later(
+                        rebuilding.host(),
+                        outageNanos,
+                        () -> world.disturbances().disturbed(id));
     }
 
     private MemberSettings settings() {
@@ -433,11 +411,10 @@ final class SimMember {
     /** An actor threw an Error: checks that the process exits. */
     void broken(String actor) {
         Process struck = process;
-        ActorSystem<GuardianCommand> within = system;
         if (struck != null) {
             broken = struck.number();
             world.later(BROKEN_NANOS_MAX, () -> {
-                if (isPresent(struck) && system == within && !struck.host().isPaused()) {
+                if (isPresent(struck) && !struck.host().isPaused()) {
                     world.findings().add(Findings.Kind.SAFETY, name + " keeps running after an Error in " + actor);
                 }
             });
@@ -488,7 +465,6 @@ final class SimMember {
         world.tell("crash", name, () -> "process " + starts);
         world.tally().count("crashes");
         process = null;
-        system = null;
         lastTermLed = 0;
         disk.letGo();
         world.loop().crash(current.host());

@@ -23,11 +23,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class DeterminismTest {
     private static final List<Long> SEEDS = List.of(3L, 5L, 12L);
     private static final long SECONDS = 6;
-    private static final long REBUILDS_PER_MINUTE = 30;
+    private static final long STRIKES_PER_MINUTE = 30;
 
-    /** Includes actor systems that stop, where Akka's hash sets would give each thread a different order. */
+    /** Includes actors that stop their children, where Akka's hash sets would give each thread a different order. */
     private static Options options(long seed) {
-        return Options.of(seed).with(Setting.SECONDS, SECONDS).with(Fault.REBUILD, REBUILDS_PER_MINUTE);
+        return Options.of(seed).with(Setting.SECONDS, SECONDS).with(Fault.STRIKE, STRIKES_PER_MINUTE);
     }
 
     /** What a fresh JVM runs. */

@@ -32,7 +32,7 @@ public final class LeaseWork {
 
     private long revokingTerm;
 
-    /** Thread-safe. If the current manager has stopped with its actor system, {@link #servedBy} resends the request. */
+    /** Thread-safe. If the current manager fails before it answers, {@link #servedBy} resends the request. */
     public void ask(LeaseCommand command) {
         asked.put(idOf(command), command);
         ActorRef<LeaseCommand> serving = manager;

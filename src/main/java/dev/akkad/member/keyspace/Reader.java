@@ -72,7 +72,7 @@ public final class Reader {
     /** @param work the queue, which survives restarts; one {@link Next} is sent per item */
     static Behavior<Command> create(Shared shared, Queue<ReadWork> work) {
         return Behaviors.setup(context -> {
-            // The signals for queued work may have been lost with the previous incarnation or its actor system.
+            // The signals for queued work may have been lost with the previous incarnation.
             work.forEach(left -> context.getSelf().tell(Next.INSTANCE));
             Reader reader = new Reader(context, shared, work);
             return Behaviors.receive(Command.class)

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The work queue of one {@link Reader}. It lives outside the actor because a client waits for each item: after a
- * restart, even in a new actor system, the next reader takes over the items not yet started, and callers that hold the
- * queue reach the new reader.
+ * restart, the next reader takes over the items not yet started.
  */
 public final class ReaderQueue {
     private final Queue<ReadWork> work = new ConcurrentLinkedQueue<>();

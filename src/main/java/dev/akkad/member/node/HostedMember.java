@@ -17,7 +17,6 @@ import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.Mailboxes;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.journal.JournalLog;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -27,9 +26,6 @@ import java.util.random.RandomGenerator;
  * ({@link MemberSystem}), an embedded cluster, or the simulation.
  */
 public final class HostedMember {
-    /** How often the host must call {@link #refuseOverdue} while there is no ActorSystem. */
-    public static final Duration OVERDUE_INTERVAL = Timeouts.INTERVAL;
-
     /**
      * The quantities that {@code QueueLimits} bounds.
      *
@@ -62,8 +58,7 @@ public final class HostedMember {
     }
 
     /**
-     * Starts the actors on a system created with {@link #root}. May be called again with a new system after the
-     * previous one has terminated.
+     * Starts the actors on a system created with {@link #root}. Call it once.
      *
      * @param secrets a cryptographically secure generator
      */
@@ -96,7 +91,7 @@ public final class HostedMember {
         system.tell(new MemberGuardian.Start(context, ports, node, supervision));
     }
 
-    /** Creates the supervision for the actors of one ActorSystem. */
+    /** Creates the supervision for all of this member's actors. */
     Supervision supervision(MemberPorts ports) {
         return new Supervision(ports.behaviorDecorator(), context.env().clock()::monotonicMillis, (ending, reason) -> {
             if (ending == ExitReason.INVARIANT) {
@@ -105,12 +100,6 @@ public final class HostedMember {
             }
             ports.fatal().accept(ending, reason);
         });
-    }
-
-    /** Ends a system that the simulation replaces. Requests wait for the next one; watch streams fail retryably. */
-    public void retire(ActorSystem<GuardianCommand> system) {
-        node.endWatches(EtcdError.LEADER_CHANGED);
-        system.tell(GuardianCommand.Retire.INSTANCE);
     }
 
     public Inspection inspection() {
@@ -140,12 +129,6 @@ public final class HostedMember {
     /** Its role and the end of its log, as last published. */
     public LogTail tail() {
         return context.raftState().tail();
-    }
-
-    /** Times out overdue requests between two actor systems, when {@link Timeouts} is not running. */
-    public void refuseOverdue() {
-        context.inFlight().pending.putBackAll();
-        Timeouts.refuseOverdue(context.env(), context.raftState(), context.inFlight());
     }
 
     /** The current queue sizes. Only safe for a host that runs all actors on the calling thread. */

@@ -27,8 +27,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * All state of one member that outlives its actors and their ActorSystem. The guardian hands each actor the parts that
- * it uses.
+ * All state of one member that outlives its actors. The guardian hands each actor the parts that it uses.
  */
 public record MemberContext(
         MemberEnvironment env,

@@ -40,7 +40,6 @@ import dev.akkad.member.protocol.GuardianCommand.LeasesStarted;
 import dev.akkad.member.protocol.GuardianCommand.MembersChanged;
 import dev.akkad.member.protocol.GuardianCommand.OpenSnapshotStream;
 import dev.akkad.member.protocol.GuardianCommand.RaftStarted;
-import dev.akkad.member.protocol.GuardianCommand.Retire;
 import dev.akkad.member.protocol.GuardianCommand.Undecoded;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.LeaseCommand;
@@ -252,7 +251,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessage(FromPeer.class, this::onFromPeer)
                 .onMessage(Undecoded.class, this::onUndecoded)
                 .onMessage(Leave.class, this::onLeave)
-                .onMessageEquals(Retire.INSTANCE, this::onRetire)
                 .onMessage(Defragment.class, this::onDefragment)
                 .onMessage(OpenSnapshotStream.class, this::onOpenSnapshotStream)
                 .onMessageEquals(GuardianCommand.Campaign.INSTANCE, () -> {
@@ -426,13 +424,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         } else {
             leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
         }
-        return this;
-    }
-
-    /** Akka unwatches children in hash order. Doing it here, by name, keeps a simulated run reproducible. */
-    private Behavior<GuardianCommand> onRetire() {
-        getContext().getChildren().forEach(getContext()::unwatch);
-        getContext().getSystem().terminate();
         return this;
     }
 

@@ -37,7 +37,6 @@ import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftState;
-import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchStreamHandle;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +99,6 @@ public final class MemberNode implements Member {
         Executor hashing = system.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.password-dispatcher"));
         authenticator = new Authenticator(this, member.identities(), secrets, hashing);
         guardian = system;
-        endSnapshotStreams(EtcdError.LEADER_CHANGED); // their actors stopped with the previous system
     }
 
     /** Fails every open snapshot stream. */
@@ -115,11 +113,6 @@ public final class MemberNode implements Member {
     /** Completes when this member's name and client URLs have gone through the log and are applied here. */
     public CompletableFuture<Void> whenReady() {
         return ready;
-    }
-
-    /** Fails every watch stream, because the ActorSystem that serves them is terminating. */
-    void endWatches(EtcdError error) {
-        member.watches().tell(new SessionsCommand.EndAll(error));
     }
 
     /** Transfers leadership if this member has it; completes when it no longer leads. */
@@ -417,7 +410,7 @@ public final class MemberNode implements Member {
     }
 
     void start(SnapshotStreamHandle handle) {
-        snapshotStreams.add(handle); // before reading guardian, so that a concurrent attach() finds the handle
+        snapshotStreams.add(handle);
         if (handle.isClosed()) { // the client left during authorization
             snapshotStreams.remove(handle);
             return;

@@ -17,7 +17,7 @@ import java.util.List;
  * other actors are waiting for a disk.
  */
 final class Timeouts {
-    static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration INTERVAL = Duration.ofMillis(250);
 
     /** Shorter than any request timeout, so a request that arrives during this sleep still fails on time. */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);

@@ -42,11 +42,6 @@ public sealed interface GuardianCommand {
     /** A rare peer message, whose decoding could hold up the transport's thread. */
     record Undecoded(long from, Bytes payload) implements GuardianCommand {}
 
-    /** The simulation is about to replace this actor system. */
-    enum Retire implements GuardianCommand {
-        INSTANCE
-    }
-
     /** Passed on as {@link RaftCommand.Campaign}. */
     enum Campaign implements GuardianCommand {
         INSTANCE

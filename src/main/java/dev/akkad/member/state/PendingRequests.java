@@ -249,11 +249,6 @@ public final class PendingRequests {
         }
     }
 
-    /** Call when no reader is running: lets all started reads expire again. */
-    public void putBackAll() {
-        byId.keySet().forEach(this::putBack);
-    }
-
     /** Answers a request; one that is unknown here (another member's, or timed out) is ignored. */
     public void complete(long id, Outcome outcome) {
         Reply<Outcome> reply = remove(id);

@@ -1,22 +1,14 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener;
 import java.util.function.Consumer;
 
 /** Messages to {@link WatchSessions}. */
 public sealed interface SessionsCommand
-        permits SessionsCommand.Open,
-                SessionsCommand.EndAll,
-                SessionsCommand.Recheck,
-                SessionsCommand.Describe,
-                HubStarted {
+        permits SessionsCommand.Open, SessionsCommand.Recheck, SessionsCommand.Describe, HubStarted {
 
     /** See {@link WatchStreamHandle#open}. */
     record Open(WatchStreamHandle handle, WatchListener listener) implements SessionsCommand {}
-
-    /** Fails every stream, for example when the ActorSystem is replaced. */
-    record EndAll(EtcdError error) implements SessionsCommand {}
 
     /** Permissions changed: every session rechecks its watches. */
     enum Recheck implements SessionsCommand {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The command queue of {@link WatchSessions}. It is kept outside the actor, so that unprocessed commands pass to the
- * next incarnation or the next ActorSystem: a client waits for each stream, and a session that missed a {@link
- * HubStarted} would wait forever.
+ * next incarnation: a client waits for each stream, and a session that missed a {@link HubStarted} would wait
+ * forever.
  */
 public final class WatchCommandQueue {
     private final Queue<SessionsCommand> work = new ConcurrentLinkedQueue<>();

@@ -12,7 +12,6 @@ import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.supervision.Supervisor;
-import dev.akkad.member.watch.SessionsCommand.EndAll;
 import dev.akkad.member.watch.SessionsCommand.Open;
 import dev.akkad.member.watch.SessionsCommand.Recheck;
 import java.time.Duration;
@@ -31,7 +30,6 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
             Dispatch.<WatchSessions, SessionsCommand, Behavior<Next>>over(SessionsCommand.class)
                     .on(Open.class, WatchSessions::onOpen)
                     .on(HubStarted.class, WatchSessions::onHubStarted)
-                    .on(EndAll.class, WatchSessions::onEndAll)
                     .on(Recheck.class, WatchSessions::onRecheck)
                     .on(SessionsCommand.Describe.class, WatchSessions::onDescribe)
                     .build();
@@ -160,11 +158,6 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     private Behavior<Next> onHubStarted(HubStarted started) {
         kept.hub = started;
         tellAll(started);
-        return this;
-    }
-
-    private Behavior<Next> onEndAll(EndAll endAll) {
-        tellAll(new SessionCommand.Fail(endAll.error()));
         return this;
     }
 

@@ -262,8 +262,8 @@ class WatchSessionActorTest {
 
         assertThat(errors.poll(WAIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(EtcdError.STOPPED);
         assertThat(sound.next().created()).isTrue();
-        sessions.tell(new SessionsCommand.EndAll(EtcdError.NO_LEADER));
-        assertThat(sound.error()).isEqualTo(EtcdError.NO_LEADER);
+        owner.tell(new HubOwner.Put("a"));
+        assertThat(sound.next().events()).hasSize(1);
     }
 
     /** A client that has asked for one watch. */
