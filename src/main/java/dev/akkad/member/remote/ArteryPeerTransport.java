@@ -1,9 +1,10 @@
 package dev.akkad.member.remote;
 
+import akka.actor.ActorPath;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Identify;
+import akka.actor.RootActorPath;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Adapter;
@@ -57,15 +58,20 @@ public final class ArteryPeerTransport implements PeerTransport {
     private volatile Host host;
 
     /** The actor system that carries the frames. */
-    private record Host(
-            ExtendedActorSystem classic, ActorRefResolver resolver, Bytes address, PeerRejections rejections) {
+    private record Host(ExtendedActorSystem classic, Bytes address, PeerRejections rejections) {
         static Host of(ActorSystem<?> system) {
             ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
             return new Host(
                     classic,
-                    ActorRefResolver.get(system),
                     Bytes.utf8(PeerAddress.of(system.address()).toString()),
                     new PeerRejections(classic::uptime));
+        }
+
+        /** Not by text: Akka would cache that in the calling thread, which then keeps a replaced system in memory. */
+        ActorRef<PeerFrame> inbox(PeerAddress peer, String name) {
+            ActorPath path =
+                    new RootActorPath(peer.toAkka(), "/").child("system").child(name);
+            return Adapter.toTyped(classic.provider().resolveActorRef(path));
         }
     }
 
@@ -228,9 +234,6 @@ public final class ArteryPeerTransport implements PeerTransport {
     }
 
     private PeerRoute.Inboxes inboxes(PeerAddress address) {
-        return new PeerRoute.Inboxes(
-                address,
-                host.resolver.resolveActorRef(address.actor(RAFT_INBOX)),
-                host.resolver.resolveActorRef(address.actor(BULK_INBOX)));
+        return new PeerRoute.Inboxes(address, host.inbox(address, RAFT_INBOX), host.inbox(address, BULK_INBOX));
     }
 }

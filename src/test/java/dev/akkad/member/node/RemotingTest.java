@@ -32,6 +32,7 @@ import dev.akkad.mvcc.KeyRange;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,6 +95,20 @@ final class RemotingTest {
     void aQuarantineAndADowningCostClientsNothing() {
         heals(leader, () -> quarantine(follower.akka, leader.akka));
         survives(follower, this::downTheFollower, () -> true);
+    }
+
+    /** The member's threads outlive the system, and must not keep it and its buffers in a thread-local cache. */
+    @Test
+    @Tier.Faults
+    void aReplacedActorSystemIsGarbageCollected() {
+        WeakReference<Object> replaced = new WeakReference<>(leader.akka.classicSystem());
+
+        heals(leader, () -> leader.akka.terminate());
+
+        serveUntil("the replaced system is collected", () -> {
+            System.gc();
+            return replaced.get() == null;
+        });
     }
 
     /** Akka removes the downed node only once its failure detector has given up on it. */
