@@ -233,6 +233,23 @@ class ArteryPeerTransportTest {
         assertThat(one.system.whenTerminated().isCompleted()).isFalse();
     }
 
+    @Test
+    void payloadsFlowBothWaysAfterAMoveToAnotherActorSystem() throws Exception {
+        connect();
+        ActorSystem<Void> next = ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, Node.config(ports.get(2)));
+        try {
+            two.transport.moveTo(next);
+            two.close();
+
+            Bytes moved = Bytes.utf8("moved");
+            assertThat(Node.sendUntilReceived(two, one, Lane.RAFT, moved)).isEqualTo(new Node.Received(2, moved));
+            assertThat(Node.sendUntilReceived(one, two, Lane.BULK, moved)).isEqualTo(new Node.Received(1, moved));
+        } finally {
+            next.terminate();
+            next.getWhenTerminated().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        }
+    }
+
     /** Akka compresses frequently used references, and may have seen this one before its actor existed. */
     @Test
     @Tier.Faults
