@@ -52,6 +52,7 @@ final class MutantsTest {
 
     /** Without bit rot every checksum is right, so this run shows that the other patches do nothing while off. */
     @Test
+    @Tier.Faults
     void aMutantWhoseBugIsNotReachedRunsAsTheShippedClasses() {
         Options options = Options.of(3).with(Setting.SECONDS, 6).with(Fault.BIT_ROT, 0);
 

@@ -3,6 +3,7 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.store.level.LevelDriver;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A killed process loses no write that was acknowledged as durable, whatever LevelDB was doing. */
 @Slow
+@Tier.Faults
 final class KillTest {
     private static final int ROUNDS = 3;
 

@@ -4,6 +4,7 @@ import static dev.akkad.api.service.QueueFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.api.MachineMember;
@@ -338,6 +339,7 @@ final class LockCallsTest {
     }
 
     @Test
+    @Tier.Faults
     void aThousandWaitersCostNoThread() throws InterruptedException {
         for (int i = 0; i < CROWD; i++) {
             member.done(new Request.LeaseGrant(10_000 + i, 3600));

@@ -9,6 +9,7 @@ import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
@@ -146,6 +147,7 @@ final class PagePortIT {
     }
 
     @Test
+    @Tier.Packaging
     void withoutTheClientPortsCertificateOnlyHealthIsShown(@TempDir Path directory) throws IOException {
         Pki authority = new Pki(directory, "authority");
         List<Integer> ports = Ports.free(3);

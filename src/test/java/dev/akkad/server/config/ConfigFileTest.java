@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Damage;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.MemberSettings.AutoCompaction.Mode;
 import dev.akkad.tls.TlsSettings.Allowed;
@@ -264,6 +265,7 @@ class ConfigFileTest {
     }
 
     @Test
+    @Tier.Faults
     void damagedInput() {
         Damage.check(
                 Damage.utf8(List.of(YAML, "a: &a {name: [\"\\u00e9\", 1e3]}\n<<: *a\n")),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.store.Fixtures;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -39,6 +40,7 @@ final class LevelDbTest {
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tier.Faults
     void keysAreReadWhileTheirTablesAreReplaced(LevelDriver driver) throws Exception {
         try (LevelDb db = LevelDb.open(root, Fixtures.small(driver))) {
             writeAll(db, 1);
@@ -65,6 +67,7 @@ final class LevelDbTest {
 
     /** As ours do, each batch holds the first key and the last: see {@link RewriteBrake}. */
     @Test
+    @Tier.Faults
     void aRewriteEndsHoweverFastOthersWrite() throws Exception {
         int batchesMax = 1000;
         try (LevelDb db = LevelDb.open(root, LevelSettings.store().withDriver(LevelDriver.NATIVE))) {

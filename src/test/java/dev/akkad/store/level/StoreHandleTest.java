@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.store.Fixtures;
 import dev.akkad.store.journal.JournalFormat;
 import java.io.IOException;
@@ -65,6 +66,7 @@ final class StoreHandleTest {
     @ParameterizedTest
     @CsvSource({"NATIVE, 1000", "JAVA, 200"})
     @Timeout(300)
+    @Tier.Faults
     void closingAndReopeningUnderRangeLoadNeverHurtsAReader(LevelDriver driver, int rounds) throws Exception {
         fill(driver);
         AtomicReference<StoreHandle> current = new AtomicReference<>();
