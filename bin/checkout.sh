@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2154 # bin/akkad sources this file, and sets home, jar and java_home
 
 is_stale() {
-  [ ! -f "$jar" ] || [ ! -d "$home/target/lib" ] ||
+  [ ! -f "$jar" ] || [ ! -f "$home/target/mutants.jar" ] || [ ! -d "$home/target/lib" ] ||
     [ -n "$(find "$home/src/main" "$home/pom.xml" -newer "$jar" -print -quit 2>/dev/null)" ]
 }
 

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.util.ContextInitializer;
+import ch.qos.logback.core.joran.spi.JoranException;
 import dev.akkad.Ports;
 import dev.akkad.server.config.DiscoveryService;
 import dev.akkad.server.config.ExitCode;
@@ -22,8 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 class ServerTest {
     @TempDir
@@ -52,6 +57,14 @@ class ServerTest {
         public void stop() {
             termination.complete(ExitCode.STOPPED);
         }
+    }
+
+    /** The launcher replaces the logging of this JVM, which other tests go on to use. */
+    @AfterAll
+    static void restoreLogging() throws JoranException {
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        context.reset();
+        new ContextInitializer(context).autoConfig();
     }
 
     private List<String> arguments(int port) {

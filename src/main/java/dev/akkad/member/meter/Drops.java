@@ -16,7 +16,7 @@ public final class Drops {
 
     /** Those that come with every restart of a peer are no warnings. */
     public enum Reason {
-        TOO_LARGE(Level.WARN, "the receiver has too small a heap for it, or runs a former release"),
+        TOO_LARGE(Level.WARN, "the receiver has too small a heap for it, or runs a previous release"),
         QUEUE_FULL(Level.WARN, "the sending buffer is full (overloaded network)"),
         UNREACHABLE(Level.INFO, "the peer cannot be reached"),
         CONNECTION_LOST(Level.INFO, "the connection ended before it was sent"),
