@@ -505,6 +505,9 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>2</forkCount>
+          <includes>
+            <include>**/*Test.java</include>
+          </includes>
           <groups>${akkad.tags}</groups>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
           <argLine>@{argLine} ${akkad.test.jvm}</argLine>

@@ -299,6 +299,10 @@ final class LaterMetricsIT {
                     && page.sum("etcd_network_snapshot_send_inflights_total") == 0
                     && MetricsPage.of(learner).sum("etcd_network_snapshot_receive_success") > 0;
         });
+        Eventually.holds(
+                "the learner has answered a probe",
+                LIMIT,
+                () -> MetricsPage.of(member).sum("etcd_network_active_peers") == 1);
         MetricsPage sender = MetricsPage.of(member);
         MetricsPage receiver = MetricsPage.of(learner);
         assertShown(sender, SENDER);
