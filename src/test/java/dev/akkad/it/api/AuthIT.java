@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -50,8 +51,8 @@ final class AuthIT {
     }
 
     private static Shell.Result run(ClusterMember member, String stdin, String line) {
-        List<String> command =
-                new ArrayList<>(List.of(Judges.etcdctl().toString(), "--endpoints=" + member.endpoint()));
+        List<String> command = new ArrayList<>(
+                List.of(Judges.etcdctl().toString(), "--endpoints=" + member.endpoint(), Etcdctl.PATIENT));
         for (String word : line.split(" ", -1)) {
             command.add(word.equals("''") ? "" : word);
         }

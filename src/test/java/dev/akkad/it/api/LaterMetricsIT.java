@@ -289,6 +289,7 @@ final class LaterMetricsIT {
         for (int i = 0; i < 100; i++) {
             cluster.client(0).execute(Action.Write.put("k", "w" + i), LIMIT);
         }
+        member.awaitLogCompaction();
         ClusterMember learner = cluster.member(1);
         learner.start(Changes.initialCluster(added));
         learner.awaitReady();

@@ -7,6 +7,7 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -183,7 +184,8 @@ final class MemberCommandsIT {
         private Shell.Result run(Program program, List<String> arguments) {
             List<String> command = new ArrayList<>(List.of(
                     pairing.program(program).toString(),
-                    "--endpoints=" + clusters.get(program).endpoints()));
+                    "--endpoints=" + clusters.get(program).endpoints(),
+                    Etcdctl.PATIENT));
             command.addAll(arguments);
             return Shell.run(LIMIT, Map.of(), command);
         }

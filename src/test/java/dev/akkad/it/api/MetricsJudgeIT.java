@@ -99,10 +99,11 @@ final class MetricsJudgeIT {
         try (Etcdctl.Running watch = etcdctl.start("watch", "k1", "--rev=20")) {
             Eventually.holds("events", LIMIT, () -> watch.output().contains("x"));
         }
-        Eventually.holds(
-                "the watch is over",
-                LIMIT,
-                () -> MetricsPage.of(cluster.member(0)).sum("etcd_debugging_mvcc_watcher_total") == 0);
+        Eventually.holds("the watch and its stream are over", LIMIT, () -> {
+            MetricsPage page = MetricsPage.of(cluster.member(0));
+            return page.sum("etcd_debugging_mvcc_watcher_total") == 0
+                    && page.sum("etcd_debugging_mvcc_watch_stream_total") == 0;
+        });
     }
 
     private static MetricsPage page(Program program) {

@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import dev.akkad.ctl.Akkadctl;
 import dev.akkad.ctl.command.Io;
-import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import java.io.ByteArrayInputStream;
@@ -37,9 +36,8 @@ final class ParitySide {
     ParitySide(TestCluster server, @Nullable Path tool) {
         this.server = server;
         this.tool = tool;
-        Matcher ids = MEMBER.matcher(new Etcdctl(server.endpoints())
-                .run("member", "list", "-w", "json")
-                .ok());
+        Matcher ids = MEMBER.matcher(
+                server.etcdctl().run("member", "list", "-w", "json").ok());
         if (!ids.find()) {
             throw new IllegalStateException("no ids");
         }
@@ -111,9 +109,8 @@ final class ParitySide {
 
     /** At most one is new; in some formats its id is not shown. */
     private void learnLeases() {
-        Matcher ids = LEASE.matcher(new Etcdctl(server.endpoints())
-                .run("lease", "list", "-w", "json")
-                .ok());
+        Matcher ids = LEASE.matcher(
+                server.etcdctl().run("lease", "list", "-w", "json").ok());
         while (ids.find()) {
             long id = Long.parseLong(ids.group(1));
             if (!leases.contains(id)) {

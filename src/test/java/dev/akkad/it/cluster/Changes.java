@@ -43,7 +43,12 @@ public final class Changes {
         command[2] = member.name();
         command[3] = "--peer-urls=" + member.peerUrl();
         System.arraycopy(flags, 0, command, 4, flags.length);
-        member.start(initialCluster(insist(index, command)));
+        String added = insist(index, command);
+        if (cluster.isInThisJvm()) {
+            // It asks its peers at once, and exits if the first to answer has not applied the change.
+            cluster.awaitAppliedByAll(index);
+        }
+        member.start(initialCluster(added));
         return member;
     }
 
@@ -80,7 +85,7 @@ public final class Changes {
     public String insist(int index, String... command) {
         return Eventually.find(String.join(" ", command), LIMIT, () -> {
             String[] patient = Arrays.copyOf(command, command.length + 1);
-            patient[command.length] = "--command-timeout=15s";
+            patient[command.length] = Etcdctl.PATIENT;
             Shell.Result result = cluster.etcdctl(index).run(patient);
             boolean passes = result.exit() != 0 && PASSING.stream().anyMatch(result.stderr()::contains);
             return passes ? Optional.empty() : Optional.of(result.ok());

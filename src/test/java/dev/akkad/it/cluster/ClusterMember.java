@@ -242,6 +242,11 @@ public final class ClusterMember implements AutoCloseable {
         });
     }
 
+    /** Waits until its Raft log no longer begins at index 1, which follows a store write in the background. */
+    public void awaitLogCompaction() {
+        Eventually.holds(name + " compacts its log", () -> log().contains("saved snapshot to disk"));
+    }
+
     public boolean isAlive() {
         return run != null && run.isAlive();
     }

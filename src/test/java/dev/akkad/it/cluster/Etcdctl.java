@@ -11,12 +11,28 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the real etcdctl, or a compatible tool, against some endpoints. */
-public record Etcdctl(Path program, String endpoints) {
+/**
+ * Runs the real etcdctl, or a compatible tool, against some endpoints.
+ *
+ * @param flags precede each command's own, which override them
+ */
+public record Etcdctl(Path program, String endpoints, List<String> flags) {
+    /** In a cold JVM on a busy machine, a member's first response can take longer than the default of 5 s. */
+    public static final String PATIENT = "--command-timeout=15s";
+
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     public Etcdctl(String endpoints) {
         this(Judges.etcdctl(), endpoints);
+    }
+
+    public Etcdctl(Path program, String endpoints) {
+        this(program, endpoints, List.of());
+    }
+
+    /** With a longer time-out for each command. */
+    public Etcdctl patient() {
+        return new Etcdctl(program, endpoints, List.of(PATIENT));
     }
 
     /** akkadctl, with the same endpoints. */
@@ -38,6 +54,7 @@ public record Etcdctl(Path program, String endpoints) {
 
     private List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString(), "--endpoints=" + endpoints));
+        command.addAll(flags);
         command.addAll(Arrays.asList(arguments));
         return command;
     }

@@ -62,7 +62,7 @@ public final class TestCluster implements Members, AutoCloseable {
      */
     public static TestCluster impatient(int size, String... flags) {
         TestCluster cluster = create(size, flags);
-        if (cluster.form == Form.THIS_JVM && cluster.program == Program.AKKAD) {
+        if (cluster.isInThisJvm()) {
             cluster.flagsOfJoiners = IMPATIENT;
             cluster.members.forEach(member -> member.flags(IMPATIENT));
         }
@@ -190,12 +190,21 @@ public final class TestCluster implements Members, AutoCloseable {
 
     /** etcdctl with all endpoints. */
     public Etcdctl etcdctl() {
-        return new Etcdctl(endpoints());
+        return etcdctl(endpoints());
     }
 
     /** etcdctl with one endpoint. */
     public Etcdctl etcdctl(int index) {
-        return new Etcdctl(member(index).endpoint());
+        return etcdctl(member(index).endpoint());
+    }
+
+    private Etcdctl etcdctl(String endpoints) {
+        Etcdctl etcdctl = new Etcdctl(endpoints);
+        return isInThisJvm() ? etcdctl.patient() : etcdctl;
+    }
+
+    boolean isInThisJvm() {
+        return form == Form.THIS_JVM && program == Program.AKKAD;
     }
 
     /** A client of one member only, without retries; shared, and closed with the cluster. */
@@ -251,6 +260,14 @@ public final class TestCluster implements Members, AutoCloseable {
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + ", but " + seen, e);
         }
+    }
+
+    /** Waits until all running members have applied what this one has applied by now. */
+    public void awaitAppliedByAll(int index) {
+        long applied = client(index).status().getRaftAppliedIndex();
+        Eventually.holds(
+                "all members have applied entry " + applied,
+                () -> running().allMatch(other -> client(other).applied() >= applied));
     }
 
     private Optional<Long> newestRevision() {

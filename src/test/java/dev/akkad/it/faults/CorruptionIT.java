@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -125,6 +126,12 @@ final class CorruptionIT {
             long revision = write(cluster, 3);
             cluster.etcdctl().run("compaction", Long.toString(revision - 5)).ok();
             cluster.awaitSameHash(LIMIT);
+            Eventually.holds(
+                    "each member has hashed the compaction",
+                    LIMIT,
+                    () -> IntStream.range(0, cluster.size())
+                            .allMatch(index ->
+                                    cluster.client(index).hashKv(revision - 5).endsWith(" -1")));
             assertThat(cluster.members())
                     .extracting(member ->
                             cluster.client(cluster.members().indexOf(member)).hashKv(revision - 5))

@@ -98,6 +98,8 @@ final class MembershipIT {
             for (int i = 0; i < 100; i++) {
                 cluster.client(0).execute(Action.Write.put("k", "v" + i), LIMIT);
             }
+            cluster.member(0).awaitLogCompaction();
+            cluster.member(1).awaitLogCompaction();
             ClusterMember heir = changes.add(1);
 
             assertThat(HttpPage.get(heir.clientUrl() + "/metrics").lines("etcd_network_snapshot_receive_success"))
@@ -123,6 +125,7 @@ final class MembershipIT {
             ClusterMember member = cluster.member(2);
             long id = Long.parseUnsignedLong(
                     found("local-member-id\":\"([0-9a-f]+)", member).get(0), 16);
+            cluster.awaitAppliedByAll(2); // the others know from its publication that it has run
             member.kill();
             FileTree.delete(member.dataDirectory());
             try (DataDir refused = DataDir.open(member.dataDirectory())) {
@@ -149,6 +152,7 @@ final class MembershipIT {
     void aSecondEmptyProcessOfARunningMemberIsRefused(@TempDir Path directory) {
         try (TestCluster cluster = TestCluster.impatient(2)) {
             ClusterMember original = cluster.member(1);
+            cluster.awaitAppliedByAll(1); // the other knows from its publication that it has run
             List<Integer> ports = Ports.free(2);
             ClusterMember second =
                     new ClusterMember(Program.underTest(), original.name(), directory, ports.get(0), ports.get(1));

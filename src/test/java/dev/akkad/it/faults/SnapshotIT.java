@@ -220,7 +220,7 @@ final class SnapshotIT {
             names = {"FIRST_PIECES", "HALF_RECEIVED"})
     @Tier.Check
     void aLeaderMayDieWhileItSends(Moment moment) {
-        try (TestCluster cluster = TestCluster.impatient(3, SHORT_LOG)) {
+        try (TestCluster cluster = cluster()) {
             for (int tries = 0; ; tries++) {
                 assertThat(tries).as("tries to hit this moment").isLessThan(TRIES);
                 int follower = cluster.follower();

@@ -112,7 +112,7 @@ final class PagePortIT {
     void withAuthenticationOnlyRootMayUseTheLab() {
         try (ClusterMember member = start(
                 "--lab", "--listen-lab-url=http://127.0.0.1:" + Ports.free(1).get(0))) {
-            Etcdctl etcdctl = new Etcdctl(member.endpoint());
+            Etcdctl etcdctl = new Etcdctl(member.endpoint()).patient();
             Stream.of("user add root:secret", "user grant-role root root", "user add guest:secret", "auth enable")
                     .forEach(command -> etcdctl.run(command.split(" ", -1)).ok());
             String guest = login("guest");
@@ -143,7 +143,7 @@ final class PagePortIT {
     private static Function<String, Shell.Result> etcdctl(Pki authority, Pki.Pair client, String url) {
         String flags = "--cacert=%s --cert=%s --key=%s "
                 .formatted(authority.certificate(), client.certificate(), client.key());
-        return command -> new Etcdctl(url).run((flags + command).split(" ", -1));
+        return command -> new Etcdctl(url).patient().run((flags + command).split(" ", -1));
     }
 
     @Test
@@ -237,7 +237,7 @@ final class PagePortIT {
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
                 ClusterMember member = TestCluster.single(
                         Program.AKKAD, "--listen-page-url=http://127.0.0.1:" + taken.getLocalPort())) {
-            new Etcdctl(member.endpoint()).run("put", "k", "v").ok();
+            new Etcdctl(member.endpoint()).patient().run("put", "k", "v").ok();
 
             Eventually.holds("it warns", () -> member.log().contains("cannot serve the page"));
         }
