@@ -12,6 +12,7 @@ import dev.akkad.it.cluster.Watching;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,11 +81,16 @@ final class EndpointsIT {
         String lease = etcdctl.run("lease", "grant", "60").ok().split(" ", -1)[1];
 
         etcdctl.run("put", "--lease=" + lease, "leased", "x").ok();
+        long before = System.nanoTime();
         assertThat(etcdctl.run("lease", "keep-alive", "--once", lease).ok())
                 .isEqualTo("lease %s keepalived with TTL(60)", lease);
-        assertThat(etcdctl.run("lease", "timetolive", "--keys", lease).ok())
-                .matches("lease %s granted with TTL\\(60s\\), remaining\\((59|60)s\\), attached keys\\(\\[leased]\\)"
-                        .formatted(lease));
+        String shown = etcdctl.run("lease", "timetolive", "--keys", lease).ok();
+        long passed = Duration.ofNanos(System.nanoTime() - before).toSeconds();
+        String form = "lease %s granted with TTL(60s), remaining(%ds), attached keys([leased])";
+        assertThat(shown)
+                .isIn(LongStream.rangeClosed(59 - passed, 60)
+                        .mapToObj(remaining -> form.formatted(lease, remaining))
+                        .toList());
         assertThat(etcdctl.run("lease", "list").lines()).contains(lease);
         assertThat(etcdctl.run("lease", "revoke", lease).ok()).isEqualTo("lease %s revoked", lease);
         assertThat(etcdctl.run("get", "leased").ok()).isEmpty();
