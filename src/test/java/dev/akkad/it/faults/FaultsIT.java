@@ -2,7 +2,6 @@ package dev.akkad.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
@@ -35,13 +34,13 @@ import org.junit.jupiter.api.Timeout;
 @SharesTheMachine
 @Tier.Faults
 @AsProcesses
-@AlsoOnEtcd
 final class FaultsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int WARM_UP_WRITES = Tier.size(100, 300);
 
     @Test
     @Tier.Check
+    @AlsoOnEtcd
     void everyAcknowledgedWriteSurvivesTheDeathOfTheLeader() {
         try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
@@ -63,6 +62,7 @@ final class FaultsIT {
 
     @Test
     @Tier.Check
+    @AlsoOnEtcd
     void everyAcknowledgedWriteSurvivesTheDeathOfAllMembersAtOnce() {
         try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
@@ -82,6 +82,7 @@ final class FaultsIT {
     }
 
     @Test
+    @AlsoOnEtcd
     void withOneMemberGoneForGoodAnotherMayRestart() {
         try (TestCluster cluster = TestCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
@@ -99,6 +100,7 @@ final class FaultsIT {
     }
 
     @Test
+    @AlsoOnEtcd
     void aPausedLeaderServesNoStaleRead() {
         try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
@@ -126,6 +128,7 @@ final class FaultsIT {
 
     /** It would vote a second time and forget what it acknowledged. */
     @Test
+    @AlsoOnEtcd
     void aMemberThatLostItsDirectoryIsRejected() {
         try (TestCluster cluster = TestCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
@@ -153,10 +156,9 @@ final class FaultsIT {
         }
     }
 
-    /** No peer answers its cluster query in time: it waits for an answer, and does not vote until then. */
+    /** No peer answers its cluster query in time: it does not vote until one does. etcd goes on, and may vote twice. */
     @Test
     void aMemberThatLostItsDirectoryWaitsUntilTheOthersAnswer() {
-        assumeTrue(Program.underTest() == Program.AKKAD, "etcd goes on, and may vote a second time");
         try (TestCluster cluster = TestCluster.of(3)) {
             cluster.client(0).execute(Action.Write.put("k", "before"));
             cluster.awaitSameHash(LIMIT);
