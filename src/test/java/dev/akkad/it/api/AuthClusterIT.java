@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Jetcd;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 /** Users, roles and tokens on three members: by etcdctl, by jetcd, and by the gateway. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@AsProcesses // the search for passwords must see their standard output and error
 final class AuthClusterIT {
     private static final String ROOT_PASSWORD = "root-has-a-long-password";
     private static final String ALICE_PASSWORD = "alice-has-a-long-password";
