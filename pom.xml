@@ -64,7 +64,7 @@
     <!-- bin/check sets these for each tier; see Tier. -->
     <akkad.tier>any</akkad.tier>
     <akkad.tags>any() | none()</akkad.tags>
-    <akkad.reports>${project.build.directory}/reports/any</akkad.reports>
+    <akkad.reports>${project.build.directory}/test-reports/any</akkad.reports>
     <akkad.test.jvm />
     <akkad.packages.skip>false</akkad.packages.skip>
     <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
