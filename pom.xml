@@ -70,7 +70,6 @@
     <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
     <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <akkad.archive.skip>true</akkad.archive.skip>
-    <program.directory>${project.build.directory}</program.directory>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
     <embed.classes>${embed.files}.jar</embed.classes>
     <!-- Under which name and address akkad-embed is published; see docs/EMBEDDING.md. -->
@@ -563,7 +562,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.0</version>
         <configuration>
-          <outputDirectory>${program.directory}</outputDirectory>
           <excludes>
             <!-- In akkad-embed. -->
             <exclude>dev/akkad/embed/**</exclude>
@@ -595,7 +593,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${program.directory}/lib</outputDirectory>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
@@ -678,10 +676,10 @@
             </goals>
             <configuration>
               <target>
-                <mkdir dir="${program.directory}" />
+                <mkdir dir="${project.build.directory}" />
                 <exec executable="${project.basedir}/deploy/version" failonerror="true" logerror="true"
-                    output="${program.directory}/version" />
-                <copy file="${program.directory}/version" overwrite="true"
+                    output="${project.build.directory}/version" />
+                <copy file="${project.build.directory}/version" overwrite="true"
                     tofile="${project.build.outputDirectory}/dev/akkad/member/version.txt" />
               </target>
             </configuration>
@@ -713,7 +711,7 @@
                   <flattenmapper />
                 </pathconvert>
                 <delete>
-                  <fileset dir="${program.directory}/lib" excludes="${libraries}" erroronmissingdir="false" />
+                  <fileset dir="${project.build.directory}/lib" excludes="${libraries}" erroronmissingdir="false" />
                 </delete>
               </target>
             </configuration>

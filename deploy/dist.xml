@@ -2,8 +2,8 @@
 <!-- Packs the Debian package and the archives into target/dist. pom.xml runs it, with the properties that it uses. -->
 <project name="akkad" default="pack">
   <property name="work" location="${project.build.directory}" />
-  <property name="dist" location="${program.directory}/dist" />
-  <loadfile property="version" srcfile="${program.directory}/version">
+  <property name="dist" location="${project.build.directory}/dist" />
+  <loadfile property="version" srcfile="${project.build.directory}/version">
     <filterchain>
       <striplinebreaks />
     </filterchain>
@@ -29,10 +29,10 @@
       </filterset>
     </copy>
     <taskdef name="deb" classname="org.vafer.jdeb.ant.DebAntTask" />
-    <deb destfile="${program.directory}/akkad.deb" control="${work}/control">
+    <deb destfile="${project.build.directory}/akkad.deb" control="${work}/control">
       <data src="${work}/stage.tar" type="archive" />
     </deb>
-    <copy file="${program.directory}/akkad.deb" tofile="${dist}/akkad_${version}_all.deb" />
+    <copy file="${project.build.directory}/akkad.deb" tofile="${dist}/akkad_${version}_all.deb" />
   </target>
 
   <target name="pack" depends="deb">

@@ -32,7 +32,7 @@
 
   <target name="engine">
     <delete dir="${out}" />
-    <copy todir="${inside}" file="${program.directory}/akkad.jar" />
+    <copy todir="${inside}" file="${project.build.directory}/akkad.jar" />
     <copy todir="${out}/engine">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />
       <fileset dir="${basedir}/deploy/maven/engine" />
@@ -43,7 +43,7 @@
       <file file="${org.ow2.asm:asm:jar}" />
       <file file="${org.ow2.asm:asm-commons:jar}" />
       <file file="${org.ow2.asm:asm-tree:jar}" />
-      <fileset dir="${program.directory}/lib">
+      <fileset dir="${project.build.directory}/lib">
         <!-- Members of one JVM need no remoting. -->
         <exclude name="akka-cluster*" />
         <exclude name="akka-coordination*" />
