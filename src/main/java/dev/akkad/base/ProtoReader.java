@@ -42,6 +42,11 @@ public final class ProtoReader {
         return field;
     }
 
+    /** The number of bytes read so far. */
+    public int position() {
+        return position;
+    }
+
     public long varint() {
         Checks.require(wireType == 0, "wire type of field %d: %d (expected: 0)", field, wireType);
         return rawVarint();

@@ -2,9 +2,11 @@ package dev.akkad.lab;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.LogOverflow;
 import java.io.IOException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A store whose writes can block, be slow, fail, or crash the process. Everything else is delegated. */
@@ -123,6 +125,11 @@ final class LabStore implements CheckpointStore {
     @Override
     public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
         real.scanRevisions(fromMain, toMain, visitor);
+    }
+
+    @Override
+    public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
+        real.scanHeads(fromMain, toMain, visitor);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionHead;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A store decorator that reports every changed bucket record to {@link StateHashes}. */
@@ -82,5 +84,10 @@ record HashedStore(MachineStore store, StateHashes hashes) implements MachineSto
     @Override
     public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
         store.scanRevisions(fromMain, toMain, visitor);
+    }
+
+    @Override
+    public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
+        store.scanHeads(fromMain, toMain, visitor);
     }
 }

@@ -3,6 +3,7 @@ package dev.akkad.mvcc;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
+import java.util.Arrays;
 
 /**
  * Encodes a version byte for byte like etcd's {@code mvccpb.KeyValue}, because hashes and snapshots expose the bytes.
@@ -57,6 +58,25 @@ public final class KeyValueCodec {
     /** The same with an empty value, for scans of millions of versions that need only keys and metadata. */
     public static KeyValue decodeWithoutValue(Bytes encoded) {
         return decode(encoded, false);
+    }
+
+    /** The encoding with its value cut out. Malformed bytes stay whole, for their reader to refuse. */
+    public static Bytes withoutValue(Bytes encoded) {
+        ProtoReader reader = new ProtoReader(encoded);
+        try {
+            for (int begin = 0; reader.next(); begin = reader.position()) {
+                reader.skip();
+                if (reader.field() == VALUE) {
+                    int after = encoded.length() - reader.position();
+                    byte[] rest = Arrays.copyOf(encoded.unsafeArray(), begin + after);
+                    System.arraycopy(encoded.unsafeArray(), reader.position(), rest, begin, after);
+                    return Bytes.wrap(rest);
+                }
+            }
+            return encoded;
+        } catch (IllegalArgumentException malformed) {
+            return encoded;
+        }
     }
 
     private static KeyValue decode(Bytes encoded, boolean withValue) {

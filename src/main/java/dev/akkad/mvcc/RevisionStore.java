@@ -1,6 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,12 @@ public interface RevisionStore {
      * as of some moment during the call, until the visitor returns false.
      */
     void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor);
+
+    /** Like {@link #scanRevisions}, without the values, which a store on disk then does not read. */
+    default void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
+        scanRevisions(
+                fromMain, toMain, (at, tombstone, encoded) -> visitor.test(RevisionHead.of(at, tombstone, encoded)));
+    }
 
     /** Receives one stored revision. */
     @FunctionalInterface

@@ -135,7 +135,7 @@ public final class LogScan implements Closeable {
     }
 
     /** A checksum as LevelDB stores it. */
-    static int masked(CRC32C crc) {
+    public static int masked(CRC32C crc) {
         int sum = (int) crc.getValue();
         return ((sum >>> 15) | (sum << 17)) + 0xa282ead8;
     }
