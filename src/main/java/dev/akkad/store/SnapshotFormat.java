@@ -4,7 +4,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -17,53 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotFormat {
     private static final int MAGIC = 0x414b5331;
     private static final int HEADER_BYTES = 8;
-    private static final int END_BYTES = 16;
 
     private SnapshotFormat() {}
 
-    /** A growable byte FIFO. */
-    private static final class Queue {
-        private byte[] bytes = new byte[8192];
-        private int start;
-        private int end;
-
-        int length() {
-            return end - start;
-        }
-
-        int intAt(int offset) {
-            return ByteBuffer.wrap(bytes).getInt(start + offset);
-        }
-
-        long longAt(int offset) {
-            return ByteBuffer.wrap(bytes).getLong(start + offset);
-        }
-
-        void add(byte[] more) {
-            if (bytes.length - end < more.length) {
-                int length = length();
-                byte[] target = bytes.length - length < more.length
-                        ? new byte[Math.max(bytes.length * 2, length + more.length)]
-                        : bytes;
-                System.arraycopy(bytes, start, target, 0, length);
-                bytes = target;
-                start = 0;
-                end = length;
-            }
-            System.arraycopy(more, 0, bytes, end, more.length);
-            end += more.length;
-        }
-
-        byte[] take(int length) {
-            byte[] taken = Arrays.copyOfRange(bytes, start, start + length);
-            start += length;
-            return taken;
-        }
-    }
-
-    /** Turns records into bytes. */
+    /** Turns records into bytes. It keeps their arrays until they are taken. */
     static final class Writer {
-        private final Queue queue = new Queue();
+        private final ByteQueue queue = new ByteQueue();
         private final CRC32C crc = new CRC32C();
         private long count;
 
@@ -71,7 +29,7 @@ final class SnapshotFormat {
             add(ByteBuffer.allocate(4).putInt(MAGIC).array());
         }
 
-        int available() {
+        long available() {
             return queue.length();
         }
 
@@ -93,8 +51,7 @@ final class SnapshotFormat {
         /** The next bytes, at most {@code bytesMax}; null when there are none. */
         @Nullable
         Bytes take(int bytesMax) {
-            int length = Math.min(bytesMax, queue.length());
-            return length == 0 ? null : Bytes.wrap(queue.take(length));
+            return queue.poll(bytesMax);
         }
 
         private void add(byte[] bytes) {
@@ -111,11 +68,22 @@ final class SnapshotFormat {
 
     /** Turns bytes back into records; {@link #isComplete} only after a whole, intact stream. */
     static final class Reader {
-        private final Queue queue = new Queue();
+        private enum Part {
+            MAGIC,
+            HEADER,
+            RECORD,
+            END,
+            NOTHING
+        }
+
+        private final ByteQueue queue = new ByteQueue();
         private final CRC32C crc = new CRC32C();
         private final Sink sink;
-        private boolean begun;
-        private boolean complete;
+        private Part expected = Part.MAGIC;
+        private int keyLength;
+        /** After a key length of 0, the upper half of the record count. */
+        private int valueLength;
+
         private long count;
 
         Reader(Sink sink) {
@@ -123,71 +91,67 @@ final class SnapshotFormat {
         }
 
         boolean isComplete() {
-            return complete;
+            return expected == Part.NOTHING;
         }
 
         void add(Bytes piece) throws IOException {
             queue.add(piece.unsafeArray());
-            if (!begun && queue.length() >= 4) {
-                begin();
-            }
-            boolean any = begun;
-            while (any) {
-                any = next();
+            while (queue.length() >= expectedBytes()) {
+                expected = switch (expected) {
+                    case MAGIC -> magic();
+                    case HEADER -> header();
+                    case RECORD -> record();
+                    case END -> end();
+                    case NOTHING -> throw new IOException("snapshot stream has trailing bytes");
+                };
             }
         }
 
-        private void begin() throws IOException {
-            if (queue.intAt(0) != MAGIC) {
+        private int expectedBytes() {
+            return switch (expected) {
+                case MAGIC -> Integer.BYTES;
+                case HEADER, END -> HEADER_BYTES;
+                case RECORD -> keyLength + valueLength;
+                case NOTHING -> 1;
+            };
+        }
+
+        private Part magic() throws IOException {
+            if (takeInt() != MAGIC) {
                 throw new IOException("snapshot stream has an unknown magic number");
             }
-            take(4);
-            begun = true;
+            return Part.HEADER;
         }
 
-        private boolean next() throws IOException {
-            if (complete) {
-                if (queue.length() > 0) {
-                    throw new IOException("snapshot stream has trailing bytes");
-                }
-                return false;
+        private Part header() throws IOException {
+            keyLength = takeInt();
+            valueLength = takeInt();
+            if (keyLength == 0) {
+                return Part.END;
             }
-            if (queue.length() < HEADER_BYTES) {
-                return false;
-            }
-            int keyLength = queue.intAt(0);
-            return keyLength == 0 ? end() : record(keyLength, queue.intAt(4));
-        }
-
-        private boolean record(int keyLength, int valueLength) throws IOException {
-            boolean possible =
-                    keyLength > 0 && valueLength >= 0 && (long) keyLength + valueLength <= SizeLimits.RECORD_BYTES_MAX;
-            if (!possible) {
+            if (keyLength < 0 || valueLength < 0 || (long) keyLength + valueLength > SizeLimits.RECORD_BYTES_MAX) {
                 throw new IOException("snapshot stream has a record of impossible length");
             }
-            if (queue.length() < HEADER_BYTES + keyLength + valueLength) {
-                return false;
-            }
-            take(HEADER_BYTES);
-            byte[] key = take(keyLength);
-            byte[] value = take(valueLength);
-            sink.record(key, value);
-            count++;
-            return true;
+            return Part.RECORD;
         }
 
-        private boolean end() throws IOException {
-            if (queue.length() < END_BYTES) {
-                return false;
-            }
-            long expected = queue.longAt(4);
-            take(12);
-            if (queue.intAt(0) != (int) crc.getValue() || expected != count) {
+        private Part record() throws IOException {
+            sink.record(take(keyLength), take(valueLength));
+            count++;
+            return Part.HEADER;
+        }
+
+        private Part end() throws IOException {
+            long announced = (long) valueLength << Integer.SIZE | Integer.toUnsignedLong(takeInt());
+            int checksum = (int) crc.getValue();
+            if (takeInt() != checksum || announced != count) {
                 throw new IOException("snapshot stream is damaged: its checksum does not match");
             }
-            queue.take(4);
-            complete = true;
-            return true;
+            return Part.NOTHING;
+        }
+
+        private int takeInt() {
+            return ByteBuffer.wrap(take(Integer.BYTES)).getInt();
         }
 
         private byte[] take(int length) {

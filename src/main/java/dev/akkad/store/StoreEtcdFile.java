@@ -7,8 +7,6 @@ import dev.akkad.store.bolt.BoltLayout;
 import dev.akkad.store.bolt.BoltWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoreEtcdFile implements CheckpointStore.EtcdFile {
     private final StoreView view;
-    private final Deque<byte[]> finished = new ArrayDeque<>();
-    private long finishedBytes;
-    private int taken;
+    private final ByteQueue finished = new ByteQueue();
     private EtcdRecords records;
     private @Nullable BoltLayout layout;
     private String version = "";
@@ -51,7 +47,7 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
             view.rewind();
             // Readers ignore the transaction id, but it must be at least 1 in both meta pages.
             records =
-                    new EtcdRecords(BoltWriter.writing(measured, view.meta().index() + 2, this::finished), view.meta());
+                    new EtcdRecords(BoltWriter.writing(measured, view.meta().index() + 2, finished::add), view.meta());
             layout = measured;
             return true;
         } catch (IOException e) {
@@ -68,11 +64,6 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
             records.add(view.key(), view.value());
         }
         return true;
-    }
-
-    private void finished(byte[] pages) {
-        finished.add(pages);
-        finishedBytes += pages.length;
     }
 
     @Override
@@ -100,7 +91,7 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
         measured();
         try {
             view.requireOpen("copy");
-            while (!ended && finishedBytes < bytesMax) {
+            while (!ended && finished.length() < bytesMax) {
                 if (!feed(1)) {
                     records.finish();
                     ended = true;
@@ -109,25 +100,7 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return finishedBytes == 0 ? null : take((int) Math.min(bytesMax, finishedBytes));
-    }
-
-    private Bytes take(int length) {
-        byte[] piece = new byte[length];
-        int at = 0;
-        while (at < length) {
-            byte[] first = finished.element();
-            int part = Math.min(length - at, first.length - taken);
-            System.arraycopy(first, taken, piece, at, part);
-            at += part;
-            taken += part;
-            if (taken == first.length) {
-                finished.remove();
-                taken = 0;
-            }
-        }
-        finishedBytes -= length;
-        return Bytes.wrap(piece);
+        return finished.poll(bytesMax);
     }
 
     /** Synchronized: closing the cursor during a read would crash the native driver. */

@@ -8,6 +8,7 @@ import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;
 import dev.akkad.member.codec.PeerMessage.RaftBatch;
 import dev.akkad.member.codec.PeerMessage.RoundTrip;
 import dev.akkad.member.codec.PeerMessage.SnapshotAck;
+import dev.akkad.member.codec.PeerMessage.SnapshotChunk;
 import dev.akkad.member.codec.PeerMessage.YouAreKnown;
 import dev.akkad.member.codec.PeerMessage.YouAreRemoved;
 import java.util.Map;
@@ -59,6 +60,13 @@ final class DirectPeerMessages {
             throw new AssertionError("no encoding for " + message.getClass());
         }
         out.endKind();
+    }
+
+    /** Only Jackson reads a chunk, which keeps that work off Raft's thread. */
+    static void writeWithoutTokens(CborWriter out, SnapshotChunk m) {
+        out.kind("chunk").number(m.index()).number(m.term()).number(m.offset()).bool(m.last());
+        out.number(m.checksum()).bytes(m.data()).size(0);
+        out.number(m.transfer()).number(m.attempt()).endKind();
     }
 
     static PeerMessage read(CborReader in) {

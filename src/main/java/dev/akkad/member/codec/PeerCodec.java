@@ -14,6 +14,13 @@ public final class PeerCodec {
         return CborWriter.write(batch, DirectPeerMessages::write, COPIED_BYTES_MAX);
     }
 
+    /** The same bytes as {@link #encode}; the data are copied only if there are tokens. */
+    public static CompositeBytes encodeChunk(PeerMessage.SnapshotChunk chunk) {
+        return chunk.tokens().isEmpty()
+                ? CborWriter.write(chunk, DirectPeerMessages::writeWithoutTokens, COPIED_BYTES_MAX)
+                : CompositeBytes.of(encode(chunk));
+    }
+
     public static Bytes encode(PeerMessage message) {
         return DirectPeerMessages.writes(message)
                 ? CborWriter.write(message, DirectPeerMessages::write)

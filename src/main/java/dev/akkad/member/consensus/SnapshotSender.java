@@ -236,7 +236,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
     }
 
     private void send(SnapshotWindow.Piece piece) {
-        PeerMessage chunk = new PeerMessage.SnapshotChunk(
+        PeerMessage.SnapshotChunk chunk = new PeerMessage.SnapshotChunk(
                 snapshot.index(),
                 snapshot.term(),
                 piece.offset(),
@@ -246,7 +246,7 @@ final class SnapshotSender extends AbstractBehavior<SnapshotSender.Command> {
                 piece.last() ? identities.tokens().issuedUpTo(snapshot.index()) : List.of(),
                 order.transfer(),
                 attempt);
-        peerState.transport().send(order.to(), PeerTransport.Lane.BULK, PeerCodec.encode(chunk));
+        peerState.transport().send(order.to(), PeerTransport.Lane.BULK, PeerCodec.encodeChunk(chunk));
     }
 
     private Behavior<Command> onSilence() {

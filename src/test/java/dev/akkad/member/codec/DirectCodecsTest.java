@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import dev.akkad.base.LaterField;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.RaftEvent;
@@ -34,6 +35,30 @@ class DirectCodecsTest {
                         .isEqualTo(DirectPeerMessages.writes(message) ? message : null);
             }
         }
+    }
+
+    @Test
+    void chunksHaveJacksonsBytes() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            PeerMessage.SnapshotChunk chunk = new RandomRecords(seed).of(PeerMessage.SnapshotChunk.class);
+
+            assertThat(PeerCodec.encodeChunk(chunk).joined())
+                    .as("seed %d", seed)
+                    .isEqualTo(JacksonCodec.encode(PeerMessage.class, chunk));
+        }
+    }
+
+    @Test
+    void aChunkRefersToItsData() {
+        byte[] data = new byte[256 * 1024];
+        var chunk = new PeerMessage.SnapshotChunk(1, 1, 0, false, 0, Bytes.wrap(data), List.of(), 1, 1);
+        List<byte[]> arrays = new ArrayList<>();
+
+        CompositeBytes encoded = PeerCodec.encodeChunk(chunk);
+
+        encoded.writeTo((array, offset, length) -> arrays.add(array), 0, encoded.length());
+        assertThat(arrays).filteredOn(array -> array == data).hasSize(1);
+        assertThat(encoded.joined()).isEqualTo(PeerCodec.encode(chunk));
     }
 
     @Test
