@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * write, but its readers may finish: a database closes only after its last reader.
  *
  * <p>Installing a snapshot takes three steps: {@link #incoming} receives and syncs it; the caller records the
- * installation in its journal; {@link #adopt} makes it the store with one atomic rename. A received snapshot that the
+ * installation in its journal; {@link #adopt} names it as the store in the {@link IdentityFile}. A received snapshot that the
  * journal does not name is deleted by {@link #discardReceived}.
  */
 public final class DataDir implements Closeable {
@@ -82,7 +83,7 @@ public final class DataDir implements Closeable {
     /** Databases verified at startup and not yet opened. */
     private final Map<Path, LevelFiles> verified = new TreeMap<>();
 
-    private @Nullable Identity identity;
+    private @Nullable IdentityFile identity;
     private @Nullable StoreHandle journalHandle;
     private @Nullable StoreHandle storeHandle;
     private int openDatabases;
@@ -99,10 +100,7 @@ public final class DataDir implements Closeable {
                 usable != null ? usable : () -> usableBytes(layout, journalLock != null),
                 settings.marks(),
                 layout.reserve());
-        if (Files.exists(layout.identity())) {
-            this.identity = Identity.decode(
-                    Files.readAllBytes(layout.identity()), layout.identity().toString());
-        }
+        this.identity = IdentityFile.read(layout);
     }
 
     private static long usableBytes(DataDirLayout layout, boolean hasTwoVolumes) {
@@ -114,9 +112,7 @@ public final class DataDir implements Closeable {
     public static void inspect(Path directory) throws IOException {
         DataDirLayout layout = new DataDirLayout(directory);
         layout.inspect();
-        if (Files.exists(layout.identity())) {
-            Identity.decode(
-                    Files.readAllBytes(layout.identity()), layout.identity().toString());
+        if (IdentityFile.read(layout) != null) {
             requireJournal(layout);
         }
     }
@@ -159,7 +155,9 @@ public final class DataDir implements Closeable {
             dir.verify();
             dir.sweep();
             dir.requireSpace();
-            layout.keepEtcdOut();
+            if (dir.identity != null) {
+                layout.keepEtcdOut();
+            }
             return dir;
         } catch (IOException | RuntimeException e) {
             if (journalLock != null) {
@@ -196,7 +194,13 @@ public final class DataDir implements Closeable {
         } catch (LevelDamagedException e) {
             throw journalDamaged(e);
         }
-        Path store = layout.store(layout.currentStore());
+        if (identity.format() != IdentityFile.FORMAT) {
+            throw new IOException("data directory " + layout.root() + " is of format " + identity.format());
+        }
+        Path store = layout.store(identity.store());
+        if (!Files.isDirectory(store)) {
+            throw new LevelDamagedException("data directory " + layout.root() + " is damaged: its store is missing");
+        }
         verified.put(store, LevelFiles.verify(store));
     }
 
@@ -227,22 +231,27 @@ public final class DataDir implements Closeable {
                 Directories.delete(path);
             }
         }
-        List<Long> stores = layout.stores();
-        for (Long index : stores.subList(0, Math.max(0, stores.size() - 1))) {
-            Directories.delete(layout.store(index));
+        // Only the journal knows whether a newer snapshot must still be adopted.
+        discard(index -> identity == null || index <= identity.store());
+    }
+
+    /** Deletes the unwanted ones of the snapshots and stores, except the current store. */
+    private void discard(LongPredicate isUnwanted) throws IOException {
+        for (long index : layout.received()) {
+            if (isUnwanted.test(index)) {
+                Directories.delete(layout.received(index));
+            }
         }
-        long current = stores.isEmpty() ? -1 : stores.get(stores.size() - 1);
-        for (Long index : layout.received()) {
-            // Only the journal knows whether a newer snapshot must still be adopted.
-            if (index <= current) {
-                Directories.delete(layout.incoming(index));
+        for (long index : layout.stores()) {
+            if (isUnwanted.test(index) && (identity == null || index != identity.store())) {
+                Directories.delete(layout.store(index));
             }
         }
     }
 
     /** The member that owns the directory; empty before it is founded. */
     public synchronized Optional<Identity> identity() {
-        return Optional.ofNullable(identity);
+        return Optional.ofNullable(identity).map(IdentityFile::identity);
     }
 
     /**
@@ -260,27 +269,27 @@ public final class DataDir implements Closeable {
     /** Assigns the directory to a member. Does nothing if that member already owns it; throws if another does. */
     public synchronized void found(Identity founder) throws IOException {
         if (identity != null) {
-            if (!identity.equals(founder)) {
-                throw new IOException(
-                        "data directory " + layout.root() + " belongs to " + identity + " (expected: " + founder + ")");
+            if (!identity.identity().equals(founder)) {
+                throw new IOException("data directory " + layout.root() + " belongs to " + identity.identity()
+                        + " (expected: " + founder + ")");
             }
             return;
         }
         // Write the identity last: if it exists, so does the rest; if not, the next start begins again.
         JournalMark.create(layout.journalMark());
         Directories.createPrivate(layout.store(0));
-        Directories.replace(layout.identity(), founder.encode(0));
-        identity = founder;
+        identity = new IdentityFile(IdentityFile.FORMAT, founder, 0, 0).write(layout);
+        layout.keepEtcdOut();
     }
 
     /** Records the hash of the snapshot that the directory was restored from. */
     public synchronized void restoredFrom(long source) throws IOException {
-        Directories.replace(layout.identity(), identity().orElseThrow().encode(source));
+        identity = founded().withSource(source).write(layout);
     }
 
     /** The hash of the snapshot that the directory was restored from; 0 = unknown. */
-    public long source() throws IOException {
-        return Identity.source(Files.readAllBytes(layout.identity()));
+    public synchronized long source() throws IOException {
+        return founded().source();
     }
 
     /**
@@ -292,10 +301,7 @@ public final class DataDir implements Closeable {
         Directories.delete(layout.identity());
         identity = null;
         verified.clear();
-        for (Long index : layout.stores()) {
-            Directories.delete(layout.store(index));
-        }
-        discardReceived(Set.of());
+        discard(index -> true);
     }
 
     /** Opens and verifies the journal. A journal returned earlier can no longer write. */
@@ -316,7 +322,7 @@ public final class DataDir implements Closeable {
     /** Opens the store at its durable state. A store returned earlier can no longer write. */
     public synchronized LevelStore openStore() throws IOException {
         requireFounded();
-        StoreHandle handle = usable(storeHandle, layout.store(layout.currentStore()), settings.store());
+        StoreHandle handle = usable(storeHandle, layout.store(founded().store()), settings.store());
         storeHandle = handle;
         return LevelStore.open(handle, space);
     }
@@ -345,13 +351,20 @@ public final class DataDir implements Closeable {
         if (closed) {
             throw new IOException("data directory " + layout.root() + " is closed");
         }
-        require(identity != null, "data directory %s (expected: founded)", layout.root());
+        founded();
+    }
+
+    private IdentityFile founded() {
+        if (identity == null) {
+            throw new IllegalArgumentException("data directory " + layout.root() + " (expected: founded)");
+        }
+        return identity;
     }
 
     /** Starts receiving the snapshot at {@code index}, replacing any received earlier for that index. */
     public synchronized CheckpointStore.Incoming incoming(long index) throws IOException {
         requireFounded();
-        return new LevelIncoming(layout.incomingPartial(index), layout.incoming(index), settings.store(), space);
+        return new LevelIncoming(layout.incomingPartial(index), layout.received(index), settings.store(), space);
     }
 
     /** Indexes of the snapshots that were received in full but neither adopted nor discarded, ascending. */
@@ -365,13 +378,16 @@ public final class DataDir implements Closeable {
      */
     public synchronized void adopt(long index) throws IOException {
         requireFounded();
-        long current = layout.currentStore();
+        long current = founded().store();
         require(index > current, "index: %d (expected: above %d)", index, current);
-        if (!Files.isDirectory(layout.incoming(index))) {
+        if (Files.isDirectory(layout.received(index))) {
+            Directories.delete(layout.store(index));
+            Directories.rename(layout.received(index), layout.store(index));
+        } else if (!Files.isDirectory(layout.store(index))) { // else an earlier attempt got as far as the rename
             throw new IOException("no snapshot of index " + index + " was received in " + layout.root());
         }
         Path former = layout.store(current);
-        Directories.rename(layout.incoming(index), layout.store(index));
+        identity = founded().withStore(index).write(layout);
         StoreHandle handle = storeHandle;
         storeHandle = null;
         if (handle == null || handle.isClosed()) {
@@ -385,11 +401,8 @@ public final class DataDir implements Closeable {
 
     /** Deletes received snapshots that were not adopted, except those in {@code wanted}. */
     public synchronized void discardReceived(Set<Long> wanted) throws IOException {
-        for (Long index : layout.received()) {
-            if (!wanted.contains(index)) {
-                Directories.delete(layout.incoming(index));
-            }
-        }
+        long current = founded().store();
+        discard(index -> index > current && !wanted.contains(index));
     }
 
     public SpaceGuard space() {

@@ -1,7 +1,6 @@
 package dev.akkad.store;
 
 import dev.akkad.store.level.Directories;
-import dev.akkad.store.level.LevelDamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -16,24 +15,27 @@ import java.util.regex.Pattern;
  *
  * <pre>{@code
  * DIR/member/lock            held while in use
- *            identity        the owning cluster and member; written last when founding
- *            journal/        LevelDB
+ *            identity        format, owner and current store; written last when founding
+ *            journal/N/      the journal's generations, each a LevelDB
  *            wal-dir         with --wal-dir, a link to the directory that holds journal/
  *            journal.mark    high-water mark of the journal
  *            history/        with --keep-log, the records dropped from the journal
- *            store-N/        LevelDB; the highest N is current; N = index of its initial snapshot, 0 = none
- *            incoming-N/     a received snapshot, whole and synced, not adopted yet
+ *            tables-N/       the store; N = index of its initial snapshot, 0 = none
  *            incoming-N.part a snapshot being received
+ *            received-N/     a received snapshot, whole and synced, not adopted yet
  *            reserve         deleted to free space when the disk is nearly full
- * DIR/proxy/                 empty: etcd refuses a directory with both member and proxy
+ *            wal/            empty: scripts written for etcd take it to mean that the member has joined
+ *            snap            a plain file where etcd needs a directory, so that etcd stops before it writes
+ *            store-N/        format 1: the store, a LevelDB; the highest N is current
+ *            incoming-N/     format 1: a received snapshot
  * DIR/restoring/             a running or interrupted restore
  * }</pre>
  */
 final class DataDirLayout {
-    private static final Pattern STORE = Pattern.compile("store-(\\d{1,18})");
-    private static final Pattern INCOMING = Pattern.compile("incoming-(\\d{1,18})");
-    private static final Pattern OURS = Pattern.compile("wal-dir(\\.tmp)?|"
-            + "lock|identity|identity\\.tmp|journal|journal\\.mark|history|reserve|(store|incoming)-\\d+(\\.part)?");
+    private static final String STORE = "tables-";
+    private static final String RECEIVED = "received-";
+    private static final Pattern OURS = Pattern.compile("(wal-dir|identity)(\\.tmp)?|"
+            + "lock|journal|journal\\.mark|history|reserve|wal|snap|(tables|received|store|incoming)-\\d+(\\.part)?");
     /** Entries that an empty volume has, or that remain when an operator removes {@code member}. */
     private static final Pattern HARMLESS = Pattern.compile("lost\\+found|member\\.etcd|fixtures|\\..*");
 
@@ -73,13 +75,25 @@ final class DataDirLayout {
     }
 
     /**
-     * Creates {@code proxy} if possible. Without it etcd would start here with no data, which looks like total loss.
+     * Creates {@code wal} and {@code snap} in a founded directory. Without the latter etcd would start here with no
+     * data, which looks like total loss. Format 1 had an empty {@code proxy} for that.
      */
     void keepEtcdOut() throws IOException {
-        Path proxy = root.resolve("proxy");
-        if (proxy.toFile().mkdir()) {
-            Ownership.follow(member, proxy);
+        if (!Files.exists(member.resolve("snap"))) {
+            Files.createFile(member.resolve("snap"));
+            Directories.sync(member);
         }
+        Directories.createPrivate(member.resolve("wal"));
+        Path proxy = root.resolve("proxy");
+        if (Files.isDirectory(proxy, LinkOption.NOFOLLOW_LINKS)) {
+            var unused = proxy.toFile().delete(); // fails if it is not empty, and then it is not ours
+        }
+    }
+
+    /** Whether etcd or etcdutl wrote {@code member}. */
+    boolean isEtcds() {
+        String[] logs = member.resolve("wal").toFile().list((directory, name) -> name.endsWith(".wal"));
+        return Files.isDirectory(member.resolve("snap")) || logs != null && logs.length > 0;
     }
 
     Path journalMark() {
@@ -95,11 +109,11 @@ final class DataDirLayout {
     }
 
     Path store(long index) {
-        return member.resolve("store-" + index);
+        return member.resolve(STORE + index);
     }
 
-    Path incoming(long index) {
-        return member.resolve("incoming-" + index);
+    Path received(long index) {
+        return member.resolve(RECEIVED + index);
     }
 
     Path incomingPartial(long index) {
@@ -125,7 +139,7 @@ final class DataDirLayout {
         return true;
     }
 
-    /** Also accepts the empty {@code proxy} directory, and a {@code --wal-dir} inside the data directory. */
+    /** Also accepts an empty directory, and a {@code --wal-dir} inside the data directory. */
     private static boolean isHarmless(Path path) throws IOException {
         return HARMLESS.matcher(path.getFileName().toString()).matches()
                 || !path.endsWith("member")
@@ -140,21 +154,14 @@ final class DataDirLayout {
         return numbered(STORE);
     }
 
-    /** Index of the current store. */
-    long currentStore() throws IOException {
-        List<Long> stores = stores();
-        if (stores.isEmpty()) {
-            throw new LevelDamagedException("data directory " + root + " is damaged: its store is missing");
-        }
-        return stores.get(stores.size() - 1);
-    }
-
     /** Indexes of received snapshots, ascending. */
     List<Long> received() throws IOException {
-        return numbered(INCOMING);
+        return numbered(RECEIVED);
     }
 
-    private List<Long> numbered(Pattern pattern) throws IOException {
+    /** Every N for which {@code member} holds {@code prefix} + N, ascending. */
+    List<Long> numbered(String prefix) throws IOException {
+        Pattern pattern = Pattern.compile(prefix + "(\\d{1,18})");
         List<Long> indexes = new ArrayList<>();
         for (Path path : Directories.list(member)) {
             Matcher matcher = pattern.matcher(path.getFileName().toString());
@@ -186,7 +193,7 @@ final class DataDirLayout {
             }
             return;
         }
-        if (Files.exists(member.resolve("wal")) || Files.exists(member.resolve("snap"))) {
+        if (isEtcds()) {
             throw foreign("it was written by etcd. While etcd runs: etcdctl snapshot save backup.db;"
                     + " then for each member, with its --name and --initial-* flags:"
                     + " akkadutl snapshot restore backup.db --data-dir " + root + ".akkad");

@@ -28,7 +28,7 @@ public record EtcdDirectory(Path root, @Nullable Path walDir) {
 
     /** Whether etcd or etcdutl wrote the directory. */
     public static boolean isThere(Path root) {
-        return Files.exists(root.resolve("member/snap")) || Files.exists(root.resolve(STAGING));
+        return new DataDirLayout(root).isEtcds() || Files.exists(root.resolve(STAGING));
     }
 
     /**

@@ -39,7 +39,8 @@ public final class OfflineStore implements Closeable {
         if (Files.isWritable(layout.member().resolve("lock"))) {
             opened.push(DirectoryLock.take(layout.member()));
         }
-        LevelFiles files = LevelFiles.verify(layout.store(layout.currentStore()));
+        LevelFiles files = LevelFiles.verify(
+                layout.store(Objects.requireNonNull(IdentityFile.read(layout)).store()));
         Path links = Files.createTempDirectory(scratch, ".akkad-");
         opened.push(() -> Directories.delete(links));
         SpaceGuard space =

@@ -120,8 +120,6 @@ public final class RestoreArea implements Closeable {
         Directories.syncAll(made);
         Ownership.follow(isTargetNew ? target.resolve("..") : target, isTargetNew ? target : made);
         Files.move(made, new DataDirLayout(target).member(), java.nio.file.StandardCopyOption.ATOMIC_MOVE);
-        new DataDirLayout(target).keepEtcdOut();
-
         Directories.sync(target);
         Directories.delete(staging);
         Directories.sync(target);

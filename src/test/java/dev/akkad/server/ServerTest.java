@@ -129,12 +129,13 @@ class ServerTest {
     void aForeignDirectoryIsLeftAsItIs() throws IOException {
         ServerSettings settings = settings();
         Path wal = Files.createDirectories(settings.dataDir().resolve("member/wal"));
+        Path log = Files.createFile(wal.resolve("0000000000000000-0000000000000000.wal"));
 
         assertThatThrownBy(() -> new Server(s -> new Puppet()).start(List.of(settings)))
                 .isInstanceOfSatisfying(
                         StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.STARTUP))
                 .hasMessageContaining("data directory " + settings.dataDir() + " is not akkad's");
-        assertThat(wal).isEmptyDirectory();
+        assertThat(wal.toFile().list()).containsExactly(log.getFileName().toString());
         assertThat(settings.dataDir().toFile().list()).containsExactly("member");
     }
 

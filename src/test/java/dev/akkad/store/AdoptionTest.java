@@ -77,7 +77,7 @@ final class AdoptionTest {
         }
         assertThat(Directories.list(root.resolve("member")))
                 .extracting(path -> path.getFileName().toString())
-                .filteredOn(name -> name.startsWith("store") || name.startsWith("incoming"))
+                .filteredOn(name -> name.matches("(tables|received|incoming).*"))
                 .hasSize(1);
     }
 
@@ -154,7 +154,7 @@ final class AdoptionTest {
     void crashAfterTheRenameKeepsTheNewStoreHoweverMuchIsLeftOfTheFormer(LevelDriver driver) throws IOException {
         List<Bytes> pieces = behind(driver);
         Path former = temp.resolve("former");
-        Fixtures.copy(root.resolve("member/store-0"), former);
+        Fixtures.copy(root.resolve("member/tables-0"), former);
         try (DataDir dir = open(root, driver);
                 CheckpointStore.Incoming incoming = dir.incoming(50)) {
             receive(incoming, pieces);
@@ -164,9 +164,9 @@ final class AdoptionTest {
         List<Path> left = Directories.list(former);
         for (int gone = 0; gone <= left.size(); gone++) {
             Path image = image("gone-" + gone);
-            Fixtures.copy(former, image.resolve("member/store-0"));
+            Fixtures.copy(former, image.resolve("member/tables-0"));
             for (Path file : left.subList(0, gone)) {
-                Files.delete(image.resolve("member/store-0").resolve(file.getFileName()));
+                Files.delete(image.resolve("member/tables-0").resolve(file.getFileName()));
             }
             assertStandsAt(image, driver, 50);
         }
@@ -189,9 +189,9 @@ final class AdoptionTest {
                 assertThat(present.durableIndex()).isEqualTo(50);
                 assertThat(former.durableIndex()).isEqualTo(3);
                 assertThat(former.revision(CheckpointStoreContract.at(3))).isNotNull();
-                assertThat(root.resolve("member/store-0")).exists();
+                assertThat(root.resolve("member/tables-0")).exists();
                 former.close();
-                assertThat(root.resolve("member/store-0")).doesNotExist();
+                assertThat(root.resolve("member/tables-0")).doesNotExist();
                 CheckpointStoreContract.putRange(present, 51, 51);
                 CheckpointStoreContract.writeAll(present);
             }

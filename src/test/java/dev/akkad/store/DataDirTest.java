@@ -244,7 +244,7 @@ final class DataDirTest {
     @Test
     void missingStoreUnderAnIdentityIsRefused() throws IOException {
         Path root = used(temp.resolve("data"));
-        Directories.delete(root.resolve("member/store-0"));
+        Directories.delete(root.resolve("member/tables-0"));
         assertThatThrownBy(() -> open(root))
                 .isInstanceOf(LevelDamagedException.class)
                 .hasMessageContaining("store is missing");
@@ -252,7 +252,7 @@ final class DataDirTest {
 
     @Test
     void damageFoundAtTheStartLeavesEveryFileAsItIs() throws IOException {
-        for (String database : List.of("journal", "store-0")) {
+        for (String database : List.of("journal", "tables-0")) {
             for (String file : List.of("CURRENT", "MANIFEST-", ".log")) {
                 Path root = used(temp.resolve("data-" + database + file));
                 try (DataDir dir = open(root);

@@ -61,7 +61,7 @@ final class DriverFaultsTest {
     }
 
     private Path store() {
-        return root.resolve("member/store-0");
+        return root.resolve("member/tables-0");
     }
 
     private List<Path> files(String part) throws IOException {

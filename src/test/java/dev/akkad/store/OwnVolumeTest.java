@@ -99,7 +99,7 @@ final class OwnVolumeTest {
     @Test
     void leftoversGoBeforeSpaceIsJudged() throws IOException {
         open(LevelDriver.AUTO).close();
-        for (String name : List.of("store-0/000777.sst", "incoming-5.part")) {
+        for (String name : List.of("tables-0/000777.sst", "incoming-5.part")) {
             try (RandomAccessFile file =
                     new RandomAccessFile(root.resolve("member/" + name).toFile(), "rw")) {
                 file.setLength(capacity);

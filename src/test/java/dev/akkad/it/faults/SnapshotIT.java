@@ -73,7 +73,7 @@ final class SnapshotIT {
         RECEIVED {
             @Override
             boolean isReached(ClusterMember follower) {
-                return !entries(follower, "incoming-\\d+").isEmpty();
+                return !entries(follower, "received-\\d+").isEmpty();
             }
         },
         INSTALLED {
@@ -85,9 +85,9 @@ final class SnapshotIT {
         ADOPTED {
             @Override
             boolean isReached(ClusterMember follower) {
-                return entries(follower, "store-\\d+").size() > 1
+                return entries(follower, "tables-\\d+").size() > 1
                         || follower.log().contains(ADOPTING)
-                                && entries(follower, "incoming-\\d+").isEmpty();
+                                && entries(follower, "received-\\d+").isEmpty();
             }
         };
 

@@ -124,7 +124,7 @@ final class RefusedStartIT {
 
             Path sound = cluster.directory().resolve("sound");
             FileTree.copy(member.dataDirectory(), sound);
-            for (String database : List.of("journal", "store-0")) {
+            for (String database : List.of("journal", "tables-0")) {
                 for (String name : List.of("\\d+\\.log", "\\d+\\.(sst|ldb)", "MANIFEST-\\d+", "CURRENT")) {
                     FileTree.replace(sound, member.dataDirectory());
                     Path file = FileTree.largest(
