@@ -5,8 +5,10 @@ import dev.akkad.lease.Lease;
 import dev.akkad.lease.Leases;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
+import dev.akkad.mvcc.RevisionHead;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,32 +146,31 @@ public final class KeyBrowser {
 
     /**
      * The folders, two levels deep, with the most bytes in keys, values and their history; largest first. It reads the
-     * whole store.
+     * head of every revision, but no value.
      */
     public List<Map.Entry<Bytes, Long>> largestFolders(int limit) {
         Map<Bytes, Long> sizes = new HashMap<>();
-        Consumer<@Nullable KeyValue> add = kv -> {
-            if (kv != null) {
-                Bytes folder = topFolder(kv.key());
+        long compacted = keyspace.compactRevision();
+        keyspace.heads(head -> {
+            Bytes key = KeyValueCodec.decodeWithoutValue(head.withoutValue()).key();
+            if (!key.isEmpty() && (head.revision().main() > compacted || isVisible(key, head, compacted))) {
+                Bytes folder = topFolder(key);
                 sizes.merge(
                         sizes.size() < FOLDERS_TRACKED_MAX || sizes.containsKey(folder) ? folder : Bytes.EMPTY,
-                        bytes(kv),
+                        (long) key.length() + head.valueLength(),
                         Long::sum);
             }
-        };
-        long compacted = Math.max(0, keyspace.compactRevision());
-        keyspace.visit(KeyRange.prefixed(Bytes.EMPTY), compacted, version -> {
-            add.accept(keyspace.load(version));
-            return true;
-        });
-        keyspace.history(compacted + 1, keyspace.revision() + 1, (revision, events) -> {
-            events.forEach(event -> add.accept(event.kv()));
             return true;
         });
         return sizes.entrySet().stream()
                 .sorted(Map.Entry.<Bytes, Long>comparingByValue().reversed())
                 .limit(limit)
                 .toList();
+    }
+
+    private boolean isVisible(Bytes key, RevisionHead head, long revision) {
+        KeyVersion version = keyspace.find(key, revision);
+        return version != null && version.revision().equals(head.revision());
     }
 
     private static Bytes topFolder(Bytes key) {

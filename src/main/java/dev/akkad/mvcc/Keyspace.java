@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,6 +150,11 @@ public final class Keyspace {
      */
     public boolean history(long fromMain, long toMain, HistoryVisitor visitor) {
         return new HistoryWalk(this, store).walk(fromMain, Math.min(toMain, revision() + 1), visitor);
+    }
+
+    /** Visits the heads of all stored revisions, also of those that a compaction has yet to delete. */
+    public void heads(Predicate<RevisionHead> visitor) {
+        store.scanHeads(0, revision() + 1, visitor);
     }
 
     /** Whether a reader at {@code revision} finds any key that this revision did not delete first. */

@@ -19,4 +19,19 @@ public record RevisionHead(Revision revision, boolean tombstone, Bytes withoutVa
         Bytes head = KeyValueCodec.withoutValue(encodedKeyValue);
         return new RevisionHead(revision, tombstone, head, (int) crc.getValue(), key.length + encodedKeyValue.length());
     }
+
+    /** The length of the whole key-value, encoded. */
+    public int encodedLength() {
+        return length - (tombstone ? RevisionCodec.TOMBSTONE_LENGTH : RevisionCodec.LENGTH);
+    }
+
+    public int valueLength() {
+        int field = encodedLength() - withoutValue.length();
+        // The field is a tag, the value's length as a varint of 7 bits a byte, and the value.
+        int varint = 1;
+        while (field - 1 - varint >= 1L << 7 * varint) {
+            varint++;
+        }
+        return Math.max(0, field - 1 - varint);
+    }
 }

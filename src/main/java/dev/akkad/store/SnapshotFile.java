@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
@@ -147,21 +148,21 @@ public final class SnapshotFile implements Closeable {
 
     /** Verifies every page, as bbolt's own check does. */
     public void check() throws IOException {
+        check(bucket -> (key, value) -> {});
+    }
+
+    private void check(Function<String, BoltFile.Visitor> visitors) throws IOException {
         try {
-            database.check();
+            database.check(visitors);
         } catch (BoltDamagedException e) {
             throw new DamagedException("snapshot file integrity check failed: " + e.getMessage(), e);
         }
     }
 
-    /** Reads the whole file, holding the live keys in memory. */
+    /** Reads and verifies the whole file, once, holding the live keys in memory. */
     public Status status() throws IOException {
-        check();
         Summary summary = new Summary();
-        for (String bucket : database.buckets()) {
-            summary.begin(bucket);
-            database.scan(bucket, summary::add);
-        }
+        check(summary::begin);
         return new Status(
                 (int) summary.crc.getValue(), summary.revision, summary.live.size(), database.bytes(), summary.version);
     }
@@ -174,9 +175,10 @@ public final class SnapshotFile implements Closeable {
         private long revision;
         private String version = "";
 
-        void begin(String name) {
+        BoltFile.Visitor begin(String name) {
             bucket = name;
             crc.update(Bytes.utf8(name).unsafeArray());
+            return this::add;
         }
 
         void add(byte[] key, byte[] value) throws IOException {

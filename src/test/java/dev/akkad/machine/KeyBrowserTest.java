@@ -83,4 +83,25 @@ final class KeyBrowserTest {
         assertThat(browser().largestFolders(2))
                 .containsExactly(Map.entry(b("/r/jobs/"), 30L), Map.entry(b("/r/pods/"), 20L));
     }
+
+    @Test
+    void countsAValueOfAnyLengthExactly() {
+        long expected = 0;
+        for (int length : new int[] {0, 1, 127, 128, 129, 16_383, 16_384, 16_385, 2_097_151, 2_097_152}) {
+            kit.done(put("k", "v".repeat(length)));
+            expected += 1 + length;
+
+            assertThat(browser().largestFolders(1)).containsExactly(Map.entry(b("k"), expected));
+        }
+    }
+
+    @Test
+    void countsNoCompactedRevision() {
+        store("a", "a", "gone");
+        kit.done(delete(key("gone")));
+        kit.done(new Request.Compact(browser().revision(), false));
+        store("a");
+
+        assertThat(browser().largestFolders(2)).containsExactly(Map.entry(b("a"), 4L));
+    }
 }

@@ -31,7 +31,6 @@ public final class SettingsReader {
                     + " The default value is enforced, ignoring user input.");
     private static final int ELECTION_MILLIS_MAX = 50_000;
     private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
-    private static final long QUOTA_BYTES_RECOMMENDED = 8L << 30;
     private static final long QUOTA_BYTES_DEFAULT = 2L << 30;
     private static final long LOG_BYTES_MIN = 16L << 20;
 
@@ -364,10 +363,6 @@ public final class SettingsReader {
         long requestBytes = values.number("max-request-bytes");
         if (requestBytes > REQUEST_BYTES_RECOMMENDED) {
             warnings.add("exceeded recommended request limit: --max-request-bytes=" + requestBytes);
-        }
-        if (quota > QUOTA_BYTES_RECOMMENDED) {
-            warnings.add("quota exceeds the recommended maximum of " + QUOTA_BYTES_RECOMMENDED
-                    + " bytes: --quota-backend-bytes=" + quota);
         }
         long heapBytes = Runtime.getRuntime().maxMemory();
         long logBytesMax = Math.max(LOG_BYTES_MIN, heapBytes / LOG_HEAP_SHARE);

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,11 +133,16 @@ public final class BoltFile implements Closeable {
      * leaked.
      */
     public void check() throws IOException {
+        check(bucket -> (key, value) -> {});
+    }
+
+    /** The same, while the records of each bucket, in the order of {@link #buckets}, go to its visitor. */
+    public void check(Function<String, Visitor> visitors) throws IOException {
         PageSet used = new PageSet(meta.pages());
         BoltWalk walk = new BoltWalk(this, used);
         walk.tree(meta.root(), "the root bucket", true, (key, value) -> {});
         for (Map.Entry<String, byte[]> bucket : buckets.entrySet()) {
-            walk.bucket(bucket.getKey(), bucket.getValue(), (key, value) -> {});
+            walk.bucket(bucket.getKey(), bucket.getValue(), visitors.apply(bucket.getKey()));
         }
         if (meta.freelist() != BoltMeta.NO_FREELIST) {
             walk.freelist(meta.freelist());

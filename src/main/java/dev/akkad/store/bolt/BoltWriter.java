@@ -2,6 +2,7 @@ package dev.akkad.store.bolt;
 
 import static dev.akkad.base.Checks.check;
 
+import dev.akkad.base.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -63,6 +64,17 @@ public final class BoltWriter {
     }
 
     public void put(byte[] key, byte[] value) {
+        add(LeafLevel.Element.of(0, key, value));
+    }
+
+    /** Like {@link #put}, in the first pass, which needs only the length of a value. */
+    public void measure(byte[] key, int valueBytes) {
+        check(measured == null, "a record of bucket %s lacks its value", name);
+        add(new LeafLevel.Element(0, Bytes.wrap(key), Bytes.EMPTY, valueBytes));
+    }
+
+    private void add(LeafLevel.Element element) {
+        byte[] key = element.key().unsafeArray();
         TreeWriter open = bucket;
         if (open == null) {
             throw new AssertionError("record outside a bucket, after bucket " + name);
@@ -70,7 +82,7 @@ public final class BoltWriter {
         byte[] before = lastKey;
         check(before == null || Arrays.compareUnsigned(before, key) < 0, "keys of bucket %s do not ascend", name);
         lastKey = key;
-        open.add(0, key, value);
+        open.add(element);
     }
 
     public void endBucket() {
@@ -86,7 +98,8 @@ public final class BoltWriter {
     public BoltLayout finish() {
         check(bucket == null, "bucket %s was not ended", name);
         TreeWriter root = new TreeWriter(pages);
-        buckets.forEach((key, value) -> root.add(PageFormat.IS_BUCKET, key.getBytes(StandardCharsets.US_ASCII), value));
+        buckets.forEach((key, value) ->
+                root.add(LeafLevel.Element.of(PageFormat.IS_BUCKET, key.getBytes(StandardCharsets.US_ASCII), value)));
         BoltLayout layout = new BoltLayout(root.endTree(), pages.next());
         check(measured == null || measured.equals(layout), "wrote %s, measured %s", layout, measured);
         return layout;

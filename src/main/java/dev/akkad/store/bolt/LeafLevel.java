@@ -12,9 +12,14 @@ final class LeafLevel {
 
     private static final int OVERFLOW_BYTES_MAX = 64 * 1024;
 
-    private record Element(int flags, Bytes key, Bytes value) {
+    /** @param value may be empty, whatever {@code valueBytes}, while the file is only measured */
+    record Element(int flags, Bytes key, Bytes value, int valueBytes) {
+        static Element of(int flags, byte[] key, byte[] value) {
+            return new Element(flags, Bytes.wrap(key), Bytes.wrap(value), value.length);
+        }
+
         long bytes() {
-            return PageFormat.ELEMENT_BYTES + (long) key.length() + value.length();
+            return PageFormat.ELEMENT_BYTES + (long) key.length() + valueBytes;
         }
     }
 
@@ -22,17 +27,16 @@ final class LeafLevel {
     private long bytes = PageFormat.HEADER_BYTES;
 
     /** Whether one more record belongs on the next page. */
-    boolean isFullFor(byte[] key, byte[] value) {
+    boolean isFullFor(Element element) {
         if (elements.isEmpty()) {
             return false;
         }
-        long grown = bytes + PageFormat.ELEMENT_BYTES + key.length + value.length;
+        long grown = bytes + element.bytes();
         boolean fits = grown <= BoltWriter.PAGE_BYTES || elements.size() < FEW && grown <= OVERFLOW_BYTES_MAX;
         return !fits;
     }
 
-    void add(int flags, byte[] key, byte[] value) {
-        Element element = new Element(flags, Bytes.wrap(key), Bytes.wrap(value));
+    void add(Element element) {
         elements.add(element);
         bytes += element.bytes();
     }

@@ -17,11 +17,11 @@ final class TreeWriter {
         this.pages = pages;
     }
 
-    void add(int flags, byte[] key, byte[] value) {
-        if (leaf.isFullFor(key, value)) {
+    void add(LeafLevel.Element element) {
+        if (leaf.isFullFor(element)) {
             writeLeaf();
         }
-        leaf.add(flags, key, value);
+        leaf.add(element);
     }
 
     private void writeLeaf() {

@@ -231,6 +231,14 @@ class FlagsTest {
     }
 
     @Test
+    void aQuotaAboveEtcdsEightGibibytesIsNoCauseForAWarning() {
+        var settings = of("--quota-backend-bytes=128GiB");
+
+        assertThat(settings.limits().quotaBytes()).isEqualTo(128L << 30);
+        assertThat(settings.warnings()).isEmpty();
+    }
+
+    @Test
     void aNameAloneNamesTheOnlyMember() {
         PeerSettings peer = of("--name n1 --initial-advertise-peer-urls http://10.0.0.1:2380")
                 .peer();

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Slow;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,8 +59,19 @@ final class BoltWriterTest {
         return writer.finish();
     }
 
+    private static BoltLayout measureByLengths(SortedMap<String, Records> buckets) throws IOException {
+        BoltWriter writer = BoltWriter.measuring();
+        for (var bucket : buckets.entrySet()) {
+            writer.beginBucket(bucket.getKey());
+            bucket.getValue().visit((key, value) -> writer.measure(key, value.length));
+            writer.endBucket();
+        }
+        return writer.finish();
+    }
+
     private Path write(SortedMap<String, Records> buckets) throws IOException {
         BoltLayout layout = put(BoltWriter.measuring(), buckets);
+        assertThat(measureByLengths(buckets)).isEqualTo(layout);
         Path file = root.resolve("written.db");
         try (OutputStream out = Files.newOutputStream(file)) {
             put(BoltWriter.writing(layout, 7, bytes -> append(out, bytes)), buckets);
@@ -163,6 +177,45 @@ final class BoltWriterTest {
         }
 
         assertHolds(write(buckets), buckets);
+    }
+
+    @Test
+    void thirtyTwoGibibytesAreMeasured() {
+        int records = 1_700_000;
+        BoltWriter writer = BoltWriter.measuring();
+        writer.beginBucket("key");
+        for (int i = 0; i < records; i++) {
+            writer.measure(BoltWriter.bigEndian(i), 20_400);
+        }
+        writer.endBucket();
+
+        long leafBytes = records * 5L * BoltWriter.PAGE_BYTES;
+        assertThat(writer.finish().bytes()).isBetween(leafBytes, leafBytes + leafBytes / 1000);
+    }
+
+    /** A sparse file, whose pages begin just before the border. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 4, 8, 32})
+    void pagesAreReadOnBothSidesOfSoManyGibibytes(long gibibytes) throws IOException {
+        SortedMap<String, Records> buckets = new TreeMap<>(Map.of("key", new Records(300, 17, 20_000, 1)));
+        Path file = root.resolve("sparse.db");
+        long first = (gibibytes << 30) / BoltWriter.PAGE_BYTES - 100;
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            OutputStream out = Channels.newOutputStream(sparse.getChannel());
+            sparse.seek(first * BoltWriter.PAGE_BYTES);
+            PageAllocator pages = new PageAllocator(bytes -> append(out, bytes), first);
+            TreeWriter keys = new TreeWriter(pages);
+            buckets.get("key").visit((key, value) -> keys.add(LeafLevel.Element.of(0, key, value)));
+            TreeWriter top = new TreeWriter(pages);
+            top.add(LeafLevel.Element.of(
+                    PageFormat.IS_BUCKET, "key".getBytes(StandardCharsets.UTF_8), keys.endBucket()));
+            long rootPage = top.endTree();
+            sparse.seek(0);
+            sparse.write(
+                    new BoltMeta(BoltWriter.PAGE_BYTES, rootPage, BoltMeta.NO_FREELIST, pages.next(), 1).encode(0));
+        }
+
+        assertHolds(file, buckets);
     }
 
     @Test
