@@ -77,7 +77,7 @@ public final class Machine {
     }
 
     /**
-     * Rebuilds the in-memory state from the store; takes a few seconds for a million keys.
+     * Rebuilds the in-memory state from the store; reads no value.
      *
      * @throws NewerProtocolException if the cluster uses a protocol that this release does not support
      */
@@ -151,11 +151,12 @@ public final class Machine {
      * Deletes some more compacted revisions, as part of the next batch.
      *
      * @param revisionsMax roughly how many revisions to delete before yielding to requests
-     * @return whether there is more to do
+     * @param upTo the revision of the last compaction that may delete; later ones are still to be hashed
+     * @return whether there is more to do, up to there
      */
-    public boolean compactSome(int revisionsMax) {
+    public boolean compactSome(int revisionsMax, long upTo) {
         long finishedBefore = keyspace.finishedCompactRevision();
-        boolean more = keyspace.compactSome(revisionsMax);
+        boolean more = keyspace.compactSome(revisionsMax, upTo);
         if (keyspace.finishedCompactRevision() != finishedBefore) {
             compactions.finished(keyspace.finishedCompactRevision());
         }
@@ -165,11 +166,6 @@ public final class Machine {
     /** Revisions that {@link #compactSome} has removed since this machine was opened. */
     public long removedRevisions() {
         return keyspace.removedRevisions();
-    }
-
-    /** Whether {@link #compactSome} has anything to do. */
-    public boolean isCompacting() {
-        return keyspace.isCompacting();
     }
 
     /** The last compaction whose deletions are finished. */
@@ -280,7 +276,7 @@ public final class Machine {
     }
 
     /**
-     * Computes a compaction's hash and caches it for {@link #hashKv}; reads the whole history. Call after the
+     * Computes a compaction's hash and caches it for {@link #hashKv}. Call after the
      * compaction is applied and before {@link #compactSome} deletes any of its revisions.
      *
      * @param previous the compact revision before it
@@ -304,8 +300,8 @@ public final class Machine {
     }
 
     /**
-     * Returns {@code Response.HashKv} at {@code revision}, 0 = current. Reads the whole history unless the hash of a
-     * compaction at that revision is cached.
+     * Returns {@code Response.HashKv} at {@code revision}, 0 = current. The hashes of recent compactions are
+     * cached.
      */
     public Outcome hashKv(long revision) {
         return reads.hashKv(revision);

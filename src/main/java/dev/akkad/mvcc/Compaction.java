@@ -6,26 +6,33 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes compacted revisions, in steps small enough to run between requests.
  *
- * <p>One pass over the index finds each key's obsolete revisions. They are removed from the index at once, and from the
- * store one by one, oldest first. So a crash in between leaves a history without gaps, and the next start repeats the
- * pass.
+ * <p>One pass over the changed keys finds their obsolete revisions. They are deleted from the store one by one, oldest
+ * first, so a crash in between leaves a history without gaps, and the next start repeats the pass. They leave the index
+ * last, because a concurrent hash learns from it which stored revisions to omit.
  */
 final class Compaction {
     /** Examining this many keys costs about as much as deleting one revision from the store. */
     private static final int KEYS_PER_REVISION = 8;
 
+    /** The obsolete revisions of one key; {@code left} is at the next one to delete. */
+    private record Obsolete(KeyHistory history, int count, KeyHistory.Prefix left) {}
+
     private final KeyIndex index;
     private final RevisionStore store;
     private final long revision;
-    private final Iterator<KeyHistory> remaining;
-    private KeyHistory.@Nullable Dropped dropped;
+    private final Iterator<KeyHistory> changed;
+    /** Keys that first change during the pass have nothing to drop, and could keep it from ending. */
+    private long keysLeft;
+
+    private @Nullable Obsolete obsolete;
     private long removed;
 
     Compaction(KeyIndex index, RevisionStore store, long revision) {
         this.index = index;
         this.store = store;
         this.revision = revision;
-        this.remaining = index.iterator();
+        this.changed = index.changed();
+        this.keysLeft = index.changedCount();
     }
 
     long revision() {
@@ -41,13 +48,12 @@ final class Compaction {
     boolean step(int revisionsMax) {
         long budget = (long) revisionsMax * KEYS_PER_REVISION;
         while (budget > 0) {
-            if (dropped != null) {
-                dropped.removeNext(store);
-                removed++;
-                dropped = dropped.hasNext() ? dropped : null;
+            if (obsolete != null) {
+                removeNext(obsolete);
                 budget -= KEYS_PER_REVISION;
-            } else if (remaining.hasNext()) {
-                dropped = drop(remaining.next());
+            } else if (keysLeft > 0) {
+                keysLeft--;
+                examine(changed.next());
                 budget--;
             } else {
                 return false;
@@ -56,15 +62,17 @@ final class Compaction {
         return true;
     }
 
-    private KeyHistory.@Nullable Dropped drop(KeyHistory history) {
+    private void examine(KeyHistory history) {
         int count = history.droppable(revision);
-        if (count == 0) {
-            return null;
+        obsolete = count == 0 ? null : new Obsolete(history, count, history.prefix(count));
+    }
+
+    private void removeNext(Obsolete of) {
+        store.deleteRevision(of.left().first(), of.left().isFirstTombstone());
+        removed++;
+        if (!of.left().advance()) {
+            index.dropFirst(of.history(), of.count(), changed);
+            obsolete = null;
         }
-        KeyHistory.Dropped gone = history.dropFirst(count);
-        if (history.isEmpty()) {
-            index.remove(history);
-        }
-        return gone;
     }
 }

@@ -40,15 +40,17 @@ public final class HistoryCheck {
     }
 
     private boolean fitsIntoMemory(RevisionStore store) {
-        store.scanRevisions(0, Long.MAX_VALUE, this::add);
+        store.scanHeads(0, Long.MAX_VALUE, this::add);
         return bytesLeft >= 0;
     }
 
-    private boolean add(Revision at, boolean tombstone, Bytes encoded) {
-        if (KeyValueCodec.isBlank(encoded)) {
+    private boolean add(RevisionHead head) {
+        Revision at = head.revision();
+        boolean tombstone = head.tombstone();
+        if (KeyValueCodec.isBlank(head.withoutValue())) {
             return true;
         }
-        KeyValue kv = KeyValueCodec.decodeWithoutValue(encoded);
+        KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
         // Partition by the upper bits of a multiplicative hash, because the map uses the lower bits.
         if ((kv.key().hashCode() * 0x9E3779B9 >>> 22) % partitions != partition) {
             return true;

@@ -43,6 +43,13 @@ final class KeyDigest {
         return new KeyDigest(prefix, more);
     }
 
+    /** Returns a copy without the key at {@code at}. */
+    KeyDigest without(int at) {
+        long[] fewer = Arrays.copyOf(words, words.length - 1);
+        System.arraycopy(words, at + 1, fewer, at, fewer.length - at);
+        return new KeyDigest(prefix, fewer);
+    }
+
     /** Index of the first key that is not below {@code key}; the number of keys when there is none. */
     int ceiling(Bytes key, IntFunction<Bytes> keys) {
         if (!key.startsWith(prefix)) {

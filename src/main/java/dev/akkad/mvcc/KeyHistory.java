@@ -99,8 +99,8 @@ final class KeyHistory {
         return goesToo ? newest + 1 : newest;
     }
 
-    /** Drops the oldest {@code count} slots. @return the revisions to delete from the store */
-    Dropped dropFirst(int count) {
+    /** Drops the oldest {@code count} slots. */
+    void dropFirst(int count) {
         long[] before = cells;
         int kept = size - count;
         long[] after = new long[HEADER + SLOT * kept];
@@ -111,32 +111,50 @@ final class KeyHistory {
         }
         size = kept;
         cells = after;
-        return new Dropped(before, count);
     }
 
     boolean isEmpty() {
         return size == 0;
     }
 
-    /** Revisions removed from the index but not yet from the store. */
-    static final class Dropped {
+    /** Whether it is just one put, which no compaction drops and every hash includes. */
+    boolean isSinglePut() {
+        return size == 1 && isLive();
+    }
+
+    /** The oldest {@code count} revisions, at least one. */
+    Prefix prefix(int count) {
+        return new Prefix(cells, count);
+    }
+
+    /** A cursor over the oldest revisions of a history; later changes of the history do not affect it. */
+    static final class Prefix {
         private final long[] cells;
         private final int count;
-        private int next;
+        private int slot;
+        private Revision first;
 
-        private Dropped(long[] cells, int count) {
+        private Prefix(long[] cells, int count) {
             this.cells = cells;
             this.count = count;
+            this.first = revisionOf(cells, 0);
         }
 
-        boolean hasNext() {
-            return next < count;
+        Revision first() {
+            return first;
         }
 
-        /** Deletes the oldest remaining revision from the store. */
-        void removeNext(RevisionStore store) {
-            store.deleteRevision(revisionOf(cells, next), isTombstone(cells, next));
-            next++;
+        boolean isFirstTombstone() {
+            return isTombstone(cells, slot);
+        }
+
+        /** Moves to the next revision. @return false if there is none */
+        boolean advance() {
+            if (slot + 1 == count) {
+                return false;
+            }
+            first = revisionOf(cells, ++slot);
+            return true;
         }
     }
 
@@ -177,14 +195,14 @@ final class KeyHistory {
         return slot < 0 || isTombstone(seen, slot) ? null : versionAt(seen, slot);
     }
 
-    /** Whether the version that a reader at {@code atMain} sees is the one put at {@code revision}. */
-    boolean isVisible(Revision revision, long atMain) {
+    /** The revisions up to {@code upToMain}, except the put that a reader at {@code atMain} sees; null if none. */
+    @Nullable
+    Prefix hidden(long upToMain, long atMain) {
         long[] seen = cells;
-        int slot = find(seen, atMain);
-        return slot >= 0
-                && !isTombstone(seen, slot)
-                && main(seen, slot) == revision.main()
-                && sub(seen, slot) == revision.sub();
+        int last = find(seen, upToMain);
+        boolean isLastVisible = last >= 0 && last == find(seen, atMain) && !isTombstone(seen, last);
+        int count = isLastVisible ? last : last + 1;
+        return count == 0 ? null : new Prefix(seen, count);
     }
 
     private KeyVersion versionAt(long[] seen, int slot) {

@@ -2,6 +2,8 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
 import java.util.Iterator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -12,20 +14,29 @@ import org.jspecify.annotations.Nullable;
  * matter whether the scan sees them.
  */
 final class KeyIndex {
+    /**
+     * The histories that are more than a single put. Compactions and hashes visit only these, so their cost follows the
+     * writes and not the number of keys.
+     */
+    private final Queue<KeyHistory> changed = new ConcurrentLinkedQueue<>();
+
     private final KeyTree tree;
+    /** Writer thread only. */
+    private long changedCount;
 
     KeyIndex() {
-        this(new KeyTree());
-    }
-
-    private KeyIndex(KeyTree tree) {
-        this.tree = tree;
+        this(new KeyHistory[0]);
     }
 
     /** Builds an index from histories in any order; sorts the array in place. */
-    static KeyIndex of(KeyHistory[] histories) {
+    KeyIndex(KeyHistory[] histories) {
+        for (KeyHistory history : histories) {
+            if (!history.isSinglePut()) {
+                addChanged(history);
+            }
+        }
         KeySort.sort(histories);
-        return new KeyIndex(KeyTree.of(histories));
+        this.tree = KeyTree.of(histories);
     }
 
     @Nullable
@@ -33,17 +44,42 @@ final class KeyIndex {
         return tree.find(key);
     }
 
+    /** Adds the history of a key's first put. */
     void add(KeyHistory history) {
         tree.add(history);
     }
 
-    void remove(KeyHistory history) {
-        tree.remove(history.key());
+    void append(KeyHistory history, Revision revision, boolean tombstone) {
+        if (history.isSinglePut()) {
+            addChanged(history);
+        }
+        history.append(revision, tombstone);
     }
 
-    /** All histories in key order; keys added meanwhile are not seen. */
-    Iterator<KeyHistory> iterator() {
-        return tree.iterator();
+    private void addChanged(KeyHistory history) {
+        changed.add(history);
+        changedCount++;
+    }
+
+    /** Drops a key's oldest revisions. @param position of {@link #changed}, which has just returned the history */
+    void dropFirst(KeyHistory history, int count, Iterator<KeyHistory> position) {
+        history.dropFirst(count);
+        if (history.isEmpty()) {
+            tree.remove(history.key());
+        }
+        if (history.isEmpty() || history.isSinglePut()) {
+            position.remove();
+            changedCount--;
+        }
+    }
+
+    /** The histories that are more than a single put, in the order they became so; it may see those added later. */
+    Iterator<KeyHistory> changed() {
+        return changed.iterator();
+    }
+
+    long changedCount() {
+        return changedCount;
     }
 
     /** Visits what a reader at {@code atMain} sees of {@code range}, in key order, until the visitor returns false. */

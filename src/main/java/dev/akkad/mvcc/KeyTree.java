@@ -1,13 +1,9 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +79,8 @@ final class KeyTree {
 
         @Override
         public @Nullable Node without(Bytes key) {
-            return histories.length == 1 ? null : of(removed(histories, ceiling(key)));
+            int at = ceiling(key);
+            return histories.length == 1 ? null : new Leaf(digest.without(at), removed(histories, at));
         }
 
         @Override
@@ -148,11 +145,12 @@ final class KeyTree {
             int at = childFor(key);
             Node rest = children[at].without(key);
             if (rest == null) {
-                return children.length == 1 ? null : of(removed(children, at));
+                return children.length == 1 ? null : new Inner(digest.without(at), removed(children, at));
             }
             Node[] replaced = children.clone();
             replaced[at] = rest;
-            return of(replaced);
+            // The digest holds the children's first keys.
+            return children[at].first().equals(key) ? of(replaced) : new Inner(digest, replaced);
         }
 
         @Override
@@ -228,51 +226,6 @@ final class KeyTree {
     boolean visit(Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
         Node node = root;
         return node == null || node.visit(from, to, visitor);
-    }
-
-    /** Iterates over a snapshot of the tree in key order. */
-    Iterator<KeyHistory> iterator() {
-        Node node = root;
-        return new Walk(node == null ? List.of() : List.of(node));
-    }
-
-    /** A leaf-by-leaf iterator, so that a scan can be interleaved with other work. */
-    private static final class Walk implements Iterator<KeyHistory> {
-        private final Deque<Iterator<Node>> path = new ArrayDeque<>();
-        private Iterator<KeyHistory> leaf = List.<KeyHistory>of().iterator();
-
-        private Walk(List<Node> roots) {
-            path.push(roots.iterator());
-        }
-
-        @Override
-        public boolean hasNext() {
-            while (!leaf.hasNext() && !path.isEmpty()) {
-                descend(path.element());
-            }
-            return leaf.hasNext();
-        }
-
-        private void descend(Iterator<Node> siblings) {
-            if (!siblings.hasNext()) {
-                path.pop();
-                return;
-            }
-            Node node = siblings.next();
-            if (node instanceof Inner inner) {
-                path.push(Arrays.asList(inner.children).iterator());
-            } else if (node instanceof Leaf next) {
-                leaf = Arrays.asList(next.histories).iterator();
-            }
-        }
-
-        @Override
-        public KeyHistory next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException();
-            }
-            return leaf.next();
-        }
     }
 
     /** Splits in the middle, except that appending leaves the left node nearly full, which suits ascending inserts. */

@@ -31,6 +31,7 @@ public final class Keyspace {
 
     private final RevisionStore store;
     private final KeyIndex index;
+    private final KeyspaceHasher hasher;
     private volatile Published published;
     private volatile long compactRevision;
 
@@ -43,11 +44,11 @@ public final class Keyspace {
     Keyspace(RevisionStore store, KeyIndex index, long revision, long liveKeys, Compacted compacted) {
         this.store = store;
         this.index = index;
+        this.hasher = new KeyspaceHasher(index, store);
         this.published = new Published(revision, liveKeys);
         this.liveKeys = liveKeys;
         this.compactRevision = compacted.revision();
         this.finishedCompactRevision = compacted.finishedRevision();
-        startCompaction();
     }
 
     /**
@@ -164,12 +165,12 @@ public final class Keyspace {
 
     /** The hash of the history up to {@code revision}; null if that is compacted. */
     public @Nullable KeyspaceHash hash(long revision) {
-        return KeyspaceHash.of(this, index, store, revision);
+        return hasher.hash(this, revision);
     }
 
     /** The hash of the history as the compaction at {@code revision} finds it, before it deletes anything. */
     public KeyspaceHash hashOfCompaction(long previous, long revision) {
-        return KeyspaceHash.ofCompaction(this, index, store, previous, revision);
+        return hasher.hashOfCompaction(this, previous, revision);
     }
 
     // Writer thread only.
@@ -195,7 +196,7 @@ public final class Keyspace {
             liveKeys++;
         } else {
             liveKeys += history.isLive() ? 0 : 1;
-            history.append(revision, false);
+            index.append(history, revision, false);
         }
         KeyVersion version = history.newest();
         KeyValue kv =
@@ -212,7 +213,7 @@ public final class Keyspace {
             return false;
         }
         Revision revision = nextRevision();
-        history.append(revision, true);
+        index.append(history, revision, true);
         liveKeys--;
         store.putRevision(revision, true, KeyValueCodec.encodeTombstone(key));
         events.add(Deleted.event(history.key(), revision));
@@ -246,13 +247,22 @@ public final class Keyspace {
                 compactRevision);
         Checks.check(revision <= revision(), "compaction at %d is above the current revision %d", revision, revision());
         compactRevision = revision;
-        startCompaction();
     }
 
-    /** Removes up to about {@code revisionsMax} revisions. @return whether there is more to do */
-    public boolean compactSome(int revisionsMax) {
+    /**
+     * Removes up to about {@code revisionsMax} revisions. Deletions run for one compaction at a time; then the next
+     * pass does all later ones together.
+     *
+     * @param upTo the revision of the last compaction that may delete
+     * @return whether there is more to do, up to there
+     */
+    public boolean compactSome(int revisionsMax, long upTo) {
+        long target = Math.min(upTo, compactRevision);
         if (compaction == null) {
-            return false;
+            if (target <= finishedCompactRevision) {
+                return false;
+            }
+            compaction = new Compaction(index, store, target);
         }
         long removedBefore = compaction.removed();
         boolean isFinished = !compaction.step(revisionsMax);
@@ -260,9 +270,8 @@ public final class Keyspace {
         if (isFinished) {
             finishedCompactRevision = compaction.revision();
             compaction = null;
-            startCompaction();
         }
-        return compaction != null;
+        return !isFinished || finishedCompactRevision < target;
     }
 
     /** The number of revisions that {@link #compactSome} has deleted so far. */
@@ -270,19 +279,8 @@ public final class Keyspace {
         return removedRevisions;
     }
 
-    public boolean isCompacting() {
-        return compaction != null;
-    }
-
     /** The last compaction whose removal is complete. */
     public long finishedCompactRevision() {
         return finishedCompactRevision;
-    }
-
-    /** Deletions run for one compaction at a time; a later one starts when the current one has finished. */
-    private void startCompaction() {
-        if (compaction == null && finishedCompactRevision < compactRevision) {
-            compaction = new Compaction(index, store, compactRevision);
-        }
     }
 }

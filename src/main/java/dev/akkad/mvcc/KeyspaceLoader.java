@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rebuilds the index in one scan of the stored revisions, and verifies that they are consistent.
+ * Rebuilds the index in one scan of the revisions' heads, and verifies that they are consistent.
  *
  * <p>Revisions are in time order, so keys arrive in random order. A hash table finds their histories five times faster
  * than the tree, which is bulk-loaded at the end.
@@ -29,19 +29,21 @@ final class KeyspaceLoader {
     }
 
     Keyspace load(Keyspace.Compacted compacted) {
-        store.scanRevisions(0, Long.MAX_VALUE, this::add);
+        store.scanHeads(0, Long.MAX_VALUE, this::add);
         histories.clear(); // frees memory for the tree
         KeyHistory[] all = inOrder.toArray(KeyHistory[]::new);
         long current = Math.max(revision, compacted.revision());
-        return new Keyspace(store, KeyIndex.of(all), current, liveKeys, compacted);
+        return new Keyspace(store, new KeyIndex(all), current, liveKeys, compacted);
     }
 
-    private boolean add(Revision at, boolean tombstone, Bytes encoded) {
-        if (KeyValueCodec.isBlank(encoded)) {
+    private boolean add(RevisionHead head) {
+        Revision at = head.revision();
+        boolean tombstone = head.tombstone();
+        if (KeyValueCodec.isBlank(head.withoutValue())) {
             revision = at.main();
             return true;
         }
-        KeyValue kv = KeyValueCodec.decodeWithoutValue(encoded);
+        KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
         KeyHistory history = histories.get(kv.key());
         if (history == null) {
             history = KeyHistory.restored(kv.key(), at, tombstone, kv.createRevision(), kv.version());
@@ -66,6 +68,8 @@ final class KeyspaceLoader {
         boolean fits = stored.modRevision() == at.main()
                 && stored.createRevision() == derived.createRevision()
                 && stored.version() == derived.version();
-        Checks.check(fits, "stored %s at %s does not follow %s", stored, at, derived);
+        if (!fits) {
+            throw Checks.violation("stored %s at %s does not follow %s", stored, at, derived);
+        }
     }
 }

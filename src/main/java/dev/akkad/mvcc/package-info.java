@@ -3,7 +3,7 @@
  * {@link dev.akkad.mvcc.RevisionStore}.
  *
  * <p>Start with {@link dev.akkad.mvcc.Keyspace}. {@code KeyHistory.droppable} decides what a compaction may drop,
- * {@link dev.akkad.mvcc.KeyspaceHash} computes HashKV, and {@link dev.akkad.mvcc.Watchers} finds the watchers of a key.
+ * {@code KeyspaceHasher} computes HashKV, and {@link dev.akkad.mvcc.Watchers} finds the watchers of a key.
  *
  * <p>Rules:
  *

@@ -135,7 +135,7 @@ final class SnapshotProgramTest {
             assertThat(machine.liveKeys()).isEqualTo(146);
             // As the real etcd reports after the same restore.
             assertThat(hashKv(machine, 0)).isEqualTo(3174760349L);
-            while (machine.compactSome(1000)) {
+            while (machine.compactSome(1000, Long.MAX_VALUE)) {
                 machine.applied();
             }
             assertThat(machine.history(1023, 1024, (main, events) -> {

@@ -50,16 +50,16 @@ class CompactTest {
     @Test
     void anUnfinishedRemovalIsResumed() {
         kit.done(new Request.Compact(6, false));
-        kit.machine.compactSome(2);
+        kit.machine.compactSome(2, Long.MAX_VALUE);
         kit.machine.applied();
         kit.restart();
-        assertThat(kit.machine.isCompacting()).isTrue();
+        assertThat(kit.machine.finishedCompactRevision()).isLessThan(kit.machine.compactRevision());
         assertThat(kit.machine.compactRevision()).isEqualTo(6);
         assertThat(MachineKit.error(kit.machine.read(get(ALL, 5)))).isEqualTo(EtcdError.COMPACTED);
         kit.compactFully();
         assertThat(kit.store.revisionCount()).isEqualTo(1);
         kit.restart();
-        assertThat(kit.machine.isCompacting()).isFalse();
+        assertThat(kit.machine.finishedCompactRevision()).isEqualTo(kit.machine.compactRevision());
         assertThat(kit.machine.compactRevision()).isEqualTo(6);
     }
 

@@ -72,7 +72,7 @@ final class MachineKit {
     void compactFully() {
         boolean more = true;
         while (more) {
-            more = machine.compactSome(1);
+            more = machine.compactSome(1, Long.MAX_VALUE);
         }
         machine.applied();
     }

@@ -38,7 +38,7 @@ class MachineModelTest {
                 events.add(applied.events());
             }
             if (random.nextInt(3) == 0) {
-                kit.machine.compactSome(1 + random.nextInt(4));
+                kit.machine.compactSome(1 + random.nextInt(4), Long.MAX_VALUE);
                 kit.machine.applied();
             }
             if (random.nextInt(20) == 0) {

@@ -43,7 +43,7 @@ class CompactionTest {
     private void removeAll() {
         boolean more = true;
         while (more) {
-            more = keyspace.compactSome(1);
+            more = keyspace.compactSome(1, Long.MAX_VALUE);
         }
     }
 
@@ -85,17 +85,17 @@ class CompactionTest {
         assertThat(keyspace.compactRevision()).isEqualTo(8);
         assertThat(keyspace.finishedCompactRevision()).isEqualTo(-1);
         assertThat(stored()).hasSize(7);
-        assertThat(keyspace.compactSome(2)).isTrue();
+        assertThat(keyspace.compactSome(2, Long.MAX_VALUE)).isTrue();
         assertThat(stored().size()).isBetween(4, 6);
         removeAll();
-        assertThat(keyspace.isCompacting()).isFalse();
+        assertThat(keyspace.finishedCompactRevision()).isEqualTo(8);
     }
 
     @Test
     void aLaterCompactionWaitsForTheOneUnderWay() {
         someHistory();
         keyspace.compact(4);
-        keyspace.compactSome(1);
+        keyspace.compactSome(1, Long.MAX_VALUE);
         keyspace.compact(8);
         assertThat(keyspace.compactRevision()).isEqualTo(8);
         removeAll();
@@ -103,16 +103,51 @@ class CompactionTest {
     }
 
     @Test
+    void deletionsStopAtTheGivenCompaction() {
+        someHistory();
+        keyspace.compact(6);
+        keyspace.compact(8);
+        assertThat(keyspace.compactSome(100, 6)).isFalse();
+        assertThat(stored()).containsExactly("3", "6", "7t", "8");
+        assertThat(keyspace.finishedCompactRevision()).isEqualTo(6);
+    }
+
+    @Test
+    void keysThatDidNotChangeCostNoSteps() {
+        for (int i = 0; i < 1000; i++) {
+            put(Bytes.utf8("k" + i));
+        }
+        put(Bytes.utf8("k500"));
+        keyspace.compact(keyspace.revision());
+        assertThat(keyspace.compactSome(2, Long.MAX_VALUE)).isFalse();
+        assertThat(keyspace.removedRevisions()).isOne();
+    }
+
+    @Test
+    void aKeyThatIsPutAgainWhileItsRevisionsAreDeletedStays() {
+        put(A);
+        delete(A);
+        put(B);
+        keyspace.compact(4);
+        keyspace.compactSome(1, Long.MAX_VALUE);
+        assertThat(stored()).containsExactly("3t", "4");
+        put(A);
+        removeAll();
+        assertThat(stored()).containsExactly("4", "5");
+        assertThat(keyspace.get(A, 5)).isEqualTo(new KeyValue(A, 5, 5, 1, Bytes.utf8("v4"), 0));
+    }
+
+    @Test
     void anUnfinishedOneIsResumedAfterARestart() {
         someHistory();
         keyspace.compact(7);
-        keyspace.compactSome(1);
+        keyspace.compactSome(1, Long.MAX_VALUE);
         assertThat(stored()).contains("5t");
         Keyspace again = Keyspace.open(store, new Keyspace.Compacted(7, -1), (key, lease) -> {});
-        assertThat(again.isCompacting()).isTrue();
+        assertThat(again.finishedCompactRevision()).isLessThan(again.compactRevision());
         boolean more = true;
         while (more) {
-            more = again.compactSome(1);
+            more = again.compactSome(1, Long.MAX_VALUE);
         }
         assertThat(stored()).containsExactly("3", "7t", "8");
         assertThat(again.get(A, 7)).isEqualTo(new KeyValue(A, 2, 3, 2, Bytes.utf8("v2"), 0));
@@ -165,7 +200,7 @@ class CompactionTest {
             if (i % 97 == 0) {
                 keyspace.compact(keyspace.revision() - random.nextInt(50));
             }
-            keyspace.compactSome(2);
+            keyspace.compactSome(2, Long.MAX_VALUE);
         }
         running.set(false);
         reader.join();

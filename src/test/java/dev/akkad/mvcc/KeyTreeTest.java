@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Random;
@@ -18,12 +17,6 @@ class KeyTreeTest {
 
     private void add(Bytes key) {
         tree.add(KeyHistory.createdAt(key, new Revision(2, 0)));
-    }
-
-    private static List<Bytes> drained(Iterator<KeyHistory> walk) {
-        List<Bytes> keys = new ArrayList<>();
-        walk.forEachRemaining(history -> keys.add(history.key()));
-        return keys;
     }
 
     private List<Bytes> visited(Bytes from, Bytes to) {
@@ -67,7 +60,7 @@ class KeyTreeTest {
             }
         }
         model.forEach(tree::remove);
-        assertThat(drained(tree.iterator())).isEmpty();
+        assertThat(visited(Bytes.EMPTY, null)).isEmpty();
     }
 
     /** Nothing, one leaf, a leaf too many, one inner node, one too many, and three levels. */
@@ -93,11 +86,11 @@ class KeyTreeTest {
         }
         compare(model, key(random), key(random));
         model.forEach(tree::remove);
-        assertThat(drained(tree.iterator())).isEmpty();
+        assertThat(visited(Bytes.EMPTY, null)).isEmpty();
     }
 
     private void compare(NavigableSet<Bytes> model, Bytes a, Bytes b) {
-        assertThat(drained(tree.iterator())).isEqualTo(List.copyOf(model));
+        assertThat(visited(Bytes.EMPTY, null)).isEqualTo(List.copyOf(model));
         assertThat(visited(a, null)).isEqualTo(List.copyOf(model.tailSet(a, true)));
         Bytes from = a.compareTo(b) <= 0 ? a : b;
         Bytes to = a.compareTo(b) <= 0 ? b : a;
@@ -113,14 +106,16 @@ class KeyTreeTest {
         for (int i = 0; i < 1_000; i++) {
             add(Bytes.utf8("k%04d".formatted(i)));
         }
-        Iterator<KeyHistory> walk = tree.iterator();
-        walk.next();
-        for (int i = 0; i < 1_000; i += 2) {
-            tree.remove(Bytes.utf8("k%04d".formatted(i)));
-            add(Bytes.utf8("n%04d".formatted(i)));
-        }
-        assertThat(drained(walk)).hasSize(999);
-        assertThat(drained(tree.iterator())).hasSize(1_000);
+        List<Bytes> walked = new ArrayList<>();
+        tree.visit(Bytes.EMPTY, null, history -> {
+            for (int i = 0; walked.isEmpty() && i < 1_000; i += 2) {
+                tree.remove(Bytes.utf8("k%04d".formatted(i)));
+                add(Bytes.utf8("n%04d".formatted(i)));
+            }
+            return walked.add(history.key());
+        });
+        assertThat(walked).hasSize(1_000).allMatch(key -> key.utf8().startsWith("k"));
+        assertThat(visited(Bytes.EMPTY, null)).hasSize(1_000);
     }
 
     @Test

@@ -134,6 +134,6 @@ class KeyspaceTest {
     void theCompactedRevisionIsAFloorForTheCurrentOne() {
         Keyspace again = Keyspace.open(store, new Keyspace.Compacted(9, 9), (key, lease) -> {});
         assertThat(again.revision()).isEqualTo(9);
-        assertThat(again.isCompacting()).isFalse();
+        assertThat(again.compactSome(1, Long.MAX_VALUE)).isFalse();
     }
 }

@@ -118,8 +118,8 @@ final class Applier {
             }
             upkeep.compacted(compactedBefore, compact.revision());
             if (compact.physical()) {
-                upkeep.answerWhenCompacted(
-                        new PendingCompaction(entry.index(), command.requestId(), applied.outcome()));
+                upkeep.answerWhenCompacted(new PendingCompaction(
+                        entry.index(), compact.revision(), command.requestId(), applied.outcome()));
                 return;
             }
         }

@@ -36,7 +36,6 @@ final class ApplyMeter {
     private long lastId;
     private long compactingSinceNanos;
     private long compactedRevisions;
-    private long compactingTo;
 
     ApplyMeter(MemberEnvironment env, RaftState raftState) {
         this.clock = env.clock();
@@ -125,8 +124,6 @@ final class ApplyMeter {
             countTxn(operations(txn, response));
         } else if (request instanceof Request.LeaseRevoke) {
             countDeletes(applied.events());
-        } else if (request instanceof Request.Compact compact) {
-            compactingTo = compact.revision();
         } else {
             Milestones.applied(request);
         }
@@ -189,8 +186,8 @@ final class ApplyMeter {
         return now;
     }
 
-    /** @param removed revisions that the step removed, @param more whether further steps follow */
-    void compacted(long stepSinceNanos, long removed, boolean more) {
+    /** Call after each compaction step. @param removed revisions that the step removed */
+    void compacted(long stepSinceNanos, long removed) {
         long now = clock.monotonicNanos();
         compactedRevisions += removed;
         if (compactedRevisions > 0) {
@@ -198,17 +195,16 @@ final class ApplyMeter {
             keys.indexCompactionPauses.add(now - stepSinceNanos);
         }
         keys.compactedRevisions.add(removed);
-        if (more) {
-            return;
-        }
+    }
+
+    /** Call after the last step of the compaction at {@code revision}. */
+    void compactionFinished(long revision) {
+        long now = clock.monotonicNanos();
         if (compactedRevisions > 0) {
             keys.compactions.add(now - compactingSinceNanos);
             keys.lastCompactionSeconds.set(clock.wallMillis() / 1000);
         }
-        if (compactingTo > 0) {
-            Milestones.compacted(compactingTo, now - compactingSinceNanos);
-        }
-        compactingTo = 0;
+        Milestones.compacted(revision, now - compactingSinceNanos);
         compactingSinceNanos = 0;
         compactedRevisions = 0;
     }

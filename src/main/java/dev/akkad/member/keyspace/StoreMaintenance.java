@@ -14,20 +14,22 @@ import dev.akkad.member.protocol.ReclaimCommand;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.PendingRequests;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 
 /**
  * Compacts and defragments in the background, on the thread of {@link KeyspaceActor}. A compaction is hashed before it
  * deletes anything, and its deletions are made durable before a defragmentation starts, which would otherwise free
- * nothing.
+ * nothing. Nothing waits for a later compaction: these may come faster than they are hashed.
  */
 final class StoreMaintenance {
     /** Most compaction hashes in progress; further compactions are not hashed. */
     private static final int HASHES_MAX = 10;
 
-    /** Most revisions that compaction may delete between two store writes. */
-    private static final int REMOVALS_AHEAD_MAX = 10_000;
+    /** Most revisions that compaction may delete between two store writes: seconds' worth, at little memory each. */
+    private static final int REMOVALS_AHEAD_MAX = 100_000;
 
     /** Defragment returns after this delay even if it is still running. */
     private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
@@ -56,10 +58,15 @@ final class StoreMaintenance {
     private final ActorRef<KeyspaceCommand> keyspace;
     private final TimerScheduler<KeyspaceCommand> timers;
 
-    private int hashing;
+    /** For each compaction that is being hashed, oldest first, the compact revision before it. */
+    private final Queue<Long> hashing = new ArrayDeque<>();
+
     private long removedAtWrite;
     private List<Long> defragments = new ArrayList<>();
     private boolean defragmentWanted;
+    /** The compaction whose deletions the wanted defragmentation waits for. */
+    private long defragmentAfter;
+
     private boolean removalSealed;
     private boolean defragmenting;
 
@@ -103,8 +110,8 @@ final class StoreMaintenance {
 
     /** Call after a compaction was applied. @param previous the compact revision before it */
     void compacted(long previous, long revision) {
-        if (hashing < HASHES_MAX) {
-            hashing++;
+        if (hashing.size() < HASHES_MAX) {
+            hashing.add(previous);
             parts.readers().hash(new ReadWork.HashCompaction(machine, previous, revision, keyspace));
         }
         keyspace.tell(CompactSome.INSTANCE);
@@ -116,39 +123,50 @@ final class StoreMaintenance {
 
     void hashed(Machine of) {
         if (of == machine) { // otherwise from a previous incarnation
-            hashing--;
+            hashing.remove();
         }
         compactSome();
     }
 
     /** Deletes one batch of compacted revisions and schedules the next. */
     void compactSome() {
-        if (hashing > 0) {
+        long upTo = hashing.isEmpty() ? machine.compactRevision() : hashing.element();
+        boolean more = machine.finishedCompactRevision() < upTo;
+        if (!more && !hashing.isEmpty()) {
             return; // hashed() resumes the compaction
         }
-        long before = machine.removedRevisions();
-        if (before - removedAtWrite >= REMOVALS_AHEAD_MAX) {
+        if (machine.removedRevisions() - removedAtWrite >= REMOVALS_AHEAD_MAX) {
             schedule.hurry();
             timers.startSingleTimer(CompactSome.INSTANCE, Duration.ofMillis(StoreSchedule.HURRIED_MILLIS));
             return;
         }
-        long since = meter.compacting();
-        boolean more = machine.compactSome(settings.compactionBatch());
+        if (more && deleteBatch(upTo)) {
+            timers.startSingleTimer(CompactSome.INSTANCE, settings.compactionPause());
+        }
         machine.applied();
         schedule.hurry(); // the database shrinks only once the deletions are written
-        meter.compacted(since, machine.removedRevisions() - before, more);
-        if (more) {
-            timers.startSingleTimer(CompactSome.INSTANCE, settings.compactionPause());
-        } else {
-            answerCompactions();
-            advanceDefragment();
+        answerCompactions();
+        advanceDefragment();
+    }
+
+    /** @return whether there is more to delete */
+    private boolean deleteBatch(long upTo) {
+        long removed = machine.removedRevisions();
+        long finished = machine.finishedCompactRevision();
+        long since = meter.compacting();
+        boolean more = machine.compactSome(settings.compactionBatch(), upTo);
+        meter.compacted(since, machine.removedRevisions() - removed);
+        if (machine.finishedCompactRevision() != finished) {
+            meter.compactionFinished(machine.finishedCompactRevision());
         }
+        return more;
     }
 
     /** Skips compactions that a previous incarnation applied and this one has not reapplied yet. */
     private void answerCompactions() {
         queues.compactions.removeIf(compaction -> {
-            boolean isDone = compaction.index() <= machine.appliedIndex();
+            boolean isDone = compaction.index() <= machine.appliedIndex()
+                    && compaction.revision() <= machine.finishedCompactRevision();
             if (isDone) {
                 pending.complete(compaction.requestId(), compaction.outcome());
             }
@@ -173,6 +191,8 @@ final class StoreMaintenance {
 
     void defragment() {
         defragmentWanted = true;
+        defragmentAfter = machine.compactRevision();
+        removalSealed = false;
         advanceDefragment();
     }
 
@@ -193,7 +213,7 @@ final class StoreMaintenance {
 
     /** Advances a requested defragmentation as far as possible. */
     private void advanceDefragment() {
-        if (!defragmentWanted || defragmenting || hashing > 0 || machine.isCompacting()) {
+        if (!defragmentWanted || defragmenting || machine.finishedCompactRevision() < defragmentAfter) {
             return;
         }
         if (!removalSealed) {
@@ -209,7 +229,6 @@ final class StoreMaintenance {
         parts.reclaimer().tell(defragmentation);
         defragments = new ArrayList<>();
         defragmentWanted = false;
-        removalSealed = false;
         defragmenting = true;
     }
 }

@@ -66,7 +66,7 @@ public record MemberContext(
         return new RaftMember.Shared(env, raftState, machineState, inFlight, peerState, identities);
     }
 
-    KeyspaceActor.Shared forKeyspace() {
+    public KeyspaceActor.Shared forKeyspace() {
         return new KeyspaceActor.Shared(env, raftState, machineState, inFlight, identities, opening, maintenance);
     }
 

@@ -1,0 +1,73 @@
+package dev.akkad.mvcc;
+
+import dev.akkad.base.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes etcd's HashKV from the heads of the revisions; it reads no value. Up to the compact revision only visible
+ * puts count, because the rest may already be deleted; after it, every revision. Any thread may call it.
+ */
+final class KeyspaceHasher {
+    private static final Bytes BUCKET = Bytes.utf8("key");
+
+    private final KeyIndex index;
+    private final RevisionStore store;
+    private volatile HashSegments ofLastCompaction = HashSegments.NONE;
+
+    KeyspaceHasher(KeyIndex index, RevisionStore store) {
+        this.index = index;
+        this.store = store;
+    }
+
+    /** @return null when {@code revision} is compacted, or became so during the call */
+    @Nullable
+    KeyspaceHash hash(Keyspace keyspace, long revision) {
+        while (true) {
+            long compacted = keyspace.compactRevision();
+            if (compacted > revision && revision > 0) {
+                return null;
+            }
+            // As in etcd: if no key survives the revision, everything that compaction has kept is hashed.
+            long seenAt = keyspace.anySurvives(revision) ? revision : compacted;
+            HashSegments segments = ofLastCompaction.next(index, store, Math.min(compacted, revision), seenAt);
+            KeyspaceHash hash = join(segments, compacted, revision);
+            if (keyspace.compactRevision() == compacted) {
+                return hash;
+            }
+        }
+    }
+
+    /**
+     * The hash recorded for a compaction, over the history since the previous compaction. This compaction must not have
+     * deleted anything yet; pending deletions of the previous one do not matter.
+     */
+    KeyspaceHash hashOfCompaction(Keyspace keyspace, long previous, long revision) {
+        // A tombstone at exactly the compacted revision is kept, so it counts as visible.
+        boolean isAnyKept = keyspace.anySurvives(revision) || isAnyDeletedAt(revision);
+        HashSegments segments = ofLastCompaction.next(index, store, previous, isAnyKept ? revision : previous);
+        ofLastCompaction = segments;
+        return join(segments, previous, revision);
+    }
+
+    private boolean isAnyDeletedAt(long revision) {
+        boolean[] found = new boolean[1];
+        store.scanHeads(revision, revision + 1, head -> {
+            found[0] = head.tombstone();
+            return !found[0];
+        });
+        return found[0];
+    }
+
+    private KeyspaceHash join(HashSegments upToCompacted, long compacted, long revision) {
+        JoinedCrc crc = new JoinedCrc();
+        crc.add(BUCKET);
+        upToCompacted.addTo(crc);
+        if (compacted < revision) {
+            store.scanHeads(compacted + 1, revision + 1, head -> {
+                crc.add(head);
+                return true;
+            });
+        }
+        return new KeyspaceHash(crc.value(), compacted, revision);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.akkad.member.keyspace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.protocol.CheckCommand;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.KeyspaceCommand;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.ReclaimCommand;
+import dev.akkad.member.state.MemoryPorts;
+import dev.akkad.member.state.PendingRequests;
+import dev.akkad.member.supervision.BehaviorDecorator;
+import dev.akkad.member.supervision.Supervision;
+import dev.akkad.mvcc.KeyspaceHash;
+import dev.akkad.raft.Entry;
+import dev.akkad.store.memory.Disk;
+import dev.akkad.store.memory.DiskListener;
+import dev.akkad.wire.EntryCodec;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A keyspace whose hash reader and store writer work only when the test lets them. */
+final class StoreMaintenanceTest {
+    private final MemberContext member = MemberContexts.of(1, List.of());
+    private final ReaderQueue hashes = new ReaderQueue();
+    private final BehaviorTestKit<Reader.Command> hasher = BehaviorTestKit.create(hashes.reader(member.forReaders()));
+    private final TestInbox<ReclaimCommand> reclaimer = TestInbox.create();
+    private final BehaviorTestKit<KeyspaceCommand> keyspace = BehaviorTestKit.create(KeyspaceActor.create(
+            member.forKeyspace(),
+            new KeyspaceActor.Parts(
+                    TestInbox.<GuardianCommand>create().getRef(),
+                    new MemoryPorts(new Disk(new DiskListener() {}).open()),
+                    new Readers(hashes, List.of(hashes), hashes, member.inFlight().pending),
+                    member.watches(),
+                    TestInbox.<LeaseCommand>create().getRef(),
+                    reclaimer.getRef(),
+                    () -> {},
+                    TestInbox.<CheckCommand>create().getRef(),
+                    new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {}))));
+    private final Machine machine = member.machineState().opened();
+    private long index;
+
+    private List<Outcome> waitFor(long id) {
+        List<Outcome> answers = new ArrayList<>();
+        member.inFlight()
+                .pending
+                .register(new PendingRequests.Waiting(id, PendingRequests.Kind.PROPOSAL, 0, answers::add));
+        return answers;
+    }
+
+    private List<Outcome> apply(Request request) {
+        List<Outcome> answers = waitFor(++index);
+        Entry entry = new Entry(index, 1, Entry.Kind.COMMAND, EntryCodec.encode(index, request));
+        keyspace.run(new KeyspaceCommand.Apply(List.of(entry)));
+        settle();
+        return answers;
+    }
+
+    private List<Outcome> overwriteAndCompact() {
+        apply(new Request.Put(Bytes.utf8("k"), Bytes.utf8("v"), 0, false, false, false));
+        return apply(new Request.Compact(machine.revision(), true));
+    }
+
+    private void hashOne() {
+        hasher.run(Reader.Next.INSTANCE);
+        settle();
+    }
+
+    private void writeStore() {
+        keyspace.<StoreWriter.Write>childTestKit(
+                        keyspace.<StoreWriter.Write>childInbox("store-writer").getRef())
+                .run(StoreWriter.Write.NOW);
+        settle();
+    }
+
+    private void settle() {
+        while (keyspace.selfInbox().hasMessages()) {
+            keyspace.runOne();
+        }
+    }
+
+    @Test
+    void compactionsThatComeFasterThanTheirHashesStillDelete() {
+        for (int round = 1; round <= 30; round++) {
+            overwriteAndCompact();
+            overwriteAndCompact();
+            hashOne();
+
+            assertThat(machine.removedRevisions()).isGreaterThanOrEqualTo(round - 1);
+        }
+    }
+
+    @Test
+    void aCompactionDeletesNothingBeforeItIsHashed() {
+        overwriteAndCompact();
+        overwriteAndCompact();
+        overwriteAndCompact();
+        assertThat(machine.removedRevisions()).isZero();
+
+        hashOne();
+        hashOne();
+
+        assertThat(machine.compactionHashes())
+                .extracting(KeyspaceHash::revision)
+                .containsExactly(3L, 2L);
+        assertThat(machine.finishedCompactRevision()).isEqualTo(3);
+        assertThat(machine.removedRevisions()).isOne();
+    }
+
+    @Test
+    void aPhysicalCompactionIsAnsweredWithoutWaitingForLaterOnes() {
+        List<Outcome> first = overwriteAndCompact();
+        List<Outcome> second = overwriteAndCompact();
+
+        hashOne();
+
+        assertThat(first).singleElement().isInstanceOf(Outcome.Done.class);
+        assertThat(second).isEmpty();
+    }
+
+    @Test
+    void aDefragmentationWaitsOnlyForEarlierCompactions() {
+        overwriteAndCompact();
+        waitFor(100);
+        keyspace.run(new KeyspaceCommand.Defragment(100));
+        overwriteAndCompact();
+        writeStore();
+        assertThat(reclaimer.getAllReceived()).noneMatch(ReclaimCommand.Defragment.class::isInstance);
+
+        hashOne();
+        writeStore();
+
+        assertThat(reclaimer.getAllReceived()).anyMatch(ReclaimCommand.Defragment.class::isInstance);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.akkad.mvcc;
+
+import static dev.akkad.mvcc.HashSegments.REVISIONS_PER_SEGMENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.MemoryStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the joined hash with the CRC of the bytes, on a store that gives out no value. */
+class KeyspaceHasherTest {
+    private static final int KEYS = 4 * REVISIONS_PER_SEGMENT;
+
+    private record Written(Revision revision, boolean tombstone, Bytes key, Bytes encoded) {}
+
+    private final List<Written> written = new ArrayList<>();
+    private final HeadsOnly store = new HeadsOnly();
+    private Keyspace keyspace = Keyspace.open(store, Keyspace.Compacted.NEVER, (key, lease) -> {});
+
+    private final class HeadsOnly implements RevisionStore {
+        private final MemoryStore real = new MemoryStore();
+        private int scanned;
+
+        @Override
+        public void putRevision(Revision revision, boolean tombstone, Bytes encoded) {
+            written.add(new Written(
+                    revision, tombstone, KeyValueCodec.decode(encoded).key(), encoded));
+            real.putRevision(revision, tombstone, encoded);
+        }
+
+        @Override
+        public void deleteRevision(Revision revision, boolean tombstone) {
+            real.deleteRevision(revision, tombstone);
+        }
+
+        @Override
+        public Bytes revision(Revision revision) {
+            throw new AssertionError("a value was read");
+        }
+
+        @Override
+        public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
+            throw new AssertionError("values were scanned");
+        }
+
+        @Override
+        public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
+            real.scanHeads(fromMain, toMain, head -> {
+                scanned++;
+                return visitor.test(head);
+            });
+        }
+    }
+
+    /** etcd's definition, over everything that was ever written. */
+    private KeyspaceHash expected(long compacted, long revision) {
+        Map<Bytes, Revision> newest = new HashMap<>();
+        List<Written> upToRevision = written.stream()
+                .filter(one -> one.revision().main() <= revision)
+                .toList();
+        upToRevision.forEach(one -> newest.put(one.key(), one.revision()));
+        CRC32C crc = new CRC32C();
+        crc.update(Bytes.utf8("key").unsafeArray());
+        for (Written one : upToRevision) {
+            if (one.revision().main() > compacted
+                    || (!one.tombstone() && one.revision().equals(newest.get(one.key())))) {
+                crc.update(RevisionCodec.encode(one.revision(), one.tombstone()).unsafeArray());
+                crc.update(one.encoded().unsafeArray());
+            }
+        }
+        return new KeyspaceHash((int) crc.getValue(), compacted, revision);
+    }
+
+    /** Puts or deletes {@code count} consecutive keys in one revision. */
+    private void change(int first, int count, boolean deletes) {
+        keyspace.begin();
+        for (int i = first; i < first + count; i++) {
+            if (deletes) {
+                keyspace.delete(Bytes.utf8("k" + i));
+            } else {
+                keyspace.put(Bytes.utf8("k" + i), Bytes.wrap(new byte[i % 7]), i % 3);
+            }
+        }
+        keyspace.end();
+    }
+
+    private void fill() {
+        for (int i = 0; i < KEYS; i += 4) {
+            change(i, 4, false);
+        }
+    }
+
+    private void compactAndCompare(long revision) {
+        long previous = keyspace.compactRevision();
+        keyspace.compact(revision);
+        assertThat(keyspace.hashOfCompaction(previous, revision)).isEqualTo(expected(previous, revision));
+    }
+
+    /** With unfinished deletions, compactions that are not hashed, and restarts. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void randomHistoriesHashAsTheirBytesDo(long seed) {
+        Random random = new Random(seed);
+        fill();
+        for (int round = 0; round < 20; round++) {
+            for (int i = random.nextInt(4); i > 0; i--) {
+                change(
+                        random.nextInt(KEYS),
+                        1 + random.nextInt(random.nextInt(5) == 0 ? 6000 : 3),
+                        random.nextInt(3) == 0);
+            }
+            change(0, 1, false);
+            long compacted = keyspace.compactRevision();
+            long revision = Math.max(compacted + 1, keyspace.revision() - random.nextInt(3));
+            assertThat(keyspace.hash(revision)).isEqualTo(expected(compacted, revision));
+            if (random.nextInt(5) == 0) {
+                keyspace.compact(revision);
+            } else {
+                compactAndCompare(revision);
+            }
+            keyspace.compactSome(random.nextInt(3) == 0 ? 1 : KEYS, revision);
+            if (random.nextInt(10) == 0) {
+                Keyspace.Compacted state = new Keyspace.Compacted(revision, keyspace.finishedCompactRevision());
+                keyspace = Keyspace.open(store, state, (key, lease) -> {});
+            }
+        }
+    }
+
+    @Test
+    void aCompactionRescansOnlyTheSegmentsThatChanged() {
+        fill();
+        for (int round = 0; round < 4; round++) {
+            store.scanned = 0;
+            change(REVISIONS_PER_SEGMENT + round, 1, false);
+            compactAndCompare(keyspace.revision());
+            keyspace.compactSome(KEYS, keyspace.compactRevision());
+        }
+
+        assertThat(store.scanned).isLessThan(KEYS / 2 + 10);
+    }
+
+    @Test
+    void aCompactionThatWasNotHashedLeavesNoStaleSegment() {
+        fill();
+        for (int round = 0; round < 2; round++) {
+            change(KEYS + round, 1, false);
+            compactAndCompare(keyspace.revision());
+        }
+        change(0, 1, false);
+        keyspace.compact(keyspace.revision());
+        keyspace.compactSome(KEYS, keyspace.compactRevision());
+        change(KEYS + 2, 1, false);
+
+        compactAndCompare(keyspace.revision());
+    }
+}
