@@ -37,7 +37,7 @@ public final class CompositeBytes {
             int first = Math.max(from, start);
             int end = Math.min(from + count, start + part.length());
             if (first < end) {
-                sink.write(part.unsafeArray(), first - start, end - first);
+                sink.write(part.unsafeBacking(), part.offset() + first - start, end - first);
             }
             start += part.length();
         }
@@ -51,7 +51,7 @@ public final class CompositeBytes {
         byte[] whole = new byte[length];
         int at = 0;
         for (Bytes part : parts) {
-            System.arraycopy(part.unsafeArray(), 0, whole, at, part.length());
+            part.copyTo(whole, at);
             at += part.length();
         }
         return Bytes.wrap(whole);

@@ -1,7 +1,6 @@
 package dev.akkad.base;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * Reads the protobuf wire format field by field; the counterpart of {@link ProtoWriter}.
@@ -18,18 +17,18 @@ import java.util.Arrays;
  * <p>Damaged input fails with {@link IllegalArgumentException}.
  */
 public final class ProtoReader {
-    private final byte[] input;
+    private final Bytes input;
     private int position;
     private int field;
     private int wireType;
 
     public ProtoReader(Bytes input) {
-        this.input = input.unsafeArray();
+        this.input = input;
     }
 
     /** Moves to the next field. @return false at the end */
     public boolean next() {
-        if (position >= input.length) {
+        if (position >= input.length()) {
             return false;
         }
         long tag = rawVarint();
@@ -54,14 +53,20 @@ public final class ProtoReader {
 
     public Bytes bytes() {
         int length = length();
-        Bytes value = Bytes.wrap(Arrays.copyOfRange(input, position, position + length));
         position += length;
-        return value;
+        return input.copyOfRange(position - length, position);
+    }
+
+    /** Like {@link #bytes}, as a {@link Bytes#slice} of the input. */
+    public Bytes slice() {
+        int length = length();
+        position += length;
+        return input.slice(position - length, position);
     }
 
     public String string() {
         int length = length();
-        String value = new String(input, position, length, StandardCharsets.UTF_8);
+        String value = new String(input.unsafeBacking(), input.offset() + position, length, StandardCharsets.UTF_8);
         position += length;
         return value;
     }
@@ -80,20 +85,22 @@ public final class ProtoReader {
         Checks.require(wireType == 2, "wire type of field %d: %d (expected: 2)", field, wireType);
         long length = rawVarint();
         Checks.require(
-                length >= 0 && length <= input.length - position, "length of field %d: %d (too long)", field, length);
+                length >= 0 && length <= input.length() - position, "length of field %d: %d (too long)", field, length);
         return (int) length;
     }
 
     private void advance(int bytes) {
-        Checks.require(bytes <= input.length - position, "field %d is cut off", field);
+        Checks.require(bytes <= input.length() - position, "field %d is cut off", field);
         position += bytes;
     }
 
     private long rawVarint() {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            Checks.require(position < input.length, "a varint is cut off at %d", position);
-            byte b = input[position++];
+            if (position == input.length()) { // not Checks.require, which would box the position of every byte
+                throw new IllegalArgumentException("a varint is cut off at " + position);
+            }
+            byte b = (byte) input.at(position++);
             value |= (long) (b & 0x7f) << shift;
             if (b >= 0) {
                 return value;

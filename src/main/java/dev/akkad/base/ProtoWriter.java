@@ -1,6 +1,5 @@
 package dev.akkad.base;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -32,20 +31,20 @@ public final class ProtoWriter {
 
     public ProtoWriter bytes(int field, Bytes value) {
         if (!value.isEmpty()) {
-            element(field, value.unsafeArray());
+            element(field, value);
         }
         return this;
     }
 
     /** One element of a repeated string: written even when empty, because it still counts as an element. */
     public ProtoWriter stringElement(int field, String value) {
-        element(field, value.getBytes(StandardCharsets.UTF_8));
+        element(field, Bytes.utf8(value));
         return this;
     }
 
     /** A message inside this one: written even when empty, because its presence is significant. */
     public ProtoWriter message(int field, Bytes value) {
-        element(field, value.unsafeArray());
+        element(field, value);
         return this;
     }
 
@@ -64,12 +63,12 @@ public final class ProtoWriter {
         return size == 0 ? 0 : rawSize(tag(field, LENGTH_DELIMITED)) + rawSize(size) + size;
     }
 
-    private void element(int field, byte[] value) {
+    private void element(int field, Bytes value) {
         rawVarint(tag(field, LENGTH_DELIMITED));
-        rawVarint(value.length);
-        reserve(value.length);
-        System.arraycopy(value, 0, buffer, length, value.length);
-        length += value.length;
+        rawVarint(value.length());
+        reserve(value.length());
+        value.copyTo(buffer, length);
+        length += value.length();
     }
 
     private void rawVarint(long value) {

@@ -31,6 +31,12 @@ public final class KeyValueCodec {
                 .toBytes();
     }
 
+    /** The value of {@code kv} as a slice of {@code encoded}, which is {@link #encode}'s result for it. */
+    static Bytes valueIn(Bytes encoded, KeyValue kv) {
+        int end = encoded.length() - ProtoWriter.varintSize(LEASE, kv.lease());
+        return encoded.slice(end - kv.value().length(), end);
+    }
+
     public static Bytes encodeTombstone(Bytes key) {
         return new ProtoWriter(ProtoWriter.bytesSize(KEY, key)).bytes(KEY, key).toBytes();
     }
@@ -96,7 +102,7 @@ public final class KeyValueCodec {
                 case LEASE -> lease = reader.varint();
                 case VALUE -> {
                     if (withValue) {
-                        value = reader.bytes();
+                        value = reader.slice();
                     } else {
                         reader.skip();
                     }

@@ -201,7 +201,13 @@ public final class Keyspace {
         KeyVersion version = history.newest();
         KeyValue kv =
                 new KeyValue(history.key(), version.createRevision(), revision.main(), version.version(), value, lease);
-        store.putRevision(revision, false, KeyValueCodec.encode(kv));
+        Bytes encoded = KeyValueCodec.encode(kv);
+        store.putRevision(revision, false, encoded);
+        if (value.length() >= Bytes.SHARED_BYTES_MIN) {
+            // The given value may retain a whole batch of entries. The event shares the store's copy instead.
+            Bytes stored = KeyValueCodec.valueIn(encoded, kv);
+            kv = new KeyValue(kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), stored, lease);
+        }
         events.add(new Event(Event.Type.PUT, kv, revision));
         return kv;
     }

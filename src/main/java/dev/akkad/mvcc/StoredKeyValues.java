@@ -51,7 +51,7 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
                 chunks.add(last);
                 used = 0;
             }
-            System.arraycopy(encoded.unsafeArray(), 0, last, used, length);
+            encoded.copyTo(last, used);
             used += length;
             encodedBytes += length;
             if (size == ends.length) {
@@ -79,7 +79,7 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
     public KeyValue get(int index) {
         Objects.checkIndex(index, ends.length);
         int begin = begin(index);
-        return KeyValueCodec.decode(Bytes.wrap(Arrays.copyOfRange(chunk(index), begin, begin + encodedLength(index))));
+        return KeyValueCodec.decode(Bytes.wrap(chunk(index)).copyOfRange(begin, end(index)));
     }
 
     @Override

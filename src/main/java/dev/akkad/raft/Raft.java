@@ -149,9 +149,29 @@ public final class Raft {
         return core.log.entry(index);
     }
 
+    /** The {@link Entry#sizeBytes} of {@link #entry}, without reading it. */
+    public int sizeBytes(long index) {
+        return core.log.sizeBytes(index);
+    }
+
+    /**
+     * Says that the entries up to {@code index} will hardly be read again, so that the log may hold them in a form that
+     * costs the collector nothing. Changes no result of any method, but reading such an entry copies it.
+     *
+     * @param spareBytesMax memory of dropped entries that may be kept for later ones
+     */
+    public void pack(long index, long spareBytesMax) {
+        core.log.pack(index, spareBytesMax);
+    }
+
     /** Entries in [{@code from}, {@code to}] of the log, cut to {@code bytesMax} but at least one. */
     public List<Entry> slice(long from, long to, long bytesMax) {
         return core.log.slice(from, to, bytesMax);
+    }
+
+    /** The log's CONFIG entries after {@code index}. */
+    public List<Entry> configEntriesAfter(long index) {
+        return core.log.configEntriesAfter(index);
     }
 
     /** The configuration in force: the latest that is known here to be committed. */

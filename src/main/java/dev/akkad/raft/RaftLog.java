@@ -88,7 +88,7 @@ public final class RaftLog {
 
     /** Term of the entry at {@code index}, from the base to the end of the log. */
     public long term(long index) {
-        return index == baseIndex ? baseTerm : entries.get(index).term();
+        return index == baseIndex ? baseTerm : entries.term(index);
     }
 
     /** Whether the entry at {@code index} is known here and has {@code term}. */
@@ -103,6 +103,14 @@ public final class RaftLog {
 
     public Entry entry(long index) {
         return entries.get(index);
+    }
+
+    int sizeBytes(long index) {
+        return entries.sizeBytes(index);
+    }
+
+    void pack(long index, long spareBytesMax) {
+        entries.pack(index, spareBytesMax);
     }
 
     /** Entries in [{@code from}, {@code to}], cut to {@code bytesMax} but at least one unless the range is empty. */
@@ -174,6 +182,10 @@ public final class RaftLog {
     /** Index of the latest CONFIG entry in the log, 0 = none. */
     public long lastConfigIndex() {
         return configs.isEmpty() ? 0 : configs.lastKey();
+    }
+
+    List<Entry> configEntriesAfter(long index) {
+        return configs.tailMap(index, false).keySet().stream().map(entries::get).toList();
     }
 
     /**
@@ -320,7 +332,9 @@ public final class RaftLog {
         configs.clear();
         membership = baseMembership;
         for (long i = entries.first(); i <= entries.last(); i++) {
-            noteConfig(entries.get(i));
+            if (entries.kind(i) == Entry.Kind.CONFIG) {
+                noteConfig(entries.get(i));
+            }
         }
     }
 

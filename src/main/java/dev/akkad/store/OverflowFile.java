@@ -65,7 +65,10 @@ final class OverflowFile implements LogOverflow {
         for (Entry entry : entries) {
             out.putLong(entry.index()).putLong(entry.term());
             out.put((byte) entry.kind().ordinal()).putInt(entry.data().length());
-            out.put(entry.data().unsafeArray());
+            out.put(
+                    entry.data().unsafeBacking(),
+                    entry.data().offset(),
+                    entry.data().length());
         }
         file.seek(end);
         file.write(out.array());

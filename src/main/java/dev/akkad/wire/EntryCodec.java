@@ -3,7 +3,6 @@ package dev.akkad.wire;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.AuthRequest;
@@ -96,7 +95,7 @@ public final class EntryCodec {
     /** Extracts only the request id of an entry, 0 = none. */
     public static long requestId(Bytes payload) {
         try {
-            CodedInputStream in = CodedInputStream.newInstance(payload.unsafeArray());
+            CodedInputStream in = WireFields.input(payload);
             for (int tag; (tag = in.readTag()) != 0; ) {
                 if (WireFormat.getTagFieldNumber(tag) == HEADER) {
                     return RequestHeader.parseFrom(in.readByteArray()).getID();
@@ -126,7 +125,7 @@ public final class EntryCodec {
 
     /** The lease that an entry revokes, 0 = none; far cheaper than {@link #decode}. */
     public static long revokedLease(Bytes payload) {
-        CodedInputStream in = CodedInputStream.newInstance(payload.unsafeArray());
+        CodedInputStream in = WireFields.input(payload);
         try {
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
                 if (tag == WireFields.tag(REVOKE, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
@@ -147,13 +146,13 @@ public final class EntryCodec {
 
     /** Null when the entry is not exactly what {@link #encodePut} writes. */
     private static @Nullable Decoded decodePut(Bytes payload) throws IOException {
-        CodedInputStream in = CodedInputStream.newInstance(payload.unsafeArray());
+        CodedInputStream in = WireFields.input(payload);
         if (in.readTag() != WireFields.tag(PUT, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
             return null;
         }
         int length = in.readRawVarint32();
         int outer = in.pushLimit(length);
-        Request.Put put = PutWire.read(in);
+        Request.Put put = PutWire.read(in, payload);
         in.popLimit(outer);
         if (PutWire.size(put) != length
                 || in.readTag() != WireFields.tag(HEADER, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
@@ -171,10 +170,8 @@ public final class EntryCodec {
     }
 
     private static Decoded decodeAny(Bytes payload, int nestingMax) throws InvalidProtocolBufferException {
-        CodedInputStream in =
-                UnsafeByteOperations.unsafeWrap(payload.unsafeArray()).newCodedInput();
+        CodedInputStream in = ByteStrings.input(payload);
         in.setRecursionLimit(nestingMax);
-        in.enableAliasing(true);
         InternalRaftRequest entry;
         try {
             entry = InternalRaftRequest.parseFrom(in);

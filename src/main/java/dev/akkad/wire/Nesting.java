@@ -2,6 +2,7 @@ package dev.akkad.wire;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.Request;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
@@ -22,7 +23,7 @@ final class Nesting {
     private Nesting() {}
 
     static CodedInputStream input(byte[] message) {
-        CodedInputStream in = CodedInputStream.newInstance(message);
+        CodedInputStream in = ByteStrings.input(Bytes.wrap(message));
         in.setRecursionLimit(MESSAGES_MAX);
         return in;
     }

@@ -37,8 +37,12 @@ final class PutWire {
         WireFields.bool(out, IGNORE_LEASE, put.ignoreLease());
     }
 
-    /** Reads up to the current limit of {@code in}; unknown fields are skipped, the last of equal fields wins. */
-    static Request.Put read(CodedInputStream in) throws IOException {
+    /**
+     * Reads up to the current limit of {@code in}; unknown fields are skipped, the last of equal fields wins.
+     *
+     * @param source all that {@code in} reads; the value is a slice of it
+     */
+    static Request.Put read(CodedInputStream in, Bytes source) throws IOException {
         Bytes key = Bytes.EMPTY;
         Bytes value = Bytes.EMPTY;
         long lease = 0;
@@ -48,7 +52,7 @@ final class PutWire {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             switch (tag) {
                 case KEY << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED -> key = Bytes.wrap(in.readByteArray());
-                case VALUE << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED -> value = Bytes.wrap(in.readByteArray());
+                case VALUE << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED -> value = slice(in, source);
                 case LEASE << 3 | WireFormat.WIRETYPE_VARINT -> lease = in.readInt64();
                 case PREV_KV << 3 | WireFormat.WIRETYPE_VARINT -> prevKv = in.readBool();
                 case IGNORE_VALUE << 3 | WireFormat.WIRETYPE_VARINT -> ignoreValue = in.readBool();
@@ -58,5 +62,11 @@ final class PutWire {
         }
         in.checkLastTagWas(0);
         return new Request.Put(key, value, lease, prevKv, ignoreValue, ignoreLease);
+    }
+
+    private static Bytes slice(CodedInputStream in, Bytes source) throws IOException {
+        int length = in.readRawVarint32();
+        in.skipRawBytes(length);
+        return source.slice(in.getTotalBytesRead() - length, in.getTotalBytesRead());
     }
 }

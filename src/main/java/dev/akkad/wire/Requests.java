@@ -35,7 +35,7 @@ public final class Requests {
     /** Reads an encoded {@code PutRequest} without building the generated message. */
     public static Request.Put put(byte[] message) throws InvalidProtocolBufferException {
         try {
-            return PutWire.read(CodedInputStream.newInstance(message));
+            return PutWire.read(CodedInputStream.newInstance(message), Bytes.wrap(message));
         } catch (InvalidProtocolBufferException malformed) {
             throw malformed;
         } catch (IOException e) {
@@ -124,7 +124,7 @@ public final class Requests {
     public static Request.Put of(PutRequest put) {
         return new Request.Put(
                 ByteStrings.bytes(put.getKey()),
-                ByteStrings.bytes(put.getValue()),
+                ByteStrings.slice(put.getValue()),
                 put.getLease(),
                 put.getPrevKv(),
                 put.getIgnoreValue(),

@@ -1,5 +1,6 @@
 package dev.akkad.wire;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
@@ -10,13 +11,17 @@ final class WireFields {
     private WireFields() {}
 
     static int bytesSize(int field, Bytes value) {
-        return value.isEmpty() ? 0 : CodedOutputStream.computeByteArraySize(field, value.unsafeArray());
+        return value.isEmpty() ? 0 : messageSize(field, value.length());
     }
 
     static void bytes(CodedOutputStream out, int field, Bytes value) throws IOException {
         if (!value.isEmpty()) {
-            out.writeByteArray(field, value.unsafeArray());
+            out.writeByteArray(field, value.unsafeBacking(), value.offset(), value.length());
         }
+    }
+
+    static CodedInputStream input(Bytes message) {
+        return CodedInputStream.newInstance(message.unsafeBacking(), message.offset(), message.length());
     }
 
     /** Also fits uint64: both are plain varints of the same 64 bits. */

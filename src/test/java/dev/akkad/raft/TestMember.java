@@ -51,6 +51,7 @@ final class TestMember {
 
     void applied(long index) {
         applied = index;
+        raft().pack(index, Long.MAX_VALUE);
     }
 
     /** The machine's store catches up with what is applied; never ahead of the journal. */

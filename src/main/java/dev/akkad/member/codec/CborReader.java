@@ -131,6 +131,13 @@ final class CborReader {
         return Bytes.wrap(Arrays.copyOfRange(array, at - length, at));
     }
 
+    /** Like {@link #bytes}, as a {@link Bytes#slice} of the input. */
+    Bytes slice() {
+        int length = length(BYTES);
+        at += length;
+        return Bytes.wrap(array).slice(at - length, at);
+    }
+
     <T> List<T> list(Function<CborReader, T> reader) {
         int size = length(LIST);
         List<T> items = new ArrayList<>(size);

@@ -4,11 +4,8 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.base.CompositeBytes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +24,17 @@ final class CborWriter {
     /** Smaller values stand in the first byte. This one and the next three announce 1, 2, 4 and 8 more bytes. */
     static final int ONE_BYTE = 24;
 
+    /** Up to here a copy costs less than two more parts. */
+    private static final int COPIED_BYTES_MAX = 1024;
+
     /** Null while the bytes are only counted. */
     private final byte @Nullable [] array;
 
-    /** Byte strings longer than this are not copied; {@link #shared} has them by their place in the array. */
+    /** Byte strings longer than this are not copied, but become {@link #parts} between those of the array. */
     private final int copiedBytesMax;
 
-    private final Map<Integer, Bytes> shared = new TreeMap<>();
+    private final List<Bytes> parts = new ArrayList<>();
+    private int partStart;
     private int at;
 
     private CborWriter(byte @Nullable [] array, int copiedBytesMax) {
@@ -46,26 +47,26 @@ final class CborWriter {
         return write(value, writer, Integer.MAX_VALUE).joined();
     }
 
-    /** The result refers to the byte strings that are longer than {@code copiedBytesMax}. */
-    static <T> CompositeBytes write(T value, BiConsumer<CborWriter, T> writer, int copiedBytesMax) {
+    /** The result refers to long byte strings instead of copying them. */
+    static <T> CompositeBytes writeInParts(T value, BiConsumer<CborWriter, T> writer) {
+        return write(value, writer, COPIED_BYTES_MAX);
+    }
+
+    private static <T> CompositeBytes write(T value, BiConsumer<CborWriter, T> writer, int copiedBytesMax) {
         CborWriter counter = new CborWriter(null, copiedBytesMax);
         writer.accept(counter, value);
         byte[] array = new byte[counter.at];
         CborWriter out = new CborWriter(array, copiedBytesMax);
         writer.accept(out, value);
         Checks.check(out.at == array.length, "a value changed while it was encoded");
-        if (out.shared.isEmpty()) {
-            return CompositeBytes.of(Bytes.wrap(array));
-        }
-        List<Bytes> parts = new ArrayList<>();
-        int from = 0;
-        for (Map.Entry<Integer, Bytes> part : out.shared.entrySet()) {
-            parts.add(Bytes.wrap(Arrays.copyOfRange(array, from, part.getKey())));
-            parts.add(part.getValue());
-            from = part.getKey();
-        }
-        parts.add(Bytes.wrap(Arrays.copyOfRange(array, from, array.length)));
-        return new CompositeBytes(parts);
+        out.endPart(array);
+        return new CompositeBytes(out.parts);
+    }
+
+    private void endPart(byte[] written) {
+        Bytes all = Bytes.wrap(written);
+        parts.add(at - partStart == written.length ? all : all.slice(partStart, at));
+        partStart = at;
     }
 
     /** Begins {@code [name, [field, …]]}; {@link #endKind} ends it. The name is ASCII. */
@@ -100,11 +101,14 @@ final class CborWriter {
     CborWriter bytes(Bytes value) {
         head(BYTES, value.length());
         if (value.length() > copiedBytesMax) {
-            shared.put(at, value);
+            if (array != null) {
+                endPart(array);
+                parts.add(value);
+            }
             return this;
         }
         if (array != null) {
-            System.arraycopy(value.unsafeArray(), 0, array, at, value.length());
+            value.copyTo(array, at);
         }
         at = Math.addExact(at, value.length());
         return this;

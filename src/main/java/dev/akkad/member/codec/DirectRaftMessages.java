@@ -65,7 +65,7 @@ final class DirectRaftMessages {
             case "beaten" -> new Message.HeartbeatResponse(term, from, to, in.number(), in.hasField() && in.bool());
             case "forward" ->
                 new Message.ForwardedProposal(
-                        term, from, to, in.list(RaftValues::readKind), in.list(CborReader::bytes));
+                        term, from, to, in.list(RaftValues::readKind), in.list(CborReader::slice));
             case "readIndex" -> new Message.ReadIndexRequest(term, from, to, in.number());
             case "readIndexed" -> new Message.ReadIndexResponse(term, from, to, in.number(), in.number());
             case "preVote" -> new Message.PreVoteRequest(term, from, to, in.number(), in.number());

@@ -5,19 +5,17 @@ import dev.akkad.base.CompositeBytes;
 
 /** Encodes messages between members, the same way in production and in the simulation. Thread-safe. */
 public final class PeerCodec {
-    private static final int COPIED_BYTES_MAX = 64 * 1024;
-
     private PeerCodec() {}
 
     /** The same bytes as {@link #encode}, but large entries are not copied: that would hold up Raft's thread. */
     public static CompositeBytes encodeBatch(PeerMessage.RaftBatch batch) {
-        return CborWriter.write(batch, DirectPeerMessages::write, COPIED_BYTES_MAX);
+        return CborWriter.writeInParts(batch, DirectPeerMessages::write);
     }
 
     /** The same bytes as {@link #encode}; the data are copied only if there are tokens. */
     public static CompositeBytes encodeChunk(PeerMessage.SnapshotChunk chunk) {
         return chunk.tokens().isEmpty()
-                ? CborWriter.write(chunk, DirectPeerMessages::writeWithoutTokens, COPIED_BYTES_MAX)
+                ? CborWriter.writeInParts(chunk, DirectPeerMessages::writeWithoutTokens)
                 : CompositeBytes.of(encode(chunk));
     }
 

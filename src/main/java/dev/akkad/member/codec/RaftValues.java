@@ -21,7 +21,7 @@ final class RaftValues {
 
     static Entry readEntry(CborReader in) {
         in.expect(CborWriter.LIST | ENTRY_FIELDS);
-        return new Entry(in.number(), in.number(), readKind(in), in.bytes());
+        return new Entry(in.number(), in.number(), readKind(in), in.slice());
     }
 
     static int code(Entry.Kind kind) {

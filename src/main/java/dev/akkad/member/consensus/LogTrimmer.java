@@ -112,7 +112,7 @@ final class LogTrimmer {
         long index = raft.lastIndex();
         long lowest = Math.max(raft.firstIndex() - 1, index - limits.catchUpEntries());
         long room = limits.logBytesMax() / 2;
-        while (index > lowest && (room -= raft.entry(index).sizeBytes()) >= 0) {
+        while (index > lowest && (room -= raft.sizeBytes(index)) >= 0) {
             index--;
         }
         return index;

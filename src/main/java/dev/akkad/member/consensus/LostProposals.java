@@ -56,7 +56,8 @@ final class LostProposals {
                 .mapToLong(PendingRequests.Handed::after)
                 .min()
                 .orElse(committed);
-        for (Entry entry : raft.slice(from + 1, committed, Long.MAX_VALUE)) {
+        for (long index = from + 1; index <= committed; index++) {
+            Entry entry = raft.entry(index);
             if (entry.kind() == Entry.Kind.COMMAND && !entry.data().isEmpty()) {
                 missing.remove(EntryCodec.requestId(entry.data()));
             }

@@ -14,7 +14,6 @@ import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.raft.ConfigChange;
-import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import java.util.ArrayDeque;
@@ -139,13 +138,10 @@ final class MemberChanges {
         if (asked.after() != 0 && asked.after() + 1 < raft.firstIndex()) {
             return true;
         }
-        long from = Math.max(asked.after() + 1, raft.firstIndex());
-        return from <= raft.lastConfigIndex()
-                && raft.slice(from, raft.lastConfigIndex(), Long.MAX_VALUE).stream()
-                        .filter(entry -> entry.kind() == Entry.Kind.CONFIG)
-                        .map(entry -> ConfigChange.decode(entry.data()))
-                        .anyMatch(change -> change.type() == ConfigChange.Type.UPDATE
-                                && MemberChange.requestId(change.context()) == asked.id());
+        return raft.configEntriesAfter(asked.after()).stream()
+                .map(entry -> ConfigChange.decode(entry.data()))
+                .anyMatch(change -> change.type() == ConfigChange.Type.UPDATE
+                        && MemberChange.requestId(change.context()) == asked.id());
     }
 
     private static boolean isInSync(Raft raft, long learner) {

@@ -344,6 +344,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> onApplied(Applied applied) {
         keyspace.batchApplied();
         trimmer.applied(applied.applied(), applied.durable());
+        // What a follower needs after its snapshot may go to the overflow file all at once: too much to copy in a turn.
+        raft.pack(
+                Math.min(applied.applied(), senders.neededAfter()),
+                env.settings().limits().logBytesMax());
         return settle();
     }
 
