@@ -14,12 +14,14 @@ import (
 // An operation is one step of a client on one key. It returns the revision of the answer.
 type operation func(c *client, ctx context.Context, key string) (int64, error)
 
-const workloadNames = "put, range, srange (serializable), txn (compare and put) or watch (put, then await the events)"
+const workloadNames = "put, range, srange (serializable), mixed (put or range), txn (compare and put), " +
+	"watch (put, then await the events) or fill (put every key once)"
 
 var workloads = map[string]operation{
 	"put":    (*client).put,
 	"range":  (*client).linearizableRange,
 	"srange": (*client).serializableRange,
+	"mixed":  (*client).putOrRange,
 	"txn":    (*client).compareAndPut,
 	"watch":  (*client).putAndAwaitEvents,
 }
@@ -39,56 +41,71 @@ func keyPrefix(size int) string {
 	return prefix[:max(1, min(len(prefix), size-18))]
 }
 
+// Values are cut from this many random bytes. Generating each anew would take processor time from the members.
+// No store compresses over a distance at which two values are likely to overlap.
+const poolSize = 64 << 20
+
+func newPool(valueSize int) string {
+	var seed [32]byte
+	cryptorand.Read(seed[:])
+	pool := make([]byte, poolSize+valueSize)
+	rand.NewChaCha8(seed).Read(pool)
+	return string(pool)
+}
+
+// newValue is random throughout, so that no store gains by compression.
+func (l *load) newValue() string {
+	start := rand.IntN(poolSize)
+	return l.pool[start : start+l.valueSize]
+}
+
+// keyAt returns the key of an index from 0 to --keys.
+func (l *load) keyAt(index int) string {
+	return key(l.keySize, l.firstKey+index*l.keyStride)
+}
+
 // A client has one call in flight. It belongs to one goroutine.
 type client struct {
 	*load
-	conn   *clientv3.Client
-	random *rand.ChaCha8
-	value  []byte
+	conn *clientv3.Client
 }
 
 func (l *load) newClient(number int) *client {
-	var seed [32]byte
-	cryptorand.Read(seed[:])
-	return &client{l, l.conns[number%len(l.conns)], rand.NewChaCha8(seed), make([]byte, l.valueSize)}
+	return &client{l, l.conns[number%len(l.conns)]}
 }
 
-// step runs the workload's operation on a random key, and counts the outcome.
-func (c *client) step() {
-	start := time.Now()
-	revision, err := c.call(context.Background(), workloads[c.workload], rand.IntN(c.keys))
+// step runs the workload's operation on a random key, and counts the outcome with its latency since due.
+func (c *client) step(due time.Time) {
+	ctx, cancel := context.WithTimeout(context.Background(), c.timeout)
+	defer cancel()
+	revision, err := workloads[c.workload](c, ctx, c.keyAt(rand.IntN(c.keys)))
 	if err != nil {
 		c.tally.failed(err)
 		return
 	}
 	c.revision.Store(revision)
 	if c.workload != "watch" { // there the watchers count events
-		c.tally.succeeded(time.Since(start))
+		c.tally.succeeded(time.Since(due))
 	}
-}
-
-func (c *client) call(parent context.Context, op operation, number int) (int64, error) {
-	ctx, cancel := context.WithTimeout(parent, c.timeout)
-	defer cancel()
-	return op(c, ctx, key(c.keySize, number))
-}
-
-// newValue is random throughout, so that no store gains by compression.
-func (c *client) newValue() []byte {
-	c.random.Read(c.value)
-	return c.value
 }
 
 func (c *client) put(ctx context.Context, key string) (int64, error) {
 	return c.putValue(ctx, key, c.newValue())
 }
 
-func (c *client) putValue(ctx context.Context, key string, value []byte) (int64, error) {
-	answer, err := c.conn.Put(ctx, key, string(value))
+func (c *client) putValue(ctx context.Context, key, value string) (int64, error) {
+	answer, err := c.conn.Put(ctx, key, value)
 	if err != nil {
 		return 0, err
 	}
 	return answer.Header.Revision, nil
+}
+
+func (c *client) putOrRange(ctx context.Context, key string) (int64, error) {
+	if rand.IntN(2) == 0 {
+		return c.put(ctx, key)
+	}
+	return c.get(ctx, key)
 }
 
 func (c *client) linearizableRange(ctx context.Context, key string) (int64, error) {
@@ -114,7 +131,7 @@ func (c *client) get(ctx context.Context, key string, options ...clientv3.OpOpti
 func (c *client) compareAndPut(ctx context.Context, key string) (int64, error) {
 	answer, err := c.conn.Txn(ctx).
 		If(clientv3.Compare(clientv3.Version(key), ">", -1)).
-		Then(clientv3.OpPut(key, string(c.newValue()))).
+		Then(clientv3.OpPut(key, c.newValue())).
 		Commit()
 	if err != nil {
 		return 0, err

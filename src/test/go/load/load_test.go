@@ -1,6 +1,8 @@
 package main
 
 import (
+	"bytes"
+	"compress/flate"
 	"context"
 	"errors"
 	"fmt"
@@ -110,6 +112,44 @@ func TestKeysAreThoseOfAkkadBench(t *testing.T) {
 	}
 }
 
+func TestValuesAreIncompressible(t *testing.T) {
+	l := load{options: options{valueSize: 2000}, pool: newPool(2000)}
+	var packed bytes.Buffer
+	packer, _ := flate.NewWriter(&packed, flate.BestCompression)
+	for range 1000 {
+		packer.Write([]byte(l.newValue()))
+	}
+	packer.Close()
+
+	if packed.Len() < 1_980_000 {
+		t.Errorf("2 MB of values were compressed to %d bytes", packed.Len())
+	}
+}
+
+func TestALateCallKeepsItsDueTimeAndTheTotalEndsTheSchedule(t *testing.T) {
+	calls := schedule{start: time.Now().Add(-time.Hour), rate: 4, total: 3}
+
+	for number := range 3 {
+		due, ok := calls.next(t.Context())
+		if want := time.Duration(number) * 250 * time.Millisecond; !ok || due.Sub(calls.start) != want {
+			t.Errorf("call %d: due after %v (%v), want %v", number, due.Sub(calls.start), ok, want)
+		}
+	}
+	if _, ok := calls.next(t.Context()); ok {
+		t.Error("a call beyond the total")
+	}
+}
+
+func TestTheEndOfTheRunEndsTheWaitForACall(t *testing.T) {
+	calls := schedule{start: time.Now().Add(time.Hour), rate: 1}
+	running, stop := context.WithCancel(t.Context())
+	go stop()
+
+	if _, ok := calls.next(running); ok {
+		t.Error("a call after the end")
+	}
+}
+
 func TestAnInvalidCommandLineIsRefusedInOneLine(t *testing.T) {
 	for arguments, want := range map[string]string{
 		"":                              "--endpoints is required",
@@ -117,6 +157,8 @@ func TestAnInvalidCommandLineIsRefusedInOneLine(t *testing.T) {
 		"--endpoints=x put":             `unexpected argument "put"`,
 		"--endpoints=x --workload=swim": "--workload: swim (expected: " + workloadNames + ")",
 		"--endpoints=x --clients=0":     "--clients: 0 (expected: at least 1)",
+		"--endpoints=x --rate=NaN":      "--rate: NaN (expected: at least 0)",
+		"--endpoints=x --during=lunch":  "--during: lunch (expected: " + maintenanceNames + ")",
 		"--endpoints=x --duration=0":    "--duration: 0s (expected: at least 1ms)",
 		"--endpoints=x --workload=watch --value-size=7": "--value-size: 7 (expected: at least 8)",
 	} {

@@ -1,4 +1,4 @@
-// Load drives an etcd v3 cluster through etcd's own Go client, in a closed loop: each client has one call in flight.
+// Load drives an etcd v3 cluster through etcd's own Go client, in a closed loop or at a fixed rate.
 // `akkad bench compare --load go` runs it against etcd and akkad in turn.
 //
 // It prints JSON lines: {"window":"begins"} and {"window":"ends"} around the measurement, then a report. The exit code
@@ -25,9 +25,15 @@ type options struct {
 	connections  int
 	watchers     int
 	keys         int
+	firstKey     int
+	keyStride    int
 	keySize      int
 	valueSize    int
 	fill         bool
+	batch        int
+	rate         float64
+	total        int64
+	during       string
 	warmup       time.Duration
 	duration     time.Duration
 	compactEvery time.Duration
@@ -65,9 +71,15 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.IntVar(&o.connections, "connections", 1, "connections that the clients and watchers share")
 	flags.IntVar(&o.watchers, "watchers", 1, "for watch: watchers, each of all keys")
 	flags.IntVar(&o.keys, "keys", 10000, "size of the key space")
+	flags.IntVar(&o.firstKey, "first-key", 0, "number of the first key")
+	flags.IntVar(&o.keyStride, "key-stride", 1, "distance between the numbers of two keys")
 	flags.IntVar(&o.keySize, "key-size", 32, "length of a key")
 	flags.IntVar(&o.valueSize, "value-size", 256, "length of a value, of random bytes")
 	flags.BoolVar(&o.fill, "fill", false, "put every key first; a read of a missing key is an error")
+	flags.IntVar(&o.batch, "batch", 1, "keys that a fill puts in one transaction")
+	flags.Float64Var(&o.rate, "rate", 0, "calls a second; latency counts from when a call was due (default: a closed loop)")
+	flags.Int64Var(&o.total, "total", 0, "end early after this many calls, those of the warm-up included (default: no limit)")
+	flags.StringVar(&o.during, "during", "", "measure while this runs, which must end within --duration: "+maintenanceNames)
 	flags.DurationVar(&o.warmup, "warmup", 0, "load before measuring")
 	flags.DurationVar(&o.duration, "duration", 10*time.Second, "how long to measure")
 	flags.DurationVar(&o.compactEvery, "compact-every", 0, "compact the whole store this often (default: never)")
@@ -93,7 +105,10 @@ func (o options) check() error {
 	if len(o.endpoints) == 0 {
 		return errors.New("--endpoints is required")
 	}
-	if workloads[o.workload] == nil {
+	if o.during != "" && maintenance[o.during] == nil {
+		return fmt.Errorf("--during: %s (expected: %s)", o.during, maintenanceNames)
+	}
+	if workloads[o.workload] == nil && o.workload != "fill" {
 		return fmt.Errorf("--workload: %s (expected: %s)", o.workload, workloadNames)
 	}
 	valueSizeMin := 0
@@ -105,6 +120,11 @@ func (o options) check() error {
 		atLeast("connections", o.connections, 1),
 		atLeast("watchers", o.watchers, 1),
 		atLeast("keys", o.keys, 1),
+		atLeast("first-key", o.firstKey, 0),
+		atLeast("key-stride", o.keyStride, 1),
+		atLeast("batch", o.batch, 1),
+		atLeast("rate", o.rate, 0),
+		atLeast("total", o.total, 0),
 		atLeast("key-size", o.keySize, keySizeMin),
 		atLeast("value-size", o.valueSize, valueSizeMin),
 		atLeast("warmup", o.warmup, 0),
@@ -119,8 +139,8 @@ func (o options) check() error {
 	return nil
 }
 
-func atLeast[T int | time.Duration](name string, value, least T) error {
-	if value < least {
+func atLeast[T int | int64 | float64 | time.Duration](name string, value, least T) error {
+	if !(value >= least) {
 		return fmt.Errorf("--%s: %v (expected: at least %v)", name, value, least)
 	}
 	return nil

@@ -3,25 +3,21 @@ package main
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
 
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 )
-
-// The fill is not measured, so it does not depend on --clients.
-const fillClients = 100
 
 // A load is one run: its connections, and what it has counted.
 type load struct {
 	options
 	conns []*clientv3.Client
+	pool  string
 	tally tally
 	// revision is that of a recent call. Every watcher has passed it, so a compaction up to it cancels none.
 	revision   atomic.Int64
@@ -29,7 +25,7 @@ type load struct {
 }
 
 func run(o options, out *json.Encoder) error {
-	l := &load{options: o}
+	l := &load{options: o, pool: newPool(o.valueSize)}
 	defer l.disconnect()
 	// background ends the watchers and the compactions.
 	background, cancel := context.WithCancel(context.Background())
@@ -59,7 +55,7 @@ func (l *load) prepare(background context.Context) error {
 	}
 	if l.fill {
 		if err := l.putEveryKey(); err != nil {
-			return fmt.Errorf("filling the key space failed: %w", err)
+			return err
 		}
 	}
 	if l.workload == "watch" {
@@ -77,7 +73,9 @@ func (l *load) connect(endpoint string) error {
 		}
 	}
 	// Any request size that the server takes may be measured; the client's own limit is 2 MiB.
-	config.MaxCallSendMsgSize = 2*l.keySize + l.valueSize + 1024
+	config.MaxCallSendMsgSize = l.batch * (2*l.keySize + l.valueSize + 1024)
+	// One attempt: the client would otherwise repeat a failed read in silence.
+	config.MaxUnaryRetries = 1
 	conn, err := clientv3.New(config)
 	if err != nil {
 		return err
@@ -96,48 +94,30 @@ func (l *load) disconnect() {
 	}
 }
 
-// putEveryKey stops at the first error.
-func (l *load) putEveryKey() error {
-	ctx, fail := context.WithCancelCause(context.Background())
-	defer fail(nil)
-	var clients sync.WaitGroup
-	for i := range fillClients {
-		c := l.newClient(i)
-		clients.Go(func() {
-			for number := i; number < l.keys && ctx.Err() == nil; number += fillClients {
-				if _, err := c.call(ctx, (*client).put, number); err != nil {
-					fail(err)
-				}
-			}
-		})
-	}
-	clients.Wait()
-	return context.Cause(ctx)
-}
-
 // measure counts the calls that end after the warm-up. The window lasts until the last of them has ended, so that a
 // server which stalls at the end does not seem to have kept up.
 func (l *load) measure(out *json.Encoder) (report, error) {
-	var over atomic.Bool
-	defer over.Store(true)
-	var clients sync.WaitGroup
-	for i := range l.clients {
-		c := l.newClient(i)
-		clients.Go(func() {
-			for !over.Load() {
-				c.step()
-			}
-		})
+	running, stop := context.WithCancel(context.Background())
+	defer stop()
+	window := l.putEveryKey
+	if l.workload != "fill" {
+		ended := l.startClients(running)
+		time.Sleep(l.warmup)
+		window = func() error {
+			l.awaitEnd(ended)
+			stop()
+			<-ended
+			return nil
+		}
 	}
-	time.Sleep(l.warmup)
 	if err := out.Encode(map[string]string{"window": "begins"}); err != nil {
 		return report{}, err
 	}
 	begin, processorBefore := time.Now(), processorTime()
 	l.tally.open()
-	time.Sleep(l.duration)
-	over.Store(true)
-	clients.Wait()
+	if err := window(); err != nil {
+		return report{}, err
+	}
 	result := l.tally.report()
 	result.Seconds = time.Since(begin).Seconds()
 	result.PerSecond = float64(result.Count) / result.Seconds
@@ -150,31 +130,38 @@ func (l *load) measure(out *json.Encoder) (report, error) {
 	return result, out.Encode(map[string]string{"window": "ends"})
 }
 
-func (l *load) compactPeriodically(background context.Context) {
-	ticker := time.NewTicker(l.compactEvery)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-background.Done():
-			return
-		case <-ticker.C:
-			if revision := l.revision.Load(); revision > 0 {
-				l.compact(background, revision)
+// startClients returns a channel that is closed when all of them have ended.
+func (l *load) startClients(running context.Context) <-chan struct{} {
+	calls := &schedule{start: time.Now(), rate: l.rate, total: l.total}
+	var clients sync.WaitGroup
+	for i := range l.clients {
+		c := l.newClient(i)
+		clients.Go(func() {
+			for due, ok := calls.next(running); ok; due, ok = calls.next(running) {
+				c.step(due)
 			}
-		}
+		})
 	}
+	ended := make(chan struct{})
+	go func() {
+		clients.Wait()
+		close(ended)
+	}()
+	return ended
 }
 
-func (l *load) compact(background context.Context, revision int64) {
-	ctx, cancel := context.WithTimeout(background, l.timeout)
+func (l *load) awaitEnd(clientsEnded <-chan struct{}) {
+	ctx, cancel := context.WithTimeout(context.Background(), l.duration)
 	defer cancel()
-	_, err := l.conns[0].Compact(ctx, revision)
-	switch {
-	case err == nil:
-		l.tally.compacted()
-	case errors.Is(err, rpctypes.ErrCompacted): // nothing was written since the last one
-	default:
-		l.tally.failed(fmt.Errorf("compaction: %w", err))
+	if l.during != "" {
+		if err := maintenance[l.during](l, ctx); err != nil {
+			l.tally.failed(fmt.Errorf("%s: %w", l.during, err))
+		}
+		return
+	}
+	select {
+	case <-ctx.Done():
+	case <-clientsEnded:
 	}
 }
 

@@ -80,7 +80,9 @@ func (t *tally) succeeded(latency time.Duration) {
 func (t *tally) compacted() {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	t.compactions++
+	if t.isOpen {
+		t.compactions++
+	}
 }
 
 func (t *tally) failed(err error) {

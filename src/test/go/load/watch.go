@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -52,10 +53,11 @@ func (d *deliveries) arrived(value []byte, t *tally) {
 }
 
 func (c *client) putAndAwaitEvents(ctx context.Context, key string) (int64, error) {
-	value := c.newValue()
+	value := []byte(c.newValue())
+	binary.BigEndian.PutUint64(value, rand.Uint64())
 	awaited, forget := c.deliveries.expect(value, c.watchers)
 	defer forget()
-	revision, err := c.putValue(ctx, key, value)
+	revision, err := c.putValue(ctx, key, string(value))
 	if err != nil {
 		return 0, err
 	}

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.akkad.Judges;
 import dev.akkad.Tier;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tier.Packaging
 class BenchCompareIT {
     private static final String ROWS = "put100,range10,restart1000";
+    private static final String POSITIVE = "[0-9.]*[1-9][0-9.]*";
+    /** For what may be 0: a tmpfs counts no written bytes, and no call may fall into a short compaction. */
+    private static final String NUMBER = "[0-9.]+";
 
     @TempDir
     Path directory;
@@ -121,6 +126,149 @@ class BenchCompareIT {
         assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
         assertThat(ran.err()).contains("etcdserver: request is too large");
         assertThat(ran.out()).containsPattern("errors, in all rounds . [1-9]");
+    }
+
+    @Test
+    void errorsOfAkkadsOwnClientFailTheComparisonToo() throws IOException {
+        Ran ran = Ran.bench(List.of(
+                "compare",
+                "--rows=put1",
+                "--members=1",
+                "--servers=etcd",
+                "--rounds=1",
+                "--seconds=0.3",
+                "--warmup-seconds=0",
+                "--value-size=2000",
+                "--dir=" + directory,
+                "--etcd=" + etcdThatRefusesPuts()));
+
+        assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
+        assertThat(ran.err()).contains("etcdserver: request is too large");
+    }
+
+    @Test
+    void theStorageRowsCompareBothServers() {
+        Ran ran = byGo(
+                "--rows=storage",
+                "--members=1",
+                "--seconds=1",
+                "--short-seconds=0.5",
+                "--compact-seconds=0.1",
+                "--rate=200",
+                "--stored-keys=1000");
+
+        assertThat(ran.exitCode()).as(ran.err()).isZero();
+        for (String row : List.of(
+                "`sustained`, one member, 2000 bytes",
+                "`sustained`, one member, 20000 bytes",
+                "`fixed-rate`, one member, 2000 bytes, 200 puts/s")) {
+            for (String figure : List.of(
+                    "puts a second", "slowest put, ms", "processor time of a put, all members, us", "compactions")) {
+                assertThat(ran.out()).containsPattern(line(row, figure, POSITIVE, POSITIVE));
+            }
+            assertThat(ran.out()).containsPattern(line(row, "bytes a member writes for a byte put", NUMBER, NUMBER));
+        }
+        for (String keys : List.of("no keys", "100 keys of 2000 bytes", "1000 keys of 2000 bytes")) {
+            String row = "`reopen`, one member, " + keys;
+            assertThat(ran.out())
+                    .containsPattern(line(row, "start to ready, s", POSITIVE, POSITIVE))
+                    .containsPattern(line(row, "start to store opened, s", POSITIVE, POSITIVE))
+                    .containsPattern(line(row, "live heap, MiB", POSITIVE, "-"));
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void failedCallsOfAStorageRowFailTheComparisonButNotTheNextRow() throws IOException {
+        Ran ran = byGo(
+                "--rows=sustained,reopen",
+                "--members=1",
+                "--servers=etcd",
+                "--stored-keys=100",
+                "--etcd=" + etcdThatRefusesPuts());
+
+        assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
+        assertThat(ran.err()).contains("filling the key space failed: etcdserver: request is too large");
+        assertThat(ran.out())
+                .containsPattern(line("`sustained`, one member, 2000 bytes", "failed calls", "-", POSITIVE))
+                .containsPattern(line("`reopen`, one member, no keys", "start to ready, s", "-", POSITIVE));
+    }
+
+    @Test
+    void oneFillServesAllLargeRows() {
+        Ran ran = byGo("--rows=large", "--large-gib=0.04", "--short-seconds=0.3");
+
+        assertThat(ran.exitCode()).as(ran.err()).isZero();
+        assertThat(ran.out())
+                .containsPattern(
+                        line("`large-catch-up`, 0.015 GiB", "MB/s; synced sequential writes", POSITIVE, POSITIVE))
+                .containsPattern(line(
+                        "`large-speed`, 0.04 GiB", "gets a second of 200 cached keys; empty store", POSITIVE, POSITIVE))
+                .containsPattern(
+                        line("`large-speed`, 0.04 GiB", "gets a second of all keys; empty store", POSITIVE, POSITIVE))
+                .containsPattern(line("`large-speed`, 0.04 GiB", "puts a second; empty store", POSITIVE, POSITIVE))
+                .containsPattern(line(
+                        "`large-defrag`, 0.04 GiB", "slowest call during compaction, ms; without", NUMBER, POSITIVE))
+                .containsPattern(line("`large-defrag`, 0.04 GiB", "defragmentation, s", POSITIVE, "-"))
+                .containsPattern(line("`large-start`, 0.04 GiB", "start to ready, s", POSITIVE, "-"));
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void theLargeRowsRefuseAVolumeThatIsTooSmall() {
+        Ran ran = byGo("--rows=large", "--large-gib=1000000", "--value-size=1000000");
+
+        assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
+        assertThat(ran.err()).hasLineCount(1).startsWith("Error: these rows need 1125004 GiB in " + directory);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /** The signal comes when the first row has ended, with more clusters to be started. */
+    @Test
+    void anInterruptedComparisonLeavesNoProcessAndNoFile() throws Exception {
+        assumeGo();
+        ProcessBuilder builder = new ProcessBuilder(
+                        "bin/akkad",
+                        "bench",
+                        "compare",
+                        "--rows=storage",
+                        "--servers=etcd",
+                        "--members=1,1,1",
+                        "--seconds=0.1",
+                        "--warmup-seconds=0",
+                        "--short-seconds=3600",
+                        "--dir=" + directory,
+                        "--etcd=" + Judges.etcd())
+                .redirectErrorStream(true);
+        builder.environment().put("AKKAD_NO_BUILD", "1");
+        Process bench = builder.start();
+        try (BufferedReader output = bench.inputReader(UTF_8)) {
+            assertThat(output.lines().anyMatch(line -> line.contains("`sustained`")))
+                    .isTrue();
+            assertThat(directory).isNotEmptyDirectory();
+            List<ProcessHandle> started = bench.descendants().toList();
+
+            bench.toHandle().destroy();
+
+            assertThat(output.lines()).noneMatch(line -> line.contains("FAILED"));
+            assertThat(bench.waitFor()).isNotZero();
+            assertThat(started).isNotEmpty().noneMatch(ProcessHandle::isAlive);
+            assertThat(directory).isEmptyDirectory();
+        } finally {
+            bench.destroy();
+        }
+    }
+
+    private static String line(String row, String figure, String first, String second) {
+        return Pattern.quote("| " + row + " | " + figure + " | ") + first + " \\| " + second + " \\|";
+    }
+
+    private Path etcdThatRefusesPuts() throws IOException {
+        Path script = Files.writeString(
+                directory.resolve("small-etcd"),
+                "#!/bin/sh\nexec '" + Judges.etcd().toAbsolutePath() + "' --max-request-bytes=1000 \"$@\"\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        return script;
     }
 
     @Test

@@ -50,6 +50,16 @@ class BenchProgramTest {
                         + " txn, watch or watchkeys and a number; or young, warm, warm-single)",
                 "compare --load go --rows overview | --rows: idle (expected with --load go: put, range, srange,"
                         + " txn, watch or watchkeys and a number; or young, warm, warm-single)",
+                "compare --rows reopen,put1 | --rows: put1 (expected beside storage rows: one of storage (sustained,"
+                        + " fixed-rate, reopen), large (large-catch-up, large-speed, large-defrag, large-start))",
+                "compare --rows storage --load akkad | --load: akkad (expected with storage rows: go)",
+                "compare --rows storage --keep file | --keep is only for rows with a number",
+                "compare --rows storage --age 1 | --age is only for rows of the overview",
+                "compare --rows put1 --stored-keys 99 | --stored-keys is only for storage rows",
+                "compare --rows large --members 3 | --members is only for rows that also run etcd",
+                "compare --rows reopen --stored-keys 9 | --stored-keys: 9 (expected: at least 16)",
+                "compare --rows sustained --value-size 0 | --value-size: 0 (expected: 1 to 1500000)",
+                "compare --rows large --large-gib 0 | --large-gib: 0.0 (expected: the size of 16 to 2147483647 values)",
                 "compare --members 0 | --members: 0 (expected: 1 to 9)",
                 "compare --servers zetcd | --servers: zetcd (expected: etcd or akkad)",
             })

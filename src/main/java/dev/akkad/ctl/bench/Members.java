@@ -4,9 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.OneCall;
+import dev.akkad.ctl.client.Rpcs.ClusterCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.wire.pb.etcdserverpb.MemberAddRequest;
+import dev.akkad.wire.pb.etcdserverpb.MemberRemoveRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
@@ -35,8 +38,48 @@ public final class Members {
 
     /** The member's revision. */
     public static long revision(Target endpoint) throws BenchException, InterruptedException {
+        return status(endpoint).getHeader().getRevision();
+    }
+
+    public static StatusResponse status(Target endpoint) throws BenchException, InterruptedException {
         try (Loops loops = new Loops(1)) {
-            return status(loops, endpoint).getHeader().getRevision();
+            return status(loops, endpoint);
+        }
+    }
+
+    /** Whether the member answers, and has applied the entry at {@code index}. */
+    public static boolean hasApplied(Loops loops, Target endpoint, long index) throws InterruptedException {
+        try {
+            return status(loops, endpoint).getRaftAppliedIndex() >= index;
+        } catch (BenchException e) {
+            return false;
+        }
+    }
+
+    /** Returns the new member's id. */
+    public static long addLearner(Target endpoint, String peerUrl) throws BenchException, InterruptedException {
+        try (Loops loops = new Loops(1)) {
+            MemberAddRequest request = MemberAddRequest.newBuilder()
+                    .addPeerURLs(peerUrl)
+                    .setIsLearner(true)
+                    .build();
+            return Patience.await(
+                            OneCall.make(connect(loops, endpoint), ClusterCalls.ADD, request),
+                            TIMEOUT_SECONDS,
+                            "add a learner")
+                    .getMember()
+                    .getID();
+        }
+    }
+
+    public static void remove(Target endpoint, long id) throws BenchException, InterruptedException {
+        try (Loops loops = new Loops(1)) {
+            MemberRemoveRequest request =
+                    MemberRemoveRequest.newBuilder().setID(id).build();
+            Patience.await(
+                    OneCall.make(connect(loops, endpoint), ClusterCalls.REMOVE, request),
+                    TIMEOUT_SECONDS,
+                    "remove a member");
         }
     }
 

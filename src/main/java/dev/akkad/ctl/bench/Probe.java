@@ -13,4 +13,21 @@ public interface Probe {
     void windowBegins();
 
     void windowEnds();
+
+    default Probe and(Probe other) {
+        Probe first = this;
+        return new Probe() {
+            @Override
+            public void windowBegins() {
+                first.windowBegins();
+                other.windowBegins();
+            }
+
+            @Override
+            public void windowEnds() {
+                first.windowEnds();
+                other.windowEnds();
+            }
+        };
+    }
 }

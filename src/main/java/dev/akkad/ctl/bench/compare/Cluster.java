@@ -6,18 +6,14 @@ import dev.akkad.ctl.bench.Target;
 import dev.akkad.ctl.client.Endpoint;
 import dev.akkad.ctl.client.Loops;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -25,22 +21,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The processes of one cluster on free ports of loopback, with empty directories and default flags. */
+/** The processes of one cluster on free ports of loopback, with empty directories. */
 final class Cluster {
     private static final String HOST = "127.0.0.1";
     private static final long READY_SECONDS_MAX = 120;
     private static final long STOP_SECONDS_MAX = 10;
+    private static final long LEARNER_POLL_MILLIS = 100;
     private static final long POLL_NANOS = 10_000_000;
-    private static final int DELETE_TRIES_MAX = 10;
-
-    /** All running processes and their directories, for the shutdown hook. */
-    private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
-
-    private static final Set<Path> DIRECTORIES = ConcurrentHashMap.newKeySet();
-
-    static {
-        Runtime.getRuntime().addShutdownHook(new Thread(Cluster::cleanUp));
-    }
 
     private final Product product;
     private final Path directory;
@@ -49,6 +36,7 @@ final class Cluster {
     private final List<Process> processes = new ArrayList<>();
     private final @Nullable Certificate certificate;
     private long startNanos;
+    private Instant startTime = Instant.EPOCH;
     private double readySeconds;
 
     private Cluster(Product product, int members, Path directory, @Nullable Certificate certificate)
@@ -57,8 +45,8 @@ final class Cluster {
         this.product = product;
         this.directory = directory;
         List<Integer> ports = FreePorts.find(2 * members);
-        clientPorts = ports.subList(0, members);
-        peerPorts = ports.subList(members, 2 * members);
+        clientPorts = new ArrayList<>(ports.subList(0, members));
+        peerPorts = new ArrayList<>(ports.subList(members, 2 * members));
     }
 
     /** Starts the members and waits until each answers a linearizable read. */
@@ -69,9 +57,8 @@ final class Cluster {
     /** @param tls whether clients and peers use TLS, with certificates on both sides */
     static Cluster start(Product product, int members, Path directory, boolean tls)
             throws IOException, InterruptedException {
-        DIRECTORIES.add(directory);
         Cluster cluster = new Cluster(
-                product, members, Files.createDirectories(directory), tls ? Certificate.make(directory, HOST) : null);
+                product, members, Cleanup.createDirectories(directory), tls ? Certificate.make(directory, HOST) : null);
         try {
             cluster.startAll();
             return cluster;
@@ -83,17 +70,9 @@ final class Cluster {
 
     private void startAll() throws IOException, InterruptedException {
         startNanos = System.nanoTime();
+        startTime = Instant.now();
         for (int i = 0; i < clientPorts.size(); i++) {
-            ProcessBuilder builder = new ProcessBuilder(command(i))
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(Redirect.appendTo(log(i).toFile()));
-            // The launcher has already built akkad; a rebuild would disturb the measurement.
-            builder.environment().put("AKKAD_NO_BUILD", "1");
-            builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
-            Process process = builder.start();
-            RUNNING.add(process);
-            processes.add(process);
+            launch(command(i));
         }
         try (Loops loops = new Loops(1)) {
             for (int i = 0; i < processes.size(); i++) {
@@ -101,6 +80,57 @@ final class Cluster {
             }
         }
         readySeconds = (System.nanoTime() - startNanos) / 1e9;
+    }
+
+    private void launch(List<String> command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(Redirect.appendTo(log(processes.size()).toFile()));
+        // The launcher has already built akkad; a rebuild would disturb the measurement.
+        builder.environment().put("AKKAD_NO_BUILD", "1");
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
+        if (!product.javaOptions().isEmpty()) {
+            // The user's options come last, and so prevail.
+            builder.environment().merge("AKKAD_JAVA_OPTS", product.javaOptions(), (given, ours) -> ours + " " + given);
+        }
+        processes.add(Cleanup.start(builder));
+    }
+
+    /**
+     * Adds a learner to a cluster without TLS, and removes it again once it has applied all that the leader had.
+     *
+     * @return the seconds from the start of its process until then
+     */
+    double catchUpLearner(double secondsMax) throws IOException, InterruptedException {
+        Target leader = Members.leader(endpoints());
+        int learner = processes.size();
+        List<Integer> ports = FreePorts.find(2);
+        long id = Members.addLearner(leader, "http://" + HOST + ":" + ports.get(1));
+        clientPorts.add(ports.get(0));
+        peerPorts.add(ports.get(1));
+        try (Loops loops = new Loops(1)) {
+            long index = Members.status(leader).getRaftAppliedIndex();
+            List<String> command = command(learner);
+            command.add("--initial-cluster-state=existing");
+            long begin = System.nanoTime();
+            launch(command);
+            while (!Members.hasApplied(loops, endpoints().get(learner), index)) {
+                if (System.nanoTime() - begin > secondsMax * 1e9 || !ended().isEmpty()) {
+                    throw new BenchException("the learner has not caught up: " + lastLine(learner));
+                }
+                TimeUnit.MILLISECONDS.sleep(LEARNER_POLL_MILLIS);
+            }
+            return (System.nanoTime() - begin) / 1e9;
+        } finally {
+            if (processes.size() > learner) {
+                processes.remove(learner).destroyForcibly().waitFor();
+            }
+            clientPorts.remove(learner);
+            peerPorts.remove(learner);
+            Cleanup.delete(dataDirectory(learner));
+            Members.remove(leader, id);
+        }
     }
 
     private void awaitReady(Loops loops, int member) throws IOException, InterruptedException {
@@ -121,7 +151,7 @@ final class Cluster {
         List<String> command = new ArrayList<>(List.of(
                 product.program().toString(),
                 "--name=m" + member,
-                "--data-dir=" + directory.resolve("m" + member + ".etcd"),
+                "--data-dir=" + dataDirectory(member),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--listen-peer-urls=" + peer,
@@ -130,10 +160,15 @@ final class Cluster {
                         + IntStream.range(0, peerPorts.size())
                                 .mapToObj(i -> "m" + i + "=" + scheme + HOST + ":" + peerPorts.get(i))
                                 .collect(Collectors.joining(","))));
+        command.addAll(product.flags());
         if (certificate != null) {
             command.addAll(certificate.flags());
         }
         return command;
+    }
+
+    private Path dataDirectory(int member) {
+        return directory.resolve("m" + member + ".etcd");
     }
 
     private Path log(int member) {
@@ -144,6 +179,32 @@ final class Cluster {
         try (Stream<String> lines = Files.lines(log(member))) {
             return lines.reduce((first, second) -> second).orElse("its log is empty");
         }
+    }
+
+    /** For each member whose process has ended, its exit code and last log line. */
+    List<String> ended() throws IOException {
+        List<String> ended = new ArrayList<>();
+        for (int i = 0; i < processes.size(); i++) {
+            if (!processes.get(i).isAlive()) {
+                ended.add("m" + i + " has ended with code " + processes.get(i).exitValue() + ": " + lastLine(i));
+            }
+        }
+        return ended;
+    }
+
+    /** The time from the most recent start until the last member logged that its store is open; NaN if one has not. */
+    double storeOpenSeconds() throws IOException {
+        double seconds = 0;
+        for (int i = 0; i < processes.size(); i++) {
+            try (Stream<String> lines = Files.lines(log(i))) {
+                Optional<Instant> opened = MemberLog.storeOpened(lines).filter(startTime::isBefore);
+                seconds = Math.max(
+                        seconds,
+                        opened.map(time -> Duration.between(startTime, time).toNanos() / 1e9)
+                                .orElse(Double.NaN));
+            }
+        }
+        return seconds;
     }
 
     List<Target> endpoints() {
@@ -172,9 +233,19 @@ final class Cluster {
 
     /** The mean of the members' resident memory. */
     double residentMebibytes() throws IOException {
+        return mean(ProcessFigures::residentMebibytes);
+    }
+
+    /** Reads one figure of a process. */
+    interface Gauge {
+        double of(long pid) throws IOException;
+    }
+
+    /** The mean over the members. */
+    double mean(Gauge gauge) throws IOException {
         double sum = 0;
         for (long pid : pids()) {
-            sum += ProcessFigures.residentMebibytes(pid);
+            sum += gauge.of(pid);
         }
         return sum / processes.size();
     }
@@ -198,7 +269,6 @@ final class Cluster {
             if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
             }
-            RUNNING.remove(process);
         }
         processes.clear();
     }
@@ -206,41 +276,6 @@ final class Cluster {
     /** Ends the processes and removes their directories. */
     void remove() throws InterruptedException, IOException {
         stop();
-        delete(directory);
-        DIRECTORIES.remove(directory);
-    }
-
-    /** Has the shutdown hook end a process that is no member, such as a load. */
-    static Process endAtExit(Process process) {
-        RUNNING.add(process);
-        var unused = process.onExit().thenAccept(RUNNING::remove);
-        return process;
-    }
-
-    /** The shutdown hook. The main thread may be deleting the same files concurrently. */
-    private static void cleanUp() {
-        RUNNING.forEach(process -> process.destroyForcibly().onExit().join());
-        for (Path directory : DIRECTORIES) {
-            try {
-                delete(directory);
-                Files.deleteIfExists(Objects.requireNonNull(directory.getParent()));
-            } catch (IOException e) {
-                System.err.println("akkad bench: " + directory + " may be left behind: " + e);
-            }
-        }
-    }
-
-    static void delete(Path directory) throws IOException {
-        for (int tries = 0; Files.exists(directory); tries++) {
-            try (Stream<Path> all = Files.walk(directory)) {
-                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(path);
-                }
-            } catch (UncheckedIOException | NoSuchFileException | DirectoryNotEmptyException e) {
-                if (tries == DELETE_TRIES_MAX) {
-                    throw new IOException("cannot remove " + directory, e);
-                }
-            }
-        }
+        Cleanup.delete(directory);
     }
 }

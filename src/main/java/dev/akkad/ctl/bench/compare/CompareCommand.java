@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,8 @@ public final class CompareCommand {
                             "loads, each a name and a number: put, range, srange (serializable), txn, lease"
                                     + " or h2load with the requests in flight; watch with the watchers;"
                                     + " watchkeys, putlist or restart with the keys. Or overview, or some of its rows: "
-                                    + Topic.names()),
+                                    + Topic.names() + ". Or, always through etcd's Go client, storage rows: "
+                                    + StorageRow.names()),
                     Flag.text(
                             "load",
                             "akkad",
@@ -46,13 +48,20 @@ public final class CompareCommand {
                                     + " $AKKAD_GO_LOAD names the program. go runs the rows put, range, srange, txn,"
                                     + " watch and watchkeys, or young, warm and warm-single; without --rows, "
                                     + GoLoad.DEFAULT_ROWS.replace(",", ", ")),
-                    Flag.fraction("compact-seconds", "0", "with --load go, compact the store this often; 0 is never"),
+                    Flag.fraction(
+                            "compact-seconds",
+                            "0",
+                            "with --load go, compact the store this often; 0 is never. In storage rows 5 unless given"),
                     Flag.text("members", "1,3", "sizes of the clusters"),
-                    Flag.integer("rounds", 5, "measurements of each row and server"),
+                    Flag.integer(
+                            "rounds",
+                            5,
+                            "measurements of each row and server; in storage rows, starts of reopen, and 3 unless given"),
                     Flag.fraction(
                             "seconds",
                             "10",
-                            "length of one measurement; in the overview, of the warm rows, and 2 unless given"),
+                            "length of one measurement; in the overview, of the warm rows, and 2 unless given;"
+                                    + " of sustained, 120 unless given"),
                     Flag.fraction(
                             "warmup-seconds",
                             "15",
@@ -84,9 +93,10 @@ public final class CompareCommand {
                             "keep measurements in FILE as JSON lines, and do not measure again what is there already:"
                                     + " an interrupted comparison resumes"),
                     Flag.integer("key-size", 32, "length of a key"),
-                    Flag.integer("value-size", 256, "length of a value"),
+                    Flag.integer("value-size", 256, "length of a value; in storage rows 2000 and 20000 unless given"),
                     Flag.text("dir", "", "where the members' directories are made and removed (default: target/bench)"))
             .with(OverviewOptions.FLAGS)
+            .with(StorageOptions.FLAGS)
             .examples(
                     "bench compare --rows overview",
                     "from an idle cluster to full load: about 25 minutes",
@@ -98,6 +108,10 @@ public final class CompareCommand {
                     "a quick look",
                     "bench compare --load go --rows put100,range100",
                     "through etcd's Go client",
+                    "bench compare --rows storage",
+                    "large values, bytes written and starts with a million keys: about 30 minutes",
+                    "bench compare --rows large",
+                    "akkad alone with 32 GiB: about 10 minutes and 40 GiB of disk",
                     "bench compare --keep figures.jsonl",
                     "resumable");
 
@@ -121,8 +135,8 @@ public final class CompareCommand {
     private final int keySize;
     private final int valueSize;
     private final @Nullable Path directory;
-    /** Whether a call of the Go load has failed: in a warm-up, in a measurement, or in one that was kept. */
-    private boolean goLoadFailed;
+    /** Whether a call has failed in a warm-up or a measurement. */
+    private boolean callFailed;
 
     private CompareCommand(Invocation call) {
         Values flags = call.flags();
@@ -156,6 +170,12 @@ public final class CompareCommand {
     }
 
     private int run() throws IOException, InterruptedException {
+        Set<StorageRow> storageRows = StorageRow.parseAll(rows);
+        if (!storageRows.isEmpty()) {
+            return storage(StorageOptions.of(storageRows, call.flags()));
+        }
+        OverviewOptions.refuse(
+                call.flags(), StorageOptions.FLAGS.stream().map(Flag::name).toList(), "storage rows");
         if (goLoad) {
             OverviewOptions.refuse(call.flags(), List.of("h2load"), "--load akkad");
         } else {
@@ -171,12 +191,11 @@ public final class CompareCommand {
         }
         OverviewOptions.refuse(
                 call.flags(), OverviewOptions.FLAGS.stream().map(Flag::name).toList(), "rows of the overview");
-        List<Integer> sizes =
-                Arrays.stream(members.split(",", -1)).map(CompareCommand::size).toList();
+        List<Integer> sizes = sizes();
         LoadSettings.atLeast("--rounds", rounds, 1);
         KeySpace space = new KeySpace(keys, keySize);
         List<Product> products = products();
-        LoadGenerator generator = goLoad ? reportingErrors(generator(space)) : generator(space);
+        LoadGenerator generator = reportingErrors(generator(space));
         Path own = ownDirectory();
         Comparison comparison = new Comparison(
                 generator, own.toAbsolutePath(), space, valueSize, warmupSeconds, seconds, spread, h2load);
@@ -200,20 +219,23 @@ public final class CompareCommand {
                 }
             }
         } finally {
-            Cluster.delete(own);
+            Cleanup.delete(own);
             out().print(table.summary());
             out().println();
             out().print(table.markdown());
             out().flush();
         }
-        goLoadFailed |= goLoad && kept.hasErrors();
-        return complete && !goLoadFailed ? 0 : FAILED;
+        return complete && !callFailed && !kept.hasErrors() ? 0 : FAILED;
     }
 
     private LoadGenerator generator(KeySpace space) throws IOException, InterruptedException {
         return goLoad
-                ? new GoLoad(GoProgram.find(home(), System.getenv(), this::progress), space, valueSize, compactSeconds)
+                ? new GoLoad(goProgram(), space, valueSize, compactSeconds)
                 : LoadGenerator.builtIn(space, valueSize);
+    }
+
+    private Path goProgram() throws IOException, InterruptedException {
+        return GoProgram.find(home(), System.getenv(), this::progress);
     }
 
     /** The table has no line for a warm-up, and no error texts. */
@@ -221,7 +243,7 @@ public final class CompareCommand {
         return (job, probe) -> {
             Report report = generator.run(job, probe);
             if (report.errorCount() > 0) {
-                goLoadFailed = true;
+                callFailed = true;
                 progress(ReportText.plain(report).stripTrailing());
             }
             return report;
@@ -242,8 +264,41 @@ public final class CompareCommand {
         } finally {
             out().print(table.markdown());
             out().flush();
-            Cluster.delete(own);
+            Cleanup.delete(own);
         }
+    }
+
+    private int storage(StorageOptions options) throws IOException, InterruptedException {
+        if (!goLoad && call.flags().isGiven("load")) {
+            throw new IllegalArgumentException("--load: akkad (expected with storage rows: go)");
+        }
+        List<Integer> sizes = sizes();
+        boolean compares = !Collections.disjoint(options.rows(), StorageRow.STORAGE);
+        List<Product> products = compares ? products() : List.of();
+        Product large = Collections.disjoint(options.rows(), StorageRow.LARGE) ? null : product("akkad");
+        Path own = Cleanup.createDirectories(ownDirectory().toAbsolutePath());
+        try {
+            Disk.requireFree(
+                    own,
+                    Math.max(
+                            compares ? StorageComparison.bytesNeeded(options, Collections.max(sizes)) : 0,
+                            large == null ? 0 : LargeStore.bytesNeeded(options)));
+            Path program = goProgram();
+            StorageOutput output = new StorageOutput(out(), this::progress);
+            if (compares) {
+                new StorageComparison(options, program, products, own, output).run(sizes);
+            }
+            if (large != null) {
+                LargeStore.run(options, large, program, own, output);
+            }
+            return output.hasFailed() ? FAILED : 0;
+        } finally {
+            Cleanup.delete(own);
+        }
+    }
+
+    private List<Integer> sizes() {
+        return Arrays.stream(members.split(",", -1)).map(CompareCommand::size).toList();
     }
 
     private List<Product> products() throws BenchException {
@@ -256,8 +311,8 @@ public final class CompareCommand {
 
     private Path ownDirectory() throws IOException {
         Path base = directory == null ? home().resolve("target/bench") : directory;
-        return Files.createDirectories(base)
-                .resolve("run-" + ProcessHandle.current().pid());
+        return Cleanup.deleteAtExit(Files.createDirectories(base)
+                .resolve("run-" + ProcessHandle.current().pid()));
     }
 
     private List<List<Row>> clusters(List<Row> wanted) {

@@ -35,7 +35,7 @@ final class GoLoad implements LoadGenerator {
     /** Beyond a job's own length: for connecting, and for calls that run into the program's time-out. */
     private static final long GRACE_SECONDS = 120;
 
-    private static final long FILLED_KEYS_PER_SECOND_MIN = 50;
+    private static final double FILLED_KEYS_PER_SECOND_MIN = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path program;
@@ -64,13 +64,23 @@ final class GoLoad implements LoadGenerator {
                 + " watch or watchkeys and a number; or young, warm, warm-single)");
     }
 
+    /** @param compactions those of the measured window */
+    record Outcome(Report report, long compactions) {}
+
     @Override
     public Report run(Job job, Probe probe) throws IOException, InterruptedException {
-        Process process = Cluster.endAtExit(
-                new ProcessBuilder(command(job)).redirectErrorStream(true).start());
-        long limit = (long) (job.warmupSeconds() + job.seconds())
-                + GRACE_SECONDS
-                + (job.fills() ? space.keys() / FILLED_KEYS_PER_SECOND_MIN : 0);
+        double seconds = job.warmupSeconds() + job.seconds() + (job.fills() ? fillSecondsMax(space.keys()) : 0);
+        return run(command(job), seconds, probe).report();
+    }
+
+    static double fillSecondsMax(int keys) {
+        return keys / FILLED_KEYS_PER_SECOND_MIN;
+    }
+
+    /** @param seconds the longest that the command should take */
+    static Outcome run(List<String> command, double seconds, Probe probe) throws IOException, InterruptedException {
+        Process process = Cleanup.start(new ProcessBuilder(command).redirectErrorStream(true));
+        long limit = (long) seconds + GRACE_SECONDS;
         CompletableFuture<Process> ended = process.onExit().orTimeout(limit, TimeUnit.SECONDS);
         // Killing a late process ends the read below. Unlike the process itself, its handle leaves the output open.
         var unused = ended.whenComplete((exited, late) -> process.toHandle().destroyForcibly());
@@ -103,25 +113,25 @@ final class GoLoad implements LoadGenerator {
                 "--compact-every=" + duration(compactSeconds));
     }
 
-    private static String duration(double seconds) {
+    static String duration(double seconds) {
         return String.format(Locale.ROOT, "%.9fs", seconds);
     }
 
     /** Reads the program's JSON lines up to its report. Any other line before the report says why there is none. */
-    static Report read(BufferedReader output, Probe probe) throws IOException {
+    static Outcome read(BufferedReader output, Probe probe) throws IOException {
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             switch (line) {
                 case "{\"window\":\"begins\"}" -> probe.windowBegins();
                 case "{\"window\":\"ends\"}" -> probe.windowEnds();
                 default -> {
-                    return report(line);
+                    return outcome(line);
                 }
             }
         }
         throw new BenchException("the Go load has ended without a report");
     }
 
-    private static Report report(String line) throws BenchException {
+    private static Outcome outcome(String line) throws BenchException {
         try {
             JsonNode fields = JSON.readTree(line);
             Map<Integer, ErrorCount> errors = new HashMap<>();
@@ -134,7 +144,7 @@ final class GoLoad implements LoadGenerator {
                                 error.required("count").asLong(),
                                 error.required("first").asText()));
             }
-            return new Report(
+            Report report = new Report(
                     fields.required("workload").asText(),
                     fields.required("unit").asText(),
                     fields.required("clients").asInt(),
@@ -150,6 +160,7 @@ final class GoLoad implements LoadGenerator {
                     errors,
                     0,
                     fields.required("load_cpu_seconds").asDouble());
+            return new Outcome(report, fields.path("compactions").asLong());
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw new BenchException("the Go load says: " + line, e);
         }

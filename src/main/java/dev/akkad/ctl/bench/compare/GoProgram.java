@@ -66,7 +66,7 @@ final class GoProgram {
                 .directory(module.toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(Map.of("CGO_ENABLED", "0", "GOTOOLCHAIN", "local", "GOWORK", "off"));
-        Process process = Cluster.endAtExit(builder.start());
+        Process process = Cleanup.start(builder);
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         if (process.waitFor() != 0) {
             throw new BenchException("cannot build " + MODULE + "/load: " + output.strip());

@@ -46,10 +46,9 @@ final class H2load {
             throws IOException, InterruptedException {
         long before = Members.revision(target);
         Path output = directory.resolve("h2load.log");
-        Process process = new ProcessBuilder(command(target, row, request(space, valueLength), seconds))
+        Process process = Cleanup.start(new ProcessBuilder(command(target, row, request(space, valueLength), seconds))
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.to(output.toFile()))
-                .start();
+                .redirectOutput(Redirect.to(output.toFile())));
         probe.windowBegins();
         try {
             if (!process.waitFor((long) seconds + TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

@@ -36,7 +36,7 @@ record OverviewOptions(
             Flag.fraction("steady-seconds", "15", "the same for steady"),
             Flag.fraction("apiserver-seconds", "8", "the same for apiserver"),
             Flag.fraction("young-seconds", "5", "the same for young and lists"),
-            Flag.fraction("rate", "20", "puts a second of steady"),
+            Flag.fraction("rate", "20", "puts a second of steady; of fixed-rate, 5000 unless given"),
             Flag.fraction("apiserver-rate", "200", "operations a second of apiserver"),
             Flag.integer("objects", MixLoad.OBJECTS, "objects of apiserver"));
 
@@ -74,7 +74,7 @@ record OverviewOptions(
         }
     }
 
-    private static double length(Values flags, String name) {
+    static double length(Values flags, String name) {
         return seconds(flags, name, 0.1);
     }
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a process's CPU time and memory from {@code /proc}. */
+/** Reads a process's CPU time, memory and disk traffic from {@code /proc}. */
 final class ProcessFigures {
     /** USER_HZ: /proc counts in hundredths of a second, whatever the kernel's tick rate. */
     private static final double TICKS_PER_SECOND = 100;
@@ -17,7 +17,7 @@ final class ProcessFigures {
 
     /** User and system time so far, of all threads. */
     static double processorSeconds(long pid) throws IOException {
-        return processorSeconds(Files.readString(Path.of("/proc", Long.toString(pid), "stat"), ISO_8859_1));
+        return processorSeconds(read(pid, "stat"));
     }
 
     static double processorSeconds(String stat) {
@@ -29,15 +29,42 @@ final class ProcessFigures {
 
     /** The resident set size in MiB. */
     static double residentMebibytes(long pid) throws IOException {
-        return residentMebibytes(Files.readString(Path.of("/proc", Long.toString(pid), "status"), ISO_8859_1));
+        return residentMebibytes(read(pid, "status"));
     }
 
     static double residentMebibytes(String status) {
-        return status.lines()
-                        .filter(line -> line.startsWith("VmRSS:"))
-                        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                        .findFirst()
-                        .orElse(0)
-                / 1024.0;
+        return field(status, "VmRSS:") / 1024.0;
+    }
+
+    /** The resident set without mapped files, such as etcd's database. */
+    static double anonymousMebibytes(long pid) throws IOException {
+        return field(read(pid, "status"), "RssAnon:") / 1024.0;
+    }
+
+    /** The largest resident set so far. */
+    static double peakMebibytes(long pid) throws IOException {
+        return field(read(pid, "status"), "VmHWM:") / 1024.0;
+    }
+
+    /** The bytes that the process has caused to be sent to a disk. */
+    static double writtenBytes(long pid) throws IOException {
+        return (double) field(read(pid, "io"), "write_bytes:");
+    }
+
+    /** The bytes that it has read from a disk, not from the page cache. */
+    static double readBytes(long pid) throws IOException {
+        return (double) field(read(pid, "io"), "read_bytes:");
+    }
+
+    private static long field(String text, String name) {
+        return text.lines()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .findFirst()
+                .orElse(0);
+    }
+
+    private static String read(long pid, String file) throws IOException {
+        return Files.readString(Path.of("/proc", Long.toString(pid), file), ISO_8859_1);
     }
 }

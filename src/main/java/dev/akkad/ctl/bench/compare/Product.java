@@ -1,6 +1,29 @@
 package dev.akkad.ctl.bench.compare;
 
 import java.nio.file.Path;
+import java.util.List;
 
-/** A server that is measured. @param program takes etcd's flags */
-record Product(String name, Path program) {}
+/**
+ * A server that is measured.
+ *
+ * @param program takes etcd's flags
+ * @param flags beyond those that name a member and its addresses
+ * @param javaOptions for akkad's JVM
+ */
+record Product(String name, Path program, List<String> flags, String javaOptions) {
+    Product(String name, Path program) {
+        this(name, program, List.of(), "");
+    }
+
+    Product withQuota(long bytes) {
+        return new Product(name, program, List.of("--quota-backend-bytes=" + bytes), javaOptions);
+    }
+
+    Product withJavaOptions(String options) {
+        return new Product(name, program, flags, options);
+    }
+
+    boolean isAkkad() {
+        return name.equals("akkad");
+    }
+}

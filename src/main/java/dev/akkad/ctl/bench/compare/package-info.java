@@ -10,6 +10,9 @@
  *
  * <p>Rows without a number are {@code Topic}s. {@code Overview} schedules them on clusters that it reuses, and
  * {@code Trials} measures them.
+ *
+ * <p>{@code StorageRow}s are long single runs, printed as they end: {@code StorageComparison} beside etcd,
+ * {@code LargeStore} beyond etcd's sizes. Servers and loads are started through {@code Cleanup}.
  */
 @NullMarked
 package dev.akkad.ctl.bench.compare;

@@ -27,16 +27,17 @@ class GoLoadTest {
 
     private Report read(String output) throws IOException {
         return GoLoad.read(new BufferedReader(new StringReader(output)), new Probe() {
-            @Override
-            public void windowBegins() {
-                events.add("begins");
-            }
+                    @Override
+                    public void windowBegins() {
+                        events.add("begins");
+                    }
 
-            @Override
-            public void windowEnds() {
-                events.add("ends");
-            }
-        });
+                    @Override
+                    public void windowEnds() {
+                        events.add("ends");
+                    }
+                })
+                .report();
     }
 
     @Test

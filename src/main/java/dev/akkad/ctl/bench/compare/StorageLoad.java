@@ -1,0 +1,109 @@
+package dev.akkad.ctl.bench.compare;
+
+import dev.akkad.ctl.bench.KeySpace;
+import dev.akkad.ctl.bench.LoadOptions;
+import dev.akkad.ctl.bench.Members;
+import dev.akkad.ctl.bench.Probe;
+import dev.akkad.ctl.bench.Report;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The Go load as the storage rows use it: 300 clients of one cluster's leader, and values of one size. */
+final class StorageLoad {
+    private static final int CLIENTS = 300;
+    private static final int BATCH_BYTES = 100_000;
+    /** The default of {@code --max-txn-ops}. */
+    private static final int BATCH_KEYS_MAX = 128;
+    /**
+     * Twice etcd's {@code --snapshot-count}. A start replays the entries since the last snapshot, which must not be
+     * a fill's large transactions.
+     */
+    private static final int LAST_SINGLE_PUTS = 20_000;
+
+    private static final double MAINTENANCE_SECONDS_MAX = 3_600;
+
+    private final Path program;
+    private final Cluster cluster;
+    private final int keyLength;
+    private final int valueLength;
+    private final StorageOutput output;
+
+    StorageLoad(Path program, Cluster cluster, KeySpace space, int valueLength, StorageOutput output) {
+        this.program = program;
+        this.cluster = cluster;
+        this.keyLength = space.keyLength();
+        this.valueLength = valueLength;
+        this.output = output;
+    }
+
+    /** A run on the first {@code keys} keys, in a closed loop unless a rate is set. */
+    Run of(String workload, int keys) {
+        return new Run().with("workload", workload).with("keys", keys);
+    }
+
+    /** Puts the keys from {@code from} to before {@code to}, in transactions. */
+    void fill(int from, int to) throws IOException, InterruptedException {
+        fill(from, to, Math.max(1, Math.min(BATCH_KEYS_MAX, BATCH_BYTES / (keyLength + valueLength))));
+    }
+
+    /** Like {@link #fill}, but leaves a log as single puts do. */
+    void fillBeforeStart(int from, int to) throws IOException, InterruptedException {
+        int single = Math.max(from, to - LAST_SINGLE_PUTS);
+        fill(from, single);
+        fill(single, to, 1);
+    }
+
+    private void fill(int from, int to, int batch) throws IOException, InterruptedException {
+        if (from < to) {
+            of("fill", to - from)
+                    .with("first-key", from)
+                    .with("batch", batch)
+                    .run(GoLoad.fillSecondsMax(to - from), Probe.NONE);
+        }
+    }
+
+    /** The command line of one run. */
+    final class Run {
+        private final List<String> flags = new ArrayList<>();
+        private double warmupSeconds;
+
+        /** Sets a flag of {@code src/test/go/load}. */
+        Run with(String flag, Object value) {
+            flags.add("--" + flag + "=" + value);
+            return this;
+        }
+
+        Run warmUp(double seconds) {
+            warmupSeconds = seconds;
+            return with("warmup", GoLoad.duration(seconds));
+        }
+
+        Run compactEvery(double seconds) {
+            return with("compact-every", GoLoad.duration(seconds));
+        }
+
+        /** Measures for as long as a {@code compaction} or a {@code defragmentation} takes. */
+        Report during(String maintenance) throws IOException, InterruptedException {
+            return with("during", maintenance)
+                    .run(MAINTENANCE_SECONDS_MAX, Probe.NONE)
+                    .report();
+        }
+
+        GoLoad.Outcome run(double seconds, Probe probe) throws IOException, InterruptedException {
+            List<String> command = new ArrayList<>(List.of(
+                    program.toString(),
+                    "--endpoints=" + Members.leader(cluster.endpoints()),
+                    "--clients=" + CLIENTS,
+                    "--connections=" + LoadOptions.connectionsFor(CLIENTS),
+                    "--key-size=" + keyLength,
+                    "--value-size=" + valueLength,
+                    "--duration=" + GoLoad.duration(seconds)));
+            command.addAll(flags);
+            GoLoad.Outcome outcome = GoLoad.run(command, warmupSeconds + seconds, probe);
+            output.failedCalls(outcome.report());
+            return outcome;
+        }
+    }
+}
