@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * snapshots match etcd's.
  */
 public interface RevisionStore {
-    /** Stages one revision. @param tombstone whether it is a delete (its value carries only the key) */
+    /** Stages a revision above all earlier ones. @param tombstone whether it is a delete, which has only the key */
     void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue);
 
     /** Stages the removal of a revision by compaction. */

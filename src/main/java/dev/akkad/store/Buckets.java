@@ -3,9 +3,6 @@ package dev.akkad.store;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MachineStore.Visitor;
-import dev.akkad.store.level.LevelCursor;
-import dev.akkad.store.level.LevelDb;
-import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -16,23 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class Buckets {
     private final Map<Bucket, ConcurrentNavigableMap<Bytes, Bytes>> maps = new EnumMap<>(Bucket.class);
 
-    private Buckets() {
+    /** @param records by their keys in {@link StoreFormat} */
+    Buckets(Map<Bytes, Bytes> records) {
         for (Bucket bucket : Bucket.values()) {
             maps.put(bucket, new ConcurrentSkipListMap<>());
         }
-    }
-
-    static Buckets load(LevelDb db) throws IOException {
-        Buckets buckets = new Buckets();
-        for (Bucket bucket : Bucket.values()) {
-            try (LevelCursor cursor = db.cursor(StoreFormat.bucketStart(bucket))) {
-                while (cursor.next() && StoreFormat.isInBucket(cursor.key(), bucket)) {
-                    Bytes key = Bytes.wrap(StoreFormat.bucketName(cursor.key()));
-                    buckets.put(bucket, key, Bytes.wrap(cursor.value()));
-                }
-            }
-        }
-        return buckets;
+        records.forEach((key, value) -> put(
+                StoreFormat.bucket(key.unsafeArray()), Bytes.wrap(StoreFormat.bucketName(key.unsafeArray())), value));
     }
 
     @Nullable

@@ -13,11 +13,12 @@ import dev.akkad.store.level.LevelFiles;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
 import dev.akkad.store.level.StoreHandle;
+import dev.akkad.store.table.TableSettings;
+import dev.akkad.store.table.Tables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,16 +50,16 @@ public final class DataDir implements Closeable {
      */
     public record Settings(
             LevelSettings journal,
-            LevelSettings store,
+            TableSettings store,
             SpaceGuard.Marks marks,
             @Nullable LongSupplier usableBytes,
             boolean keepsLog) {
         public static Settings standard() {
-            return new Settings(LevelSettings.journal(), LevelSettings.store(), SpaceGuard.Marks.DEFAULT, null, false);
+            return new Settings(LevelSettings.journal(), TableSettings.STANDARD, SpaceGuard.Marks.DEFAULT, null, false);
         }
 
         public Settings withDriver(LevelDriver driver) {
-            return new Settings(journal.withDriver(driver), store.withDriver(driver), marks, usableBytes, keepsLog);
+            return new Settings(journal.withDriver(driver), store, marks, usableBytes, keepsLog);
         }
 
         /** See {@link JournalHistory}. */
@@ -79,13 +80,12 @@ public final class DataDir implements Closeable {
     private final DirectoryLock lock;
     private final @Nullable DirectoryLock journalLock;
     private final SpaceGuard space;
-    private final Set<Path> retired = new HashSet<>();
     /** Databases verified at startup and not yet opened. */
     private final Map<Path, LevelFiles> verified = new TreeMap<>();
 
     private @Nullable IdentityFile identity;
     private @Nullable StoreHandle journalHandle;
-    private @Nullable StoreHandle storeHandle;
+    private @Nullable Tables tables;
     private int openDatabases;
     private boolean closed;
 
@@ -201,7 +201,7 @@ public final class DataDir implements Closeable {
         if (!Files.isDirectory(store)) {
             throw new LevelDamagedException("data directory " + layout.root() + " is damaged: its store is missing");
         }
-        verified.put(store, LevelFiles.verify(store));
+        tables = Tables.open(store, settings.store());
     }
 
     private void requireSpace() throws IOException {
@@ -277,7 +277,7 @@ public final class DataDir implements Closeable {
         }
         // Write the identity last: if it exists, so does the rest; if not, the next start begins again.
         JournalMark.create(layout.journalMark());
-        Directories.createPrivate(layout.store(0));
+        Tables.create(layout.store(0));
         identity = new IdentityFile(IdentityFile.FORMAT, founder, 0, 0).write(layout);
         layout.keepEtcdOut();
     }
@@ -301,6 +301,7 @@ public final class DataDir implements Closeable {
         Directories.delete(layout.identity());
         identity = null;
         verified.clear();
+        closeTables();
         discard(index -> true);
     }
 
@@ -320,11 +321,13 @@ public final class DataDir implements Closeable {
     }
 
     /** Opens the store at its durable state. A store returned earlier can no longer write. */
-    public synchronized LevelStore openStore() throws IOException {
+    public synchronized TableStore openStore() throws IOException {
         requireFounded();
-        StoreHandle handle = usable(storeHandle, layout.store(founded().store()), settings.store());
-        storeHandle = handle;
-        return LevelStore.open(handle, space);
+        if (tables == null) {
+            tables = Tables.open(layout.store(founded().store()), settings.store());
+        }
+        tables.recover();
+        return new TableStore(tables, space);
     }
 
     private StoreHandle usable(@Nullable StoreHandle open, Path directory, LevelSettings with) throws IOException {
@@ -337,7 +340,7 @@ public final class DataDir implements Closeable {
         LevelFiles files = verified.remove(directory);
         LevelDb db = space.open(files == null ? LevelFiles.verify(directory) : files, with);
         openDatabases++;
-        return new StoreHandle(db, () -> databaseClosed(directory));
+        return new StoreHandle(db, this::databaseClosed);
     }
 
     /** Throws if a database has failed in the background. Call it periodically; it does not wait for writes. */
@@ -364,7 +367,7 @@ public final class DataDir implements Closeable {
     /** Starts receiving the snapshot at {@code index}, replacing any received earlier for that index. */
     public synchronized CheckpointStore.Incoming incoming(long index) throws IOException {
         requireFounded();
-        return new LevelIncoming(layout.incomingPartial(index), layout.received(index), settings.store(), space);
+        return new IncomingStore(layout.incomingPartial(index), layout.received(index), settings.store(), space);
     }
 
     /** Indexes of the snapshots that were received in full but neither adopted nor discarded, ascending. */
@@ -374,7 +377,7 @@ public final class DataDir implements Closeable {
 
     /**
      * Makes the snapshot received for {@code index} the current store. A store that is still open can no longer write;
-     * its files are deleted after its last reader is done.
+     * its readers go on in the deleted files.
      */
     public synchronized void adopt(long index) throws IOException {
         requireFounded();
@@ -388,15 +391,15 @@ public final class DataDir implements Closeable {
         }
         Path former = layout.store(current);
         identity = founded().withStore(index).write(layout);
-        StoreHandle handle = storeHandle;
-        storeHandle = null;
-        if (handle == null || handle.isClosed()) {
-            Directories.delete(former);
-            return;
+        closeTables();
+        Directories.delete(former);
+    }
+
+    private void closeTables() {
+        if (tables != null) {
+            tables.close();
+            tables = null;
         }
-        retired.add(former);
-        handle.takeOver(this);
-        handle.close();
     }
 
     /** Deletes received snapshots that were not adopted, except those in {@code wanted}. */
@@ -413,15 +416,8 @@ public final class DataDir implements Closeable {
         return layout.root();
     }
 
-    private synchronized void databaseClosed(Path directory) {
+    private synchronized void databaseClosed() {
         openDatabases--;
-        if (retired.remove(directory)) {
-            try {
-                Directories.delete(directory);
-            } catch (IOException e) {
-                LOG.warn("cannot delete the previous store {}; the next start will retry", directory, e);
-            }
-        }
         unlockIfDone();
     }
 
@@ -450,9 +446,7 @@ public final class DataDir implements Closeable {
         if (journalHandle != null) {
             journalHandle.close();
         }
-        if (storeHandle != null) {
-            storeHandle.close();
-        }
+        closeTables();
         unlockIfDone();
     }
 }

@@ -282,7 +282,7 @@ public final class LevelJournal implements JournalLog {
                 reclaimedTo = to;
             }
             long dropped = droppedBytes.get();
-            boolean isDue = dropped - compactedAtBytes >= (space.low() ? LevelStore.SCARCE_BYTES : COMPACT_AFTER_BYTES);
+            boolean isDue = dropped - compactedAtBytes >= (space.low() ? TableStore.SCARCE_BYTES : COMPACT_AFTER_BYTES);
             if (isDue && !(isBusy && mayKeepGarbage())) {
                 compact(end);
                 compactedAtBytes = dropped;

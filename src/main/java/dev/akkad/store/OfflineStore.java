@@ -2,11 +2,9 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
-import dev.akkad.store.level.Directories;
-import dev.akkad.store.level.LevelFiles;
-import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
-import dev.akkad.store.level.StoreHandle;
+import dev.akkad.store.table.TableSettings;
+import dev.akkad.store.table.Tables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,35 +21,28 @@ public final class OfflineStore implements Closeable {
     /** Resources to close, most recently opened first. */
     private final Deque<Closeable> opened = new ArrayDeque<>();
 
-    private final LevelStore store;
+    private final TableStore store;
+    private final Tables tables;
 
     /** @param scratch where a directory of some tens of MiB may be made */
     public OfflineStore(Path dataDirectory, Path scratch) throws IOException {
         try {
-            store = open(new DataDirLayout(dataDirectory), scratch);
+            DataDirLayout layout = new DataDirLayout(dataDirectory);
+            if (Files.isWritable(layout.member().resolve("lock"))) {
+                opened.push(DirectoryLock.take(layout.member()));
+            }
+            tables = Tables.open(
+                    layout.store(
+                            Objects.requireNonNull(IdentityFile.read(layout)).store()),
+                    TableSettings.STANDARD);
+            opened.push(tables);
+            store = new TableStore(
+                    tables, new SpaceGuard(() -> 0, new SpaceGuard.Marks(0, 0, 0), scratch.resolve("none")));
+            opened.push(store);
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
-    }
-
-    private LevelStore open(DataDirLayout layout, Path scratch) throws IOException {
-        if (Files.isWritable(layout.member().resolve("lock"))) {
-            opened.push(DirectoryLock.take(layout.member()));
-        }
-        LevelFiles files = LevelFiles.verify(
-                layout.store(Objects.requireNonNull(IdentityFile.read(layout)).store()));
-        Path links = Files.createTempDirectory(scratch, ".akkad-");
-        opened.push(() -> Directories.delete(links));
-        SpaceGuard space =
-                new SpaceGuard(links.toFile()::getUsableSpace, new SpaceGuard.Marks(0, 0, 0), links.resolve("reserve"));
-        space.restart(files.openingBytes());
-        files.linkInto(links);
-        StoreHandle handle = StoreHandle.open(links, LevelSettings.store());
-        opened.push(handle);
-        LevelStore linked = LevelStore.open(handle, space);
-        opened.push(linked);
-        return linked;
     }
 
     /** Writes to it are discarded on close. */
@@ -59,11 +50,14 @@ public final class OfflineStore implements Closeable {
         return store;
     }
 
-    /** Sets the cluster version, such as {@code 3.6.0}, that snapshots of this store will carry. */
-    public void clusterVersion(String version) throws IOException {
-        store.put(MachineStore.Bucket.CLUSTER, EtcdRecords.CLUSTER_VERSION, Bytes.utf8(version));
-        store.applied(store.appliedIndex(), store.appliedTerm());
-        store.write(Objects.requireNonNull(store.seal()));
+    /** @param version the cluster version that the file carries, such as {@code 3.6.0}; empty = the stored one */
+    public CheckpointStore.EtcdFile etcdFile(String version) throws IOException {
+        Tables.View view = tables.view();
+        if (!version.isEmpty()) {
+            byte[] key = StoreFormat.bucketKey(MachineStore.Bucket.CLUSTER, EtcdRecords.CLUSTER_VERSION.unsafeArray());
+            view.buckets().put(Bytes.wrap(key), Bytes.utf8(version));
+        }
+        return new StoreEtcdFile(new TableView(view));
     }
 
     @Override

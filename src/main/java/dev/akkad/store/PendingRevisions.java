@@ -1,16 +1,15 @@
 package dev.akkad.store;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionStore.RevisionVisitor;
-import dev.akkad.store.level.LevelCursor;
-import dev.akkad.store.level.LevelDb;
-import dev.akkad.store.level.StoreHandle;
+import dev.akkad.store.table.Row;
+import dev.akkad.store.table.TableCursor;
 import java.io.IOException;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +19,19 @@ import org.jspecify.annotations.Nullable;
  * nothing. If a revision is in both, the record here wins.
  */
 final class PendingRevisions {
+    /** Opens a cursor on the durable revisions. */
+    @FunctionalInterface
+    interface Durable<T> {
+        TableCursor<T> between(Revision from, Revision to) throws IOException;
+    }
+
+    /** What a scan visits: whole records, or their heads. */
+    record Form<T>(Durable<T> durable, Function<T, Revision> revision, Function<Row, T> ofPending) {}
+
     private final ConcurrentNavigableMap<Revision, Staged> pending = new ConcurrentSkipListMap<>();
 
-    /** Stages a record. Returns the pending record that it replaces, if any. */
-    @Nullable
-    Staged stage(Revision revision, Staged record) {
-        return pending.put(revision, record);
+    void stage(Revision revision, Staged record) {
+        pending.put(revision, record);
     }
 
     @Nullable
@@ -44,67 +50,33 @@ final class PendingRevisions {
     }
 
     /** Visits {@code fromMain} ≤ main &lt; {@code toMain}, pending and durable merged, in ascending order. */
-    void scan(StoreHandle handle, long fromMain, long toMain, RevisionVisitor visitor) throws IOException {
+    <T> void scan(Form<T> form, long fromMain, long toMain, Predicate<T> visitor) throws IOException {
         Revision from = new Revision(Math.max(fromMain, 0), 0);
+        Revision to = new Revision(toMain, 0);
         if (toMain <= from.main()) {
             return;
         }
         // Copy the pending records before opening the cursor: a record being written is then in at least one of them.
-        Iterator<Staged> staged = List.copyOf(
-                        pending.subMap(from, new Revision(toMain, 0)).values())
-                .iterator();
-        LevelDb db = handle.retain();
-        try (LevelCursor cursor = db.cursor(StoreFormat.revisionKey(from, false))) {
-            merge(staged, cursor, toMain, visitor);
-        } finally {
-            handle.release();
-        }
-    }
-
-    private static void merge(Iterator<Staged> staged, LevelCursor cursor, long toMain, RevisionVisitor visitor)
-            throws IOException {
-        Staged memory = staged.hasNext() ? staged.next() : null;
-        Revision disk = nextOnDisk(cursor, toMain);
-        while (memory != null || disk != null) {
-            int order = order(memory, disk);
-            boolean more = order <= 0 && memory != null ? visit(memory, visitor) : visit(cursor, disk, visitor);
-            if (!more) {
-                return;
+        List<Map.Entry<Revision, Staged>> staged =
+                List.copyOf(pending.subMap(from, to).entrySet());
+        try (TableCursor<T> cursor = form.durable.between(from, to)) {
+            T disk = cursor.next();
+            for (Map.Entry<Revision, Staged> memory : staged) {
+                for (int order;
+                        disk != null && (order = form.revision.apply(disk).compareTo(memory.getKey())) <= 0; ) {
+                    if (order < 0 && !visitor.test(disk)) {
+                        return;
+                    }
+                    disk = cursor.next();
+                }
+                Row row = memory.getValue().row();
+                if (row != null && !visitor.test(form.ofPending.apply(row))) {
+                    return;
+                }
             }
-            if (order <= 0) {
-                memory = staged.hasNext() ? staged.next() : null;
-            }
-            if (order >= 0) {
-                disk = nextOnDisk(cursor, toMain);
+            while (disk != null && visitor.test(disk)) {
+                disk = cursor.next();
             }
         }
-    }
-
-    /** Below 0: the pending one comes first; 0: both are the same revision. */
-    private static int order(@Nullable Staged memory, @Nullable Revision disk) {
-        if (memory == null) {
-            return 1;
-        }
-        Revision revision = memory.revision();
-        return disk == null || revision == null ? -1 : revision.compareTo(disk);
-    }
-
-    private static boolean visit(Staged memory, RevisionVisitor visitor) {
-        Revision revision = memory.revision();
-        return memory.value() == null
-                || revision == null
-                || visitor.visit(revision, memory.isTombstone(), memory.value());
-    }
-
-    private static boolean visit(LevelCursor cursor, @Nullable Revision disk, RevisionVisitor visitor) {
-        return disk == null || visitor.visit(disk, StoreFormat.isTombstone(cursor.key()), Bytes.wrap(cursor.value()));
-    }
-
-    private static @Nullable Revision nextOnDisk(LevelCursor cursor, long toMain) throws IOException {
-        if (!cursor.next() || !StoreFormat.isRevisionKey(cursor.key())) {
-            return null;
-        }
-        Revision revision = StoreFormat.revision(cursor.key());
-        return revision.main() < toMain ? revision : null;
     }
 }

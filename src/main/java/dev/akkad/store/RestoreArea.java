@@ -29,7 +29,7 @@ public final class RestoreArea implements Closeable {
     private final Path staging;
     private final boolean isTargetNew;
     private final DataDir directory;
-    private @Nullable LevelStore store;
+    private @Nullable TableStore store;
 
     private RestoreArea(Path target, Path staging, boolean isTargetNew, DataDir directory) {
         this.target = target;
@@ -100,7 +100,7 @@ public final class RestoreArea implements Closeable {
 
     /** The store as the member will find it, to be verified before {@link #publish}. */
     public CheckpointStore store() throws IOException {
-        LevelStore open = store;
+        TableStore open = store;
         if (open == null) {
             open = directory.openStore();
             store = open;

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.table.Row;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,26 +16,19 @@ final class Staged {
     private final byte[] key;
     private final @Nullable Bytes value;
     private final @Nullable Revision revision;
-    private final boolean removesUnknownSize;
 
-    private Staged(byte[] key, @Nullable Bytes value, @Nullable Revision revision, boolean removesUnknownSize) {
+    private Staged(byte[] key, @Nullable Bytes value, @Nullable Revision revision) {
         this.key = key;
         this.value = value;
         this.revision = revision;
-        this.removesUnknownSize = removesUnknownSize;
     }
 
-    static Staged put(Revision revision, boolean tombstone, Bytes value) {
-        return new Staged(StoreFormat.revisionKey(revision, tombstone), value, revision, false);
-    }
-
-    /** @param sizeKnown whether the bytes that this frees were counted when it was staged */
-    static Staged removal(Revision revision, boolean tombstone, boolean sizeKnown) {
-        return new Staged(StoreFormat.revisionKey(revision, tombstone), null, revision, !sizeKnown);
+    static Staged revision(Revision revision, boolean tombstone, @Nullable Bytes value) {
+        return new Staged(StoreFormat.revisionKey(revision, tombstone), value, revision);
     }
 
     static Staged record(byte[] key, @Nullable Bytes value) {
-        return new Staged(key, value, null, false);
+        return new Staged(key, value, null);
     }
 
     byte[] key() {
@@ -56,8 +50,10 @@ final class Staged {
         return StoreFormat.isTombstone(key);
     }
 
-    boolean removesUnknownSize() {
-        return removesUnknownSize;
+    /** Null unless this puts a revision. */
+    @Nullable
+    Row row() {
+        return revision == null || value == null ? null : new Row(revision, isTombstone(), value);
     }
 
     /** Bytes that it adds to the live records. */

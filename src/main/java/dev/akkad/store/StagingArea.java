@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects staged records until they are sealed. Used by one thread. */
 final class StagingArea {
-    /** A backlog is split at this size: one write becomes one table, and needs several times its size in free space. */
+    /** A backlog is split at this size: each part frees its memory, and needs its own disk space only. */
     private static final long BATCH_BYTES = 4L << 20;
 
     /** The batches sealed by one call. */

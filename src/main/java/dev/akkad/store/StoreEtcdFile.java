@@ -103,7 +103,6 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
         return finished.poll(bytesMax);
     }
 
-    /** Synchronized: closing the cursor during a read would crash the native driver. */
     @Override
     public synchronized void close() {
         try {

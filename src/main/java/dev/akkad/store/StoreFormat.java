@@ -8,7 +8,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's key layout in LevelDB. The first byte of a key gives its type.
+ * The store's records as one sorted map: the layout of snapshots between members, and of format 1's LevelDB.
+ * The first byte of a key gives its type.
  *
  * <ul>
  *   <li>{0} → meta {format 1, applied index 8, applied term 8, live bytes 8, CRC32C 4}
@@ -49,6 +50,13 @@ public final class StoreFormat {
         return key;
     }
 
+    /** Whether a key from elsewhere has one of the layouts. */
+    static boolean isKey(byte[] key) {
+        return isRevisionKey(key)
+                ? key.length == PUT_BYTES || key.length == PUT_BYTES + 1
+                : Arrays.equals(key, META_KEY) || Arrays.stream(BUCKETS).anyMatch(bucket -> isInBucket(key, bucket));
+    }
+
     static boolean isRevisionKey(byte[] key) {
         return key[0] == REVISION;
     }
@@ -67,10 +75,6 @@ public final class StoreFormat {
         key[0] = code(bucket);
         System.arraycopy(name, 0, key, 1, name.length);
         return key;
-    }
-
-    static byte[] bucketStart(Bucket bucket) {
-        return new byte[] {code(bucket)};
     }
 
     static byte[] bucketName(byte[] key) {

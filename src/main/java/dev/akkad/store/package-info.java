@@ -9,7 +9,7 @@
  * <ul>
  *   <li>The journal ({@link dev.akkad.store.LevelJournal}) is the source of truth. Damage is reported, and never yields
  *       a shorter log.
- *   <li>The store ({@link dev.akkad.store.LevelStore}) follows behind it, and on disk always reflects an exact prefix
+ *   <li>The store ({@link dev.akkad.store.TableStore}) follows behind it, and on disk always reflects an exact prefix
  *       of the log. The log must not be compacted past the store's durable index.
  *   <li>Each installed snapshot gets its own directory, {@code store-N}. Installing and restoring take effect with one
  *       rename, so a crash cannot leave them half done.

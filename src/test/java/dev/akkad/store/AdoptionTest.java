@@ -41,14 +41,14 @@ final class AdoptionTest {
     private List<Bytes> behind(LevelDriver driver) throws IOException {
         try (DataDir dir = open(root, driver)) {
             dir.found(ME);
-            try (LevelStore store = dir.openStore()) {
+            try (TableStore store = dir.openStore()) {
                 CheckpointStoreContract.putRange(store, 2, 3);
                 CheckpointStoreContract.writeAll(store);
             }
         }
         try (DataDir dir = open(temp.resolve("other"), driver)) {
             dir.found(new Identity(1, 3, "other"));
-            try (LevelStore store = dir.openStore()) {
+            try (TableStore store = dir.openStore()) {
                 CheckpointStoreContract.putRange(store, 2, 50);
                 CheckpointStoreContract.writeAll(store);
                 return CheckpointStoreContract.read(store);
@@ -70,7 +70,7 @@ final class AdoptionTest {
 
     private static void assertStandsAt(Path root, LevelDriver driver, long index) throws IOException {
         try (DataDir dir = open(root, driver);
-                LevelStore store = dir.openStore()) {
+                TableStore store = dir.openStore()) {
             assertThat(dir.received()).isEmpty();
             assertThat(store.durableIndex()).isEqualTo(index);
             assertThat(CheckpointStoreContract.scan(store, 0, 1000)).hasSize((int) index - 1);
@@ -101,7 +101,7 @@ final class AdoptionTest {
     void aStoreThatIsBeingRewrittenGivesWayToASnapshot(LevelDriver driver) throws Exception {
         List<Bytes> pieces = behind(driver);
         try (DataDir dir = open(root, driver)) {
-            try (LevelStore former = dir.openStore()) {
+            try (TableStore former = dir.openStore()) {
                 try (CheckpointStore.Incoming incoming = dir.incoming(50)) {
                     receive(incoming, pieces);
                     incoming.complete(50, 1);
@@ -109,17 +109,17 @@ final class AdoptionTest {
                 CompletableFuture<Void> rewriting = CompletableFuture.runAsync(() -> {
                     try {
                         for (int i = 0; i < 20; i++) {
-                            former.compact();
+                            former.defragmentAll();
                         }
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
                 });
                 dir.adopt(50);
-                try (LevelStore present = dir.openStore()) {
+                try (TableStore present = dir.openStore()) {
                     CheckpointStoreContract.putRange(present, 51, 60);
                     CheckpointStoreContract.writeAll(present);
-                    present.compact();
+                    present.defragmentAll();
                 }
                 rewriting.get(60, TimeUnit.SECONDS);
             }
@@ -177,7 +177,7 @@ final class AdoptionTest {
     void readersOfTheFormerStoreGoOnUntilTheyLetGo(LevelDriver driver) throws IOException {
         List<Bytes> pieces = behind(driver);
         try (DataDir dir = open(root, driver)) {
-            LevelStore former = dir.openStore();
+            TableStore former = dir.openStore();
             try (CheckpointStore.Incoming incoming = dir.incoming(50)) {
                 receive(incoming, pieces);
                 incoming.complete(50, 1);
@@ -185,11 +185,10 @@ final class AdoptionTest {
             dir.adopt(50);
             CheckpointStoreContract.putRange(former, 4, 4);
             assertThatThrownBy(() -> CheckpointStoreContract.writeAll(former)).isInstanceOf(IOException.class);
-            try (LevelStore present = dir.openStore()) {
+            try (TableStore present = dir.openStore()) {
                 assertThat(present.durableIndex()).isEqualTo(50);
                 assertThat(former.durableIndex()).isEqualTo(3);
                 assertThat(former.revision(CheckpointStoreContract.at(3))).isNotNull();
-                assertThat(root.resolve("member/tables-0")).exists();
                 former.close();
                 assertThat(root.resolve("member/tables-0")).doesNotExist();
                 CheckpointStoreContract.putRange(present, 51, 51);

@@ -454,7 +454,6 @@ public abstract class CheckpointStoreContract {
                 store = open();
                 index = store.appliedIndex();
                 model = new TreeMap<>(durable);
-                main = model.isEmpty() ? 1 : model.lastKey();
                 sealed.clear();
                 states.clear();
             }

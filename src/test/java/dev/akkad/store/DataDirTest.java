@@ -12,6 +12,7 @@ import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.table.TableSettings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -150,13 +151,14 @@ final class DataDirTest {
     }
 
     @Test
-    void lockIsHeldUntilTheLastReaderHasLetGo() throws IOException {
+    void aStoreOfAClosedDirectoryReadsButCannotWrite() throws IOException {
         Path root = founded(temp.resolve("data"));
         DataDir dir = open(root);
-        LevelStore reader = dir.openStore();
+        TableStore reader = dir.openStore();
         dir.close();
         assertThat(CheckpointStoreContract.scan(reader, 0, 9)).isEmpty();
-        assertThatThrownBy(() -> open(root)).isInstanceOf(DataDirLockedException.class);
+        CheckpointStoreContract.putRange(reader, 2, 2);
+        assertThatThrownBy(() -> CheckpointStoreContract.writeAll(reader)).hasMessageContaining("is closed");
         reader.close();
         open(root).close();
     }
@@ -253,11 +255,12 @@ final class DataDirTest {
     @Test
     void damageFoundAtTheStartLeavesEveryFileAsItIs() throws IOException {
         for (String database : List.of("journal", "tables-0")) {
-            for (String file : List.of("CURRENT", "MANIFEST-", ".log")) {
+            for (String file :
+                    database.equals("journal") ? List.of("CURRENT", "MANIFEST-", ".log") : List.of("catalog", ".sst")) {
                 Path root = used(temp.resolve("data-" + database + file));
                 try (DataDir dir = open(root);
                         LevelJournal journal = dir.openJournal();
-                        LevelStore store = dir.openStore()) {
+                        TableStore store = dir.openStore()) {
                     for (long index = 1; index <= 3; index++) {
                         journal.append(List.of(JournalLogContract.record(3 + index, 0)), 0);
                         CheckpointStoreContract.putRange(store, index, index);
@@ -307,7 +310,7 @@ final class DataDirTest {
 
     private static DataDir.Settings settings(LongSupplier usableBytes) {
         return new DataDir.Settings(
-                LevelSettings.journal(), LevelSettings.store(), SpaceGuard.Marks.DEFAULT, usableBytes, false);
+                LevelSettings.journal(), TableSettings.STANDARD, SpaceGuard.Marks.DEFAULT, usableBytes, false);
     }
 
     @Test
@@ -349,7 +352,7 @@ final class DataDirTest {
                 LevelJournal journal = dir.openJournal();
                 assertThat(journal.lastSequence()).isEqualTo(round);
                 journal.append(List.of(JournalLogContract.record(round + 1L, 0)), 0);
-                LevelStore store = dir.openStore();
+                TableStore store = dir.openStore();
                 assertThat(store.durableIndex()).isEqualTo(round);
                 CheckpointStoreContract.putRange(store, round + 1L, round + 1L);
                 CheckpointStoreContract.writeAll(store);

@@ -50,7 +50,7 @@ final class DriverFaultsTest {
     private void fill(LevelDriver driver) throws IOException {
         try (OpenDirectory open = open(driver)) {
             open.put(REVISIONS, 10_000);
-            open.store.compact();
+            open.store.defragmentAll();
         }
     }
 
@@ -99,7 +99,7 @@ final class DriverFaultsTest {
         try (OpenDirectory open = open(driver)) {
             before = Files.readAllBytes(manifest());
             open.put(1, 100);
-            open.store.compact();
+            open.store.defragmentAll();
             open.put(1, 100);
         }
         Files.write(manifest(), before);
@@ -206,7 +206,7 @@ final class DriverFaultsTest {
     void deletedTablesTakeNoSpace(LevelDriver driver) throws IOException {
         try (OpenDirectory open = open(driver)) {
             open.put(100, 10_000);
-            open.store.compact();
+            open.store.defragmentAll();
             List<String> held = new ArrayList<>(Files.readAllLines(Path.of("/proc/self/maps")));
             for (Path descriptor : Directories.list(Path.of("/proc/self/fd"))) {
                 try {

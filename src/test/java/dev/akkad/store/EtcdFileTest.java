@@ -10,8 +10,7 @@ import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
-import dev.akkad.store.level.LevelDriver;
-import dev.akkad.store.level.StoreHandle;
+import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -20,9 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The checkpoint as an etcd database file. */
 final class EtcdFileTest {
@@ -36,12 +34,12 @@ final class EtcdFileTest {
                 new KeyValue(Bytes.utf8("key" + main), main, main, 1, Bytes.utf8("v".repeat((int) main)), 0));
     }
 
-    private static void write(LevelStore store, long index) throws IOException {
+    private static void write(TableStore store, long index) throws IOException {
         store.applied(index, 3);
         store.write(Objects.requireNonNull(store.seal()));
     }
 
-    private static void fill(LevelStore store) throws IOException {
+    private static void fill(TableStore store) throws IOException {
         for (long main = 2; main < REVISIONS; main++) {
             store.putRevision(new Revision(main, 0), false, stored(main));
         }
@@ -79,11 +77,10 @@ final class EtcdFileTest {
         return records;
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void theFileIsUnaffectedByLaterWrites(LevelDriver driver) throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+    @Test
+    void theFileIsUnaffectedByLaterWrites() throws IOException {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
             fill(store);
             CheckpointStore.EtcdFile picture = store.etcdFile();
             for (long main = 2; main < REVISIONS; main++) {
@@ -91,7 +88,7 @@ final class EtcdFileTest {
                 store.putRevision(new Revision(REVISIONS + main, 0), false, stored(main));
             }
             write(store, 42);
-            store.compact();
+            store.defragmentAll();
             Path copy = copy(picture, 500, 10_000);
             picture.close();
 
@@ -110,11 +107,10 @@ final class EtcdFileTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void theFileHoldsTheRaftMetadataThatEtcdNeeds(LevelDriver driver) throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+    @Test
+    void theFileHoldsTheRaftMetadataThatEtcdNeeds() throws IOException {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
             fill(store);
             CheckpointStore.EtcdFile picture = store.etcdFile();
             Path copy = copy(picture, Integer.MAX_VALUE, 1 << 20);
@@ -140,11 +136,10 @@ final class EtcdFileTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void anEmptyStoreIsADatabaseWithEmptyBuckets(LevelDriver driver) throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+    @Test
+    void anEmptyStoreIsADatabaseWithEmptyBuckets() throws IOException {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
             CheckpointStore.EtcdFile picture = store.etcdFile();
             Path copy = copy(picture, 1, 100);
             picture.close();

@@ -4,6 +4,8 @@ import dev.akkad.store.journal.JournalHistory;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.table.TableSettings;
+import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,9 @@ import java.util.stream.Stream;
 /** Directories and settings for the tests of this package. */
 public final class Fixtures {
 
+    /** So that tables are sealed and the catalog is rewritten early. */
+    public static final TableSettings SMALL_TABLES = new TableSettings(64 * 1024, true);
+
     private Fixtures() {}
 
     /** Small buffers, so that tables and compactions happen early. */
@@ -21,12 +26,20 @@ public final class Fixtures {
     }
 
     static DataDir.Settings settings(LevelDriver driver) {
-        return new DataDir.Settings(small(driver), small(driver), new SpaceGuard.Marks(0, 0, 0), null, false);
+        return new DataDir.Settings(small(driver), SMALL_TABLES, new SpaceGuard.Marks(0, 0, 0), null, false);
     }
 
     /** What is dropped from a journal below {@code root} is gone. */
     static JournalHistory noHistory(Path root) {
         return new JournalHistory(root.resolve("history"), false, 0);
+    }
+
+    /** The store in {@code directory}, which is created if it is missing. */
+    static Tables tables(Path directory) throws IOException {
+        if (Files.notExists(directory)) {
+            Tables.create(directory);
+        }
+        return Tables.open(directory, SMALL_TABLES);
     }
 
     static SpaceGuard endlessSpace(Path near) {

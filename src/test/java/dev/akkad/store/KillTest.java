@@ -35,7 +35,7 @@ final class KillTest {
                     runAndKill(data, driver, 50 + random.nextInt(150)).split(" ", -1);
             try (DataDir dir = DataDir.open(data, Fixtures.settings(driver));
                     LevelJournal journal = dir.openJournal();
-                    LevelStore store = dir.openStore()) {
+                    TableStore store = dir.openStore()) {
                 assertThat(journal.lastSequence()).isGreaterThanOrEqualTo(Long.parseLong(acknowledged[0]));
                 assertThat(JournalLogContract.replayAll(journal)).hasSizeBetween(20, 71);
                 assertThat(store.durableIndex()).isGreaterThanOrEqualTo(Long.parseLong(acknowledged[1]));

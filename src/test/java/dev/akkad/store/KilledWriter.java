@@ -21,7 +21,7 @@ final class KilledWriter {
         DataDir dir = DataDir.open(Path.of(arguments[0]), Fixtures.settings(driver));
         dir.found(ME);
         LevelJournal journal = dir.openJournal();
-        LevelStore store = dir.openStore();
+        TableStore store = dir.openStore();
         Thread reclaimer = new Thread(() -> reclaimForEver(journal));
         reclaimer.setDaemon(true);
         reclaimer.start();

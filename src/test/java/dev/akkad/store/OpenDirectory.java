@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OpenDirectory implements AutoCloseable {
     final DataDir directory;
     final LevelJournal journal;
-    final LevelStore store;
+    final TableStore store;
 
     OpenDirectory(Path path, DataDir.Settings settings) throws IOException {
         directory = DataDir.open(path, settings);

@@ -11,6 +11,7 @@ import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.table.TableSettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -56,7 +57,7 @@ final class OwnVolumeTest {
                 root,
                 new DataDir.Settings(
                                 LevelSettings.journal(),
-                                LevelSettings.store(),
+                                TableSettings.STANDARD,
                                 SpaceGuard.Marks.DEFAULT,
                                 this::usable,
                                 false)
@@ -67,7 +68,7 @@ final class OwnVolumeTest {
     void aVolumeFilledWithOwnDataStartsAndIsEmptiedAgain(LevelDriver driver) throws Exception {
         try (OpenDirectory open = open(driver)) {
             open.put(140, MIB);
-            open.store.compact();
+            open.store.defragmentAll();
         }
         leave(120L * MIB);
         try (OpenDirectory open = open(driver)) {
@@ -159,17 +160,17 @@ final class OwnVolumeTest {
     void aRewriteUnderAnOpenSnapshotStopsInTime(LevelDriver driver) throws IOException {
         try (OpenDirectory open = open(driver)) {
             open.put(120, MIB);
-            open.store.compact();
+            open.store.defragmentAll();
             for (int main = 1; main <= 120; main += 4) {
                 open.store.deleteRevision(new Revision(main, 0), false);
             }
             open.put(1, 1);
             leave(130L * MIB);
             CheckpointStore.Snapshot snapshot = open.store.snapshot();
-            assertThatThrownBy(open.store::compact).isInstanceOf(NoSpaceException.class);
+            assertThatThrownBy(open.store::defragmentAll).isInstanceOf(NoSpaceException.class);
             snapshot.close();
 
-            open.store.compact();
+            open.store.defragmentAll();
             assertThat(usable()).isGreaterThan(150L * MIB);
         }
     }

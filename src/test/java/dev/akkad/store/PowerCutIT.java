@@ -39,7 +39,11 @@ final class PowerCutIT {
     private static DataDir.Settings settings(LevelDriver driver) {
         LevelSettings small = Fixtures.small(driver);
         return new DataDir.Settings(
-                small.withWriteBufferBytes(1_500_000), small, new SpaceGuard.Marks(0, 0, 0), null, false);
+                small.withWriteBufferBytes(1_500_000),
+                Fixtures.SMALL_TABLES,
+                new SpaceGuard.Marks(0, 0, 0),
+                null,
+                false);
     }
 
     static final class Writing {
@@ -56,7 +60,7 @@ final class PowerCutIT {
                         System.out.println("store acknowledged");
                     }
                     open.journal.reclaim();
-                    open.store.compact();
+                    open.store.defragmentAll();
                 }
             }
         }

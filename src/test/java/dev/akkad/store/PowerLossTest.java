@@ -9,7 +9,7 @@ import dev.akkad.store.journal.JournalLog.Record;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
-import dev.akkad.store.level.StoreHandle;
+import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,15 +85,13 @@ final class PowerLossTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void storeIsAnExactPrefix(LevelDriver driver) throws IOException {
-        LevelSettings settings = LevelSettings.store().withDriver(driver);
+    @Test
+    void storeIsAnExactPrefix() throws IOException {
         List<Bytes> values = new ArrayList<>();
         List<Path> copies = new ArrayList<>();
         Path live = temp.resolve("live");
-        try (StoreHandle handle = StoreHandle.open(live, settings);
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(temp))) {
+        try (Tables tables = Fixtures.tables(live);
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(temp))) {
             copies.add(copy(live, copies.size()));
             for (int i = 1; i <= WRITES; i++) {
                 values.add(payload());
@@ -103,15 +102,15 @@ final class PowerLossTest {
         for (int i = 0; i < WRITES; i++) {
             for (int subset = 0; subset < SUBSETS; subset++) {
                 Path survivor = survivor(copies.get(i), copies.get(i + 1));
-                checkStore(survivor, settings, values, i);
+                checkStore(survivor, values, i);
                 Directories.delete(survivor);
             }
         }
     }
 
-    private void checkStore(Path survivor, LevelSettings settings, List<Bytes> values, int durable) throws IOException {
-        try (StoreHandle handle = StoreHandle.open(survivor, settings);
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(temp))) {
+    private void checkStore(Path survivor, List<Bytes> values, int durable) throws IOException {
+        try (Tables tables = Fixtures.tables(survivor);
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(temp))) {
             int applied = (int) store.appliedIndex();
             assertThat(applied).isBetween(durable, durable + 1);
             List<Bytes> found = new ArrayList<>();
@@ -122,7 +121,7 @@ final class PowerLossTest {
         }
     }
 
-    private static void put(LevelStore store, long index, Bytes value) throws IOException {
+    private static void put(TableStore store, long index, Bytes value) throws IOException {
         store.putRevision(new Revision(index, 0), false, value);
         store.applied(index, 1);
         CheckpointStoreContract.writeAll(store);

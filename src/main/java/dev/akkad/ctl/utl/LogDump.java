@@ -13,7 +13,7 @@ import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
-import dev.akkad.store.LevelStore;
+import dev.akkad.store.TableStore;
 import dev.akkad.wire.EntryCodec;
 import dev.akkad.wire.RequestText;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class LogDump {
                 LevelJournal journal = directory.openJournal()) {
             LogDump dump = new LogDump(job.io().out(), job.flags().isSet("whole"));
             journal.replayHistory(record -> dump.record(record.payload()));
-            try (LevelStore store = directory.openStore()) {
+            try (TableStore store = directory.openStore()) {
                 dump.end(store.durableIndex());
             }
         } catch (IllegalStateException e) {

@@ -14,9 +14,9 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
-import dev.akkad.store.LevelStore;
 import dev.akkad.store.OfflineStore;
 import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.TableStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -61,10 +61,7 @@ final class SnapshotFiles {
         requireDataDir(directory);
         try (PrivateFile part = new PrivateFile(file);
                 OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory, file.resolveSibling(".")))) {
-            if (!version.isEmpty()) {
-                offline.clusterVersion(version + ".0");
-            }
-            copy(offline.store(), part, new Progress(job.io(), "snapshot"));
+            copy(offline, version.isEmpty() ? "" : version + ".0", part, new Progress(job.io(), "snapshot"));
             part.publish();
             job.io().out().println("Snapshot saved at " + file);
             job.io()
@@ -74,11 +71,12 @@ final class SnapshotFiles {
         }
     }
 
-    private static void copy(CheckpointStore store, PrivateFile to, Progress progress) throws IOException {
+    private static void copy(OfflineStore offline, String version, PrivateFile to, Progress progress)
+            throws IOException {
         MessageDigest sha = SnapshotFile.sha256();
-        try (CheckpointStore.EtcdFile copy = store.etcdFile()) {
+        try (CheckpointStore.EtcdFile copy = offline.etcdFile(version)) {
             while (!copy.measure(10_000)) {
-                progress.at(0, store.sizeInUseBytes());
+                progress.at(0, offline.store().sizeInUseBytes());
             }
             for (Bytes piece = copy.next(PIECE_BYTES); piece != null; piece = copy.next(PIECE_BYTES)) {
                 sha.update(piece.unsafeArray());
@@ -153,9 +151,9 @@ final class SnapshotFiles {
         Path directory = TypedPaths.of(job.required("data-dir"));
         requireDataDir(directory);
         try (DataDir dir = job.whenUnlocked(() -> DataDir.open(directory));
-                LevelStore store = dir.openStore()) {
+                TableStore store = dir.openStore()) {
             long before = store.sizeBytes();
-            store.compact();
+            store.defragmentAll();
             job.io()
                     .err()
                     .println("finished defragmenting directory " + directory + ": " + Sizes.text(before) + " before, "

@@ -4,7 +4,7 @@ import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
-import dev.akkad.store.LevelStore;
+import dev.akkad.store.TableStore;
 import dev.akkad.store.journal.JournalLog;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,7 +17,7 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
     private final LevelJournal journal;
     private final MemberContext member;
     /** The store opened last, undecorated; the machine may hold a wrapper around it. */
-    private volatile @Nullable LevelStore opened;
+    private volatile @Nullable TableStore opened;
 
     public DiskPorts(DataDir directory, LevelJournal journal, HostedMember hosted) {
         this.directory = directory;
@@ -28,7 +28,7 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
 
     /** A proposal is written twice: to the journal, and to the store. */
     private long owedBytes() {
-        LevelStore store = opened;
+        TableStore store = opened;
         return 2 * member.inFlight().pending.bytes() + (store == null ? 0 : store.pendingBytes());
     }
 
@@ -38,7 +38,7 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
 
     @Override
     public CheckpointStore open() throws IOException {
-        LevelStore store = directory.openStore();
+        TableStore store = directory.openStore();
         opened = store;
         return store;
     }
@@ -68,7 +68,7 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
         try {
             journal.reclaim();
         } finally {
-            LevelStore store = opened;
+            TableStore store = opened;
             if (store != null) {
                 store.reclaim(member.env().settings().limits().quotaBytes());
             }
@@ -77,9 +77,9 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
 
     @Override
     public void defragment() throws IOException {
-        LevelStore store = opened;
+        TableStore store = opened;
         if (store != null) {
-            store.compact();
+            store.defragmentAll();
         }
     }
 

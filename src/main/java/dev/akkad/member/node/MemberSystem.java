@@ -29,7 +29,7 @@ import dev.akkad.member.system.SystemClock;
 import dev.akkad.member.system.SystemConfig;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
-import dev.akkad.store.LevelStore;
+import dev.akkad.store.TableStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -160,7 +160,7 @@ public final class MemberSystem {
                 random.split());
         hosted.context().peerState().restoredFrom(directory.source());
         OwnAddress ownAddress;
-        try (LevelStore store = directory.openStore()) {
+        try (TableStore store = directory.openStore()) {
             ownAddress = OwnAddress.of(settings.memberId(), store);
         }
         RemoteSettings first = firstAddress(settings.clusterId(), ownAddress, remote, isAddressNamed);

@@ -9,4 +9,12 @@ public final class NoSpaceException extends IOException {
     public NoSpaceException(String message) {
         super(message);
     }
+
+    /** For a write that can be repeated: {@code failure}, as this type if the file system said ENOSPC or EDQUOT. */
+    public static IOException ifFull(IOException failure) {
+        String text = String.valueOf(failure.getMessage());
+        return text.contains("No space left on device") || text.contains("uota exceeded")
+                ? new NoSpaceException(text)
+                : failure;
+    }
 }

@@ -3,7 +3,6 @@ package dev.akkad.store;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -11,20 +10,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * All records of the durable state, in chunks of equal length.
  *
- * <p>Holds a cursor, which pins the files it reads: it must be closed, and until then the database stays open.
+ * <p>Must be closed: until then, the tables that it reads keep their disk space.
  */
-final class LevelSnapshot implements CheckpointStore.Snapshot {
-    private final LevelView view;
+final class StoreSnapshot implements CheckpointStore.Snapshot {
+    private final StoreView view;
     private final SnapshotFormat.Writer writer = new SnapshotFormat.Writer();
     private boolean more = true;
     private boolean ended;
 
-    private LevelSnapshot(LevelView view) {
+    StoreSnapshot(StoreView view) {
         this.view = view;
-    }
-
-    static LevelSnapshot of(StoreHandle handle) throws IOException {
-        return new LevelSnapshot(LevelView.of(handle));
     }
 
     @Override
@@ -62,7 +57,6 @@ final class LevelSnapshot implements CheckpointStore.Snapshot {
         }
     }
 
-    /** Synchronized: closing the cursor during {@link #next} would crash the native driver. */
     @Override
     public synchronized void close() {
         try {

@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.store.level.Directories;
-import dev.akkad.store.level.LevelDamagedException;
-import dev.akkad.store.level.LevelDriver;
-import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
-import dev.akkad.store.level.StoreHandle;
+import dev.akkad.store.table.TableSettings;
+import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +27,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-final class LevelStoreTest {
+final class TableStoreTest {
     private static final int REVISIONS = 12_000;
     private static final int MIB = 1024 * 1024;
 
@@ -46,12 +39,11 @@ final class LevelStoreTest {
         return Bytes.utf8("value of revision " + main + " ".repeat((int) (main % 50)));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
+    @Test
     @Timeout(120)
-    void readersMissNothingAndSeeNothingTwiceWhileBatchesMoveToDisk(LevelDriver driver) throws Exception {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+    void readersMissNothingAndSeeNothingTwiceWhileBatchesMoveToDisk() throws Exception {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
             AtomicLong published = new AtomicLong(1);
             AtomicBoolean stop = new AtomicBoolean();
             BlockingQueue<CheckpointStore.Sealed> sealed = new LinkedBlockingQueue<>();
@@ -74,7 +66,7 @@ final class LevelStoreTest {
         }
     }
 
-    private static void stage(LevelStore store, AtomicLong published, BlockingQueue<CheckpointStore.Sealed> sealed) {
+    private static void stage(TableStore store, AtomicLong published, BlockingQueue<CheckpointStore.Sealed> sealed) {
         Random random = new Random(99);
         for (long main = 2; main <= REVISIONS; main++) {
             store.putRevision(new Revision(main, 0), false, value(main));
@@ -89,7 +81,7 @@ final class LevelStoreTest {
         }
     }
 
-    private static long writeAll(LevelStore store, BlockingQueue<CheckpointStore.Sealed> sealed)
+    private static long writeAll(TableStore store, BlockingQueue<CheckpointStore.Sealed> sealed)
             throws IOException, InterruptedException {
         while (store.durableIndex() < REVISIONS) {
             CheckpointStore.Sealed batch = sealed.poll(30, TimeUnit.SECONDS);
@@ -99,7 +91,7 @@ final class LevelStoreTest {
         return store.durableIndex();
     }
 
-    private static void readUntil(AtomicBoolean stop, LevelStore store, AtomicLong published, Random random) {
+    private static void readUntil(AtomicBoolean stop, TableStore store, AtomicLong published, Random random) {
         while (!stop.get()) {
             long last = published.get();
             if (last < 2) {
@@ -114,7 +106,7 @@ final class LevelStoreTest {
         }
     }
 
-    private static void checkWindow(LevelStore store, long from, long to) {
+    private static void checkWindow(TableStore store, long from, long to) {
         long[] next = {from, 0};
         store.scanRevisions(from, to + 1, (revision, tombstone, bytes) -> {
             assertThat(revision).isEqualTo(new Revision(next[0], next[1]));
@@ -127,15 +119,14 @@ final class LevelStoreTest {
         assertThat(next[0]).isEqualTo(to + 1);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void formerStoreIsRefusedWritesAndStillReadsAfterATakeover(LevelDriver driver) throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore former = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+    @Test
+    void formerStoreIsRefusedWritesAndStillReadsAfterATakeover() throws IOException {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore former = new TableStore(tables, Fixtures.endlessSpace(root))) {
             CheckpointStoreContract.putRange(former, 2, 3);
             CheckpointStoreContract.writeAll(former);
             CheckpointStoreContract.putRange(former, 4, 4);
-            try (LevelStore present = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+            try (TableStore present = new TableStore(tables, Fixtures.endlessSpace(root))) {
                 assertThat(present.appliedIndex()).isEqualTo(3);
                 assertThatThrownBy(() -> CheckpointStoreContract.writeAll(former))
                         .isInstanceOf(IOException.class)
@@ -151,11 +142,11 @@ final class LevelStoreTest {
     /** A reader of the former store must not mistake the removal for a hole, or for the end of the data. */
     @Test
     void formerStoreReportsThatItsSuccessorHasRemovedSomething() throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(LevelDriver.JAVA));
-                LevelStore former = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore former = new TableStore(tables, Fixtures.endlessSpace(root))) {
             CheckpointStoreContract.putRange(former, 2, 5);
             CheckpointStoreContract.writeAll(former);
-            try (LevelStore present = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+            try (TableStore present = new TableStore(tables, Fixtures.endlessSpace(root))) {
                 present.deleteRevision(CheckpointStoreContract.at(2), false);
                 present.applied(6, 1);
                 CheckpointStoreContract.writeAll(present);
@@ -171,12 +162,11 @@ final class LevelStoreTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void diskIsFreedByCompactingWhatWasRemoved(LevelDriver driver) throws IOException {
+    @Test
+    void diskIsFreedByCompactingWhatWasRemoved() throws IOException {
         Random random = new Random(3);
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
             for (long main = 2; main <= 2000; main++) {
                 byte[] bytes = new byte[10_000];
                 random.nextBytes(bytes);
@@ -192,18 +182,18 @@ final class LevelStoreTest {
             }
             store.applied(2001, 1);
             CheckpointStoreContract.writeAll(store);
-            store.compact();
+            store.defragmentAll();
             assertThat(store.sizeBytes()).isLessThan(6 * MIB);
             assertThat(store.sizeInUseBytes()).isLessThan(20_000);
             assertThat(store.revision(new Revision(2000, 0))).isNotNull();
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void sizeIncludesRemovedBytesUntilTheyAreReclaimed(LevelDriver driver) throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+    @Test
+    void sizeIncludesRemovedBytesUntilTheyAreReclaimed() throws IOException {
+        Tables.create(root);
+        try (Tables tables = Tables.open(root, TableSettings.STANDARD);
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
             assertThat(store.sizeBytes()).as("an empty store").isLessThan(100);
             for (long main = 2; main <= 41; main++) {
                 store.putRevision(new Revision(main, 0), false, Bytes.wrap(new byte[1_000]));
@@ -222,21 +212,22 @@ final class LevelStoreTest {
             assertThat(store.sizeInUseBytes()).isLessThan(11_000);
             assertThat(store.sizeBytes()).as("nothing is given back yet").isEqualTo(full);
 
-            store.reclaim(0);
+            assertThat(store.reclaim(0)).isFalse();
             assertThat(store.sizeBytes()).as("so little is not worth it").isEqualTo(full);
-            store.reclaim(64 * 1024);
+            while (store.reclaim(64 * 1024)) {
+                assertThat(store.sizeInUseBytes()).isLessThan(11_000);
+            }
             assertThat(store.sizeBytes()).as("by so small a quota it is").isEqualTo(store.sizeInUseBytes());
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void bytesThatCannotBeReclaimedOnAFullDiskStillCount(LevelDriver driver) throws IOException {
+    @Test
+    void bytesThatCannotBeReclaimedOnAFullDiskStillCount() throws IOException {
         long[] usable = {Long.MAX_VALUE / 2};
         SpaceGuard space =
                 new SpaceGuard(() -> usable[0], new SpaceGuard.Marks(64L * MIB, 32L * MIB, 0), root.resolve("reserve"));
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, space)) {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, space)) {
             CheckpointStoreContract.putRange(store, 2, 50);
             CheckpointStoreContract.writeAll(store);
             for (long main = 2; main <= 50; main++) {
@@ -247,7 +238,7 @@ final class LevelStoreTest {
             long size = store.sizeBytes();
             assertThat(size).isGreaterThan(store.sizeInUseBytes());
             usable[0] = 4L * MIB;
-            assertThatThrownBy(store::compact).isInstanceOf(NoSpaceException.class);
+            assertThatThrownBy(store::defragmentAll).isInstanceOf(NoSpaceException.class);
             assertThat(store.sizeBytes()).isEqualTo(size);
         }
     }
@@ -255,8 +246,8 @@ final class LevelStoreTest {
     /** During a removal the size counts the bytes as in use or as reclaimable, never as neither. */
     @Test
     void removedBytesCountAtEveryMoment() throws Exception {
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(LevelDriver.AUTO));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
             AtomicLong atLeast = new AtomicLong();
             AtomicBoolean over = new AtomicBoolean();
             CompletableFuture<Long> smallest = CompletableFuture.supplyAsync(() -> {
@@ -281,14 +272,13 @@ final class LevelStoreTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void writeOnANearlyFullDiskIsRefusedAndMayBeRepeated(LevelDriver driver) throws IOException {
+    @Test
+    void writeOnANearlyFullDiskIsRefusedAndMayBeRepeated() throws IOException {
         long[] usable = {Long.MAX_VALUE / 2};
         SpaceGuard space =
                 new SpaceGuard(() -> usable[0], new SpaceGuard.Marks(64L * MIB, 32L * MIB, 0), root.resolve("reserve"));
-        try (StoreHandle handle = StoreHandle.open(root.resolve("db"), Fixtures.small(driver));
-                LevelStore store = LevelStore.open(handle, space)) {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, space)) {
             CheckpointStoreContract.putRange(store, 2, 3);
             CheckpointStore.Sealed batch = store.seal();
             usable[0] = MIB;
@@ -298,49 +288,6 @@ final class LevelStoreTest {
             usable[0] = Long.MAX_VALUE / 2;
             store.write(batch);
             assertThat(store.durableIndex()).isEqualTo(3);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void flippedByteInTheMiddleOfTheLogIsRefused(LevelDriver driver) throws IOException {
-        Path db = root.resolve("db");
-        try (StoreHandle handle = StoreHandle.open(db, LevelSettings.store().withDriver(driver));
-                LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
-            for (long main = 2; main < 100; main++) {
-                CheckpointStoreContract.putRange(store, main, main);
-                CheckpointStoreContract.writeAll(store);
-            }
-        }
-        Path log = Directories.list(db).stream()
-                .filter(path -> path.toString().endsWith(".log"))
-                .findFirst()
-                .orElseThrow();
-        byte[] bytes = Files.readAllBytes(log);
-        bytes[2000] ^= 1;
-        Files.write(log, bytes);
-        assertThatThrownBy(() -> StoreHandle.open(db, LevelSettings.store().withDriver(driver)))
-                .isInstanceOf(LevelDamagedException.class)
-                .hasMessageContaining("damaged LevelDB log");
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void storeWrittenByOneDriverIsReadByTheOther(LevelDriver driver) throws IOException {
-        LevelDriver other = driver == LevelDriver.NATIVE ? LevelDriver.JAVA : LevelDriver.NATIVE;
-        for (int round = 0; round < 4; round++) {
-            LevelSettings settings = Fixtures.small(round % 2 == 0 ? driver : other);
-            try (StoreHandle handle = StoreHandle.open(root.resolve("db"), settings);
-                    LevelStore store = LevelStore.open(handle, Fixtures.endlessSpace(root))) {
-                assertThat(store.appliedIndex()).isEqualTo(round == 0 ? 0 : round * 1000L + 1);
-                CheckpointStoreContract.putRange(store, round * 1000L + 2, round * 1000L + 1001);
-                store.put(Bucket.AUTH, Bytes.utf8("round"), Bytes.of(round));
-                store.applied(round * 1000L + 1001, 1);
-                CheckpointStoreContract.writeAll(store);
-                assertThat(CheckpointStoreContract.scan(store, 0, Long.MAX_VALUE))
-                        .hasSize((round + 1) * 1000);
-                assertThat(store.get(Bucket.AUTH, Bytes.utf8("round"))).isEqualTo(Bytes.of(round));
-            }
         }
     }
 }

@@ -1,0 +1,333 @@
+package dev.akkad.store;
+
+import static dev.akkad.base.Checks.check;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.table.Row;
+import dev.akkad.store.table.TableSet;
+import dev.akkad.store.table.Tables;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine's store: {@link Tables} with write-behind.
+ *
+ * <p>One thread stages and seals, one writes sealed batches, and any number read. Readers look first in a map of the
+ * revisions that are not yet durable; the other buckets are entirely in memory. Each batch is one commit that includes
+ * the applied index, so the disk always reflects an exact prefix of the log.
+ *
+ * <p>The reported size, which the quota counts, is that of the records and not of the files: the live ones, plus the
+ * removed ones that tables still hold. Reads throw {@link UncheckedIOException} on a disk error.
+ */
+public final class TableStore implements CheckpointStore {
+    /** Background work that its caller paces. */
+    public interface Steps extends AutoCloseable {
+        /** Returns false once there is nothing more to do. */
+        boolean step() throws IOException;
+
+        @Override
+        void close();
+    }
+
+    /** {@link #reclaim} leaves this much garbage, or as much as is live: a copy then frees more than it writes. */
+    private static final long GARBAGE_BYTES = 64L << 20;
+    /** But at most this fraction of the quota, so that garbage does not fill it. */
+    private static final int GARBAGE_QUOTA_SHARE = 8;
+    /** And at most this while the disk is nearly full. */
+    static final long SCARCE_BYTES = 1 << 20;
+
+    private final Tables tables;
+    private final SpaceGuard space;
+    private final Buckets buckets;
+    private final PendingRevisions revisions = new PendingRevisions();
+    private final StagingArea staging = new StagingArea();
+    private final AtomicLong pendingBytes = new AtomicLong();
+    private final AtomicLong pendingLiveBytes = new AtomicLong();
+    private final AtomicInteger defragmentations = new AtomicInteger();
+    /** Held while bytes move from pending to durable, so that they are always counted exactly once. */
+    private final Object counting = new Object();
+
+    private volatile long appliedIndex;
+    private volatile long appliedTerm;
+    private volatile TableSet durable;
+    private long nextBatch;
+    private boolean closed;
+
+    /** Opens the store at its durable state, and fences off its previous writer. */
+    TableStore(Tables tables, SpaceGuard space) throws IOException {
+        this.tables = tables;
+        this.space = space;
+        // Fence first: a late batch from the previous writer would change the state that is read here.
+        tables.takeOver(this);
+        Tables.View view = tables.view();
+        view.rows().close();
+        this.durable = view.state();
+        this.appliedIndex = durable.index();
+        this.appliedTerm = durable.term();
+        this.buckets = new Buckets(view.buckets());
+    }
+
+    @Override
+    public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
+        Staged record = Staged.revision(revision, tombstone, encodedKeyValue);
+        revisions.stage(revision, record);
+        stage(record, record.liveBytes());
+    }
+
+    @Override
+    public void deleteRevision(Revision revision, boolean tombstone) {
+        Staged record = Staged.revision(revision, tombstone, null);
+        revisions.stage(revision, record);
+        stage(record, 0);
+    }
+
+    @Override
+    public void put(Bucket bucket, Bytes key, Bytes value) {
+        Staged record = Staged.record(StoreFormat.bucketKey(bucket, key.unsafeArray()), value);
+        Bytes before = buckets.put(bucket, key, value);
+        stage(record, record.liveBytes() - liveBytes(key, before));
+    }
+
+    @Override
+    public void delete(Bucket bucket, Bytes key) {
+        Bytes before = buckets.remove(bucket, key);
+        if (before != null) {
+            Staged record = Staged.record(StoreFormat.bucketKey(bucket, key.unsafeArray()), null);
+            stage(record, -liveBytes(key, before));
+        }
+    }
+
+    private static long liveBytes(Bytes key, @Nullable Bytes value) {
+        return value == null ? 0 : 1L + key.length() + value.length();
+    }
+
+    private void stage(Staged record, long liveBytesDelta) {
+        staging.add(record, liveBytesDelta);
+        pendingBytes.addAndGet(record.heldBytes());
+        pendingLiveBytes.addAndGet(liveBytesDelta);
+    }
+
+    @Override
+    public @Nullable Bytes get(Bucket bucket, Bytes key) {
+        return buckets.get(bucket, key);
+    }
+
+    @Override
+    public void scan(Bucket bucket, Visitor visitor) {
+        buckets.scan(bucket, visitor);
+    }
+
+    /** Throws instead of returning null if a successor of this store may have removed the revision. */
+    @Override
+    public @Nullable Bytes revision(Revision revision) {
+        Staged pending = revisions.find(revision);
+        if (pending != null) {
+            return pending.isTombstone() ? null : pending.value();
+        }
+        try {
+            Row row = tables.row(revision);
+            if (row == null) {
+                tables.requireWhole(this);
+            }
+            return row == null || row.tombstone() ? null : row.value();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
+        scan(
+                new PendingRevisions.Form<>(tables::rows, Row::revision, row -> row),
+                fromMain,
+                toMain,
+                row -> visitor.visit(row.revision(), row.tombstone(), row.value()));
+    }
+
+    @Override
+    public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
+        scan(new PendingRevisions.Form<>(tables::heads, RevisionHead::revision, Row::head), fromMain, toMain, visitor);
+    }
+
+    private <T> void scan(PendingRevisions.Form<T> form, long fromMain, long toMain, Predicate<T> visitor) {
+        try {
+            revisions.scan(form, fromMain, toMain, visitor);
+            tables.requireWhole(this);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void applied(long index, long term) {
+        check(index >= appliedIndex, "applied %d after %d", index, appliedIndex);
+        staging.applied(index, term);
+        appliedTerm = term;
+        appliedIndex = index;
+    }
+
+    @Override
+    public long appliedIndex() {
+        return appliedIndex;
+    }
+
+    @Override
+    public long appliedTerm() {
+        return appliedTerm;
+    }
+
+    @Override
+    public @Nullable Sealed seal() {
+        return staging.seal();
+    }
+
+    @Override
+    public synchronized void write(Sealed sealed) throws IOException {
+        List<StagedBatch> batches = ((StagingArea.Run) sealed).batches();
+        long done = nextBatch - batches.get(0).number(); // written by an attempt that ran out of space
+        check(
+                done >= 0 && done < batches.size(),
+                "batch %d (expected: %d)",
+                batches.get(0).number(),
+                nextBatch);
+        for (StagedBatch batch : batches.subList((int) done, batches.size())) {
+            space.checkAwaited(batch.diskBytes());
+            try {
+                tables.write(this, batch.forTables());
+            } catch (IOException e) {
+                throw NoSpaceException.ifFull(e);
+            }
+            count(batch.liveBytes());
+            nextBatch++;
+            revisions.forget(batch.records());
+            pendingBytes.addAndGet(-batch.bytes());
+        }
+    }
+
+    /** Takes the sizes of the last commit. Synchronized: that must not be a batch which still counts as pending. */
+    private synchronized void count(long writtenLiveBytes) {
+        synchronized (counting) {
+            durable = tables.current();
+            pendingLiveBytes.addAndGet(-writtenLiveBytes);
+        }
+    }
+
+    @Override
+    public long durableIndex() {
+        return durable.index();
+    }
+
+    @Override
+    public long pendingBytes() {
+        return pendingBytes.get();
+    }
+
+    /** Garbage counts as freed while a defragmentation runs, so that the quota does not refuse writes meanwhile. */
+    @Override
+    public long sizeBytes() {
+        synchronized (counting) {
+            return Math.max(1, sizeInUseBytes() + (defragmentations.get() > 0 ? 0 : durable.garbageBytes()));
+        }
+    }
+
+    @Override
+    public long sizeInUseBytes() {
+        synchronized (counting) {
+            return Math.max(0, durable.liveBytes() + pendingLiveBytes.get());
+        }
+    }
+
+    @Override
+    public Snapshot snapshot() {
+        return new StoreSnapshot(view());
+    }
+
+    @Override
+    public EtcdFile etcdFile() {
+        return new StoreEtcdFile(view());
+    }
+
+    StoreView view() {
+        try {
+            return new TableView(tables.view());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public LogOverflow overflow() throws IOException {
+        // The next start deletes a file of this name, in case the process dies before unlinking it.
+        return OverflowFile.open(tables.directory().resolveSibling("store-0.part"), space);
+    }
+
+    /**
+     * Deletes or copies one table, if there is too much garbage.
+     *
+     * @param quotaBytes 0 = none
+     * @return false if there was nothing to do
+     */
+    public boolean reclaim(long quotaBytes) throws IOException {
+        long allowed = space.low() ? SCARCE_BYTES : Math.max(GARBAGE_BYTES, sizeInUseBytes());
+        return free(quotaBytes > 0 ? Math.min(allowed, quotaBytes / GARBAGE_QUOTA_SHARE) : allowed, Long.MAX_VALUE);
+    }
+
+    /** Frees all garbage that there is now; reads and writes continue meanwhile. */
+    public Steps defragment() {
+        long newest = tables.upkeep().newestTable();
+        defragmentations.incrementAndGet();
+        return new Steps() {
+            @Override
+            public boolean step() throws IOException {
+                return free(0, newest);
+            }
+
+            @Override
+            public void close() {
+                defragmentations.decrementAndGet();
+            }
+        };
+    }
+
+    /** {@link #defragment} without pauses. */
+    public void defragmentAll() throws IOException {
+        try (Steps steps = defragment()) {
+            for (boolean more = true; more; ) {
+                more = steps.step();
+            }
+        }
+    }
+
+    private boolean free(long garbageMax, long numberMax) throws IOException {
+        try {
+            boolean hasFreed = tables.upkeep().free(garbageMax, numberMax, space);
+            count(0);
+            return hasFreed;
+        } catch (IOException e) {
+            throw NoSpaceException.ifFull(e);
+        }
+    }
+
+    /** Verifies about {@code bytesMax} more of the stored values. Returns false if that ended a pass over all. */
+    public boolean scrub(long bytesMax) throws IOException {
+        return tables.upkeep().scrub(bytesMax);
+    }
+
+    /** Batches that are not durable are discarded; running reads may finish. */
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            tables.leave();
+        }
+    }
+}

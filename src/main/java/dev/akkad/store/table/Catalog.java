@@ -1,0 +1,199 @@
+package dev.akkad.store.table;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import dev.akkad.base.Bytes;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.level.Directories;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file that says what the store holds: the whole state, then one appended {@link Edit} for each commit. Once the
+ * edits outweigh the state, a new file replaces it by a rename.
+ *
+ * <p>A record is {length 4, CRC32C of its offset and length 4, edit, CRC32C of the edit 4}. Only the last can be torn,
+ * and the first never is. An edit consists of varints and of byte strings after their length: {format 2, index, term,
+ * count, that many {table, length, sealed, {slots kept, slots removed}…, 0, 0}, count, that many {key, present,
+ * value}}.
+ */
+final class Catalog {
+    /** @param bytes of a table's records; 0 = it is deleted @param removed slots, beside those of earlier edits */
+    record Listing(int bytes, boolean isSealed, BitSet removed) {}
+
+    /** @param buckets records other than revisions; null = deleted */
+    record Edit(long index, long term, Map<Long, Listing> tables, Map<Bytes, @Nullable Bytes> buckets) {}
+
+    static final String NAME = "catalog";
+    private static final int FORMAT = 2;
+    private static final int HEADER_BYTES = 8;
+
+    final Path path;
+    private final TableSettings settings;
+    private long wholeBytes;
+    private long bytes;
+    /** The file may end in something else than the last successful commit. */
+    private boolean isInDoubt;
+
+    Catalog(Path directory, TableSettings settings) {
+        this.path = directory.resolve(NAME);
+        this.settings = settings;
+    }
+
+    /** Reads the file as one edit of an empty store. */
+    Edit read() throws IOException {
+        if (Files.notExists(path)) {
+            throw new DamagedException("store " + path.getParent() + " is damaged: its catalog is missing");
+        }
+        byte[] file = Files.readAllBytes(path);
+        Edit state = new Edit(0, 0, new TreeMap<>(), new TreeMap<>());
+        int at = 0;
+        for (int length; (length = intactLength(file, at)) >= 0; ) {
+            state = decode(CodedInputStream.newInstance(file, at + HEADER_BYTES, length), state);
+            at += HEADER_BYTES + length + Integer.BYTES;
+            wholeBytes = wholeBytes == 0 ? at : wholeBytes;
+        }
+        boolean isDamaged = at == 0;
+        for (int later = at + 1; later < file.length && !isDamaged; later++) {
+            isDamaged = intactLength(file, later) >= 0;
+        }
+        if (isDamaged) {
+            throw new DamagedException("catalog " + path + " is damaged: bad record at byte " + at);
+        }
+        bytes = at;
+        isInDoubt = at < file.length;
+        return state;
+    }
+
+    /** The length of the edit in the record at {@code at}; -1 if no intact record begins there. */
+    private static int intactLength(byte[] file, int at) {
+        ByteBuffer in = ByteBuffer.wrap(file);
+        int room = file.length - at - HEADER_BYTES - Integer.BYTES;
+        int length = room < 0 ? -1 : in.getInt(at);
+        boolean isIntact = length > 0
+                && length <= room
+                && in.getInt(at + Integer.BYTES) == headerChecksum(at, length)
+                && in.getInt(at + HEADER_BYTES + length) == checksum(file, at + HEADER_BYTES, length);
+        return isIntact ? length : -1;
+    }
+
+    /** Whether {@link #rewrite} must come before any other change to the store's files. */
+    boolean needsRewrite() {
+        return isInDoubt || bytes - wholeBytes > Math.max(wholeBytes, settings.catalogBytes());
+    }
+
+    void rewrite(Edit whole) throws IOException {
+        byte[] record = record(0, whole);
+        isInDoubt = true;
+        Directories.replace(path, record);
+        wholeBytes = record.length;
+        bytes = record.length;
+        isInDoubt = false;
+    }
+
+    void append(Edit edit) throws IOException {
+        byte[] record = record(bytes, edit);
+        isInDoubt = true;
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            if (file.length() != bytes) {
+                throw new IOException("catalog " + path + " was changed or deleted while in use");
+            }
+            file.seek(bytes);
+            file.write(record);
+            if (settings.sync()) {
+                file.getFD().sync();
+            }
+        }
+        bytes += record.length;
+        isInDoubt = false;
+    }
+
+    private static byte[] record(long at, Edit edit) throws IOException {
+        byte[] encoded = encode(edit);
+        return ByteBuffer.allocate(HEADER_BYTES + encoded.length + Integer.BYTES)
+                .putInt(encoded.length)
+                .putInt(headerChecksum(at, encoded.length))
+                .put(encoded)
+                .putInt(checksum(encoded, 0, encoded.length))
+                .array();
+    }
+
+    private static byte[] encode(Edit edit) throws IOException {
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        CodedOutputStream out = CodedOutputStream.newInstance(encoded);
+        write(out, FORMAT, edit.index(), edit.term(), edit.tables().size());
+        for (Map.Entry<Long, Listing> table : edit.tables().entrySet()) {
+            Listing listing = table.getValue();
+            write(out, table.getKey(), listing.bytes(), listing.isSealed() ? 1 : 0);
+            for (int end = 0, begin; (begin = listing.removed().nextSetBit(end)) >= 0; ) {
+                int kept = begin - end;
+                end = listing.removed().nextClearBit(begin);
+                write(out, kept, end - begin);
+            }
+            write(out, 0, 0);
+        }
+        write(out, edit.buckets().size());
+        for (Map.Entry<Bytes, @Nullable Bytes> record : edit.buckets().entrySet()) {
+            Bytes value = record.getValue();
+            out.writeByteArrayNoTag(record.getKey().unsafeArray());
+            out.writeBoolNoTag(value != null);
+            out.writeByteArrayNoTag((value == null ? Bytes.EMPTY : value).unsafeArray());
+        }
+        out.flush();
+        return encoded.toByteArray();
+    }
+
+    private static void write(CodedOutputStream out, long... numbers) throws IOException {
+        for (long number : numbers) {
+            out.writeUInt64NoTag(number);
+        }
+    }
+
+    /** Applies an encoded edit to the maps of {@code state}. */
+    private Edit decode(CodedInputStream in, Edit state) throws IOException {
+        int format = in.readUInt32();
+        if (format != FORMAT) {
+            throw new IOException(path + " is of format " + format + " (expected: " + FORMAT + ")");
+        }
+        Edit next = new Edit(in.readUInt64(), in.readUInt64(), state.tables(), state.buckets());
+        for (int count = in.readUInt32(); count > 0; count--) {
+            long number = in.readUInt64();
+            Listing before = state.tables().remove(number);
+            Listing listing =
+                    new Listing(in.readUInt32(), in.readBool(), before == null ? new BitSet() : before.removed());
+            int begin = in.readUInt32();
+            for (int length; (length = in.readUInt32()) > 0; begin += length + in.readUInt32()) {
+                listing.removed().set(begin, begin + length);
+            }
+            if (listing.bytes() > 0) {
+                state.tables().put(number, listing);
+            }
+        }
+        for (int count = in.readUInt32(); count > 0; count--) {
+            Bytes key = Bytes.wrap(in.readByteArray());
+            boolean isPresent = in.readBool();
+            Bytes value = Bytes.wrap(in.readByteArray());
+            state.buckets().compute(key, (same, before) -> isPresent ? value : null);
+        }
+        return next;
+    }
+
+    private static int headerChecksum(long at, int length) {
+        return checksum(ByteBuffer.allocate(12).putLong(at).putInt(length).array(), 0, 12);
+    }
+
+    private static int checksum(byte[] bytes, int at, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, at, length);
+        return (int) crc.getValue();
+    }
+}

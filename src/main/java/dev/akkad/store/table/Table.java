@@ -1,0 +1,160 @@
+package dev.akkad.store.table;
+
+import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionHead;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One table at one commit. Immutable: appending and removing make a new one over the same file.
+ *
+ * @param entries the index of the open table; null once it is sealed into the file
+ * @param removed the slots that compactions have removed
+ * @param removedBytes their keys and values
+ */
+record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet removed, long removedBytes) {
+    /** A scan reads this much at once. */
+    static final int READ_BYTES = 256 << 10;
+
+    static Table empty(TableFile file) {
+        return new Table(file, new Slots(), IndexEntries.NONE, new BitSet(), 0);
+    }
+
+    /** Reads and verifies the index of a sealed table, or all records of the open one. */
+    static Table open(TableFile file, Catalog.Listing listing) throws IOException {
+        Slots slots = new Slots();
+        IndexEntries entries = null;
+        if (listing.isSealed()) {
+            IndexEntries index = readIndex(file, listing.bytes());
+            for (int at = 0, next; at < index.length; at = next) {
+                next = TableFormat.nextEntry(index.bytes, at);
+                slots.add(TableFormat.revision(index.bytes, at), TableFormat.blockBytes(index.bytes, next));
+            }
+            slots.trim();
+        } else {
+            entries = IndexEntries.NONE;
+            byte[] blocks = file.read(0, listing.bytes(), new byte[listing.bytes()]);
+            for (int at = 0; at < blocks.length; at = slots.begin(slots.count())) {
+                Row row = TableFormat.row(blocks, at, blocks.length);
+                if (row == null) {
+                    throw file.damaged("bad block at byte " + at);
+                }
+                entries = entries.plus(row, slots);
+            }
+        }
+        if (listing.removed().length() > slots.count()) {
+            throw file.damaged("it has fewer records than the catalog says");
+        }
+        return new Table(file, slots, entries, new BitSet(), 0).without(listing.removed());
+    }
+
+    private static IndexEntries readIndex(TableFile file, int recordBytes) throws IOException {
+        long at = (long) recordBytes + TableFormat.TRAILER_BYTES;
+        long length = file.length() - at;
+        if (length < TableFormat.TRAILER_BYTES + TableFormat.FOOTER_BYTES || length != (int) length) {
+            throw file.damaged("its length is wrong");
+        }
+        int footerAt = (int) length - TableFormat.FOOTER_BYTES;
+        byte[] footer = TableFormat.footer(recordBytes, footerAt - TableFormat.TRAILER_BYTES);
+        // The footer first: it confirms the length before that much is allocated.
+        if (!Arrays.equals(footer, file.read(at + footerAt, footer.length, new byte[footer.length]))) {
+            throw file.damaged("its footer or its length is wrong");
+        }
+        byte[] block = file.read(at, footerAt, new byte[footerAt]);
+        if (!TableFormat.isIntact(block, 0, footerAt)) {
+            throw file.damaged("bad index");
+        }
+        return new IndexEntries(block, footerAt - TableFormat.TRAILER_BYTES);
+    }
+
+    boolean isSealed() {
+        return entries == null;
+    }
+
+    Revision first() {
+        return slots.revision(0);
+    }
+
+    Revision last() {
+        return slots.revision(slots.count() - 1);
+    }
+
+    /** The length of the records' blocks. */
+    int bytes() {
+        return slots.begin(slots.count());
+    }
+
+    /** The keys and values of the records that are not removed. */
+    long liveBytes() {
+        return bytes() - (long) slots.count() * TableFormat.BLOCK_OVERHEAD_BYTES - removedBytes;
+    }
+
+    /** The slot of a record that is not removed, or -1. */
+    int find(Revision revision) {
+        int slot = slots.ceiling(revision);
+        return slot < slots.count() && slots.compare(slot, revision) == 0 && !removed.get(slot) ? slot : -1;
+    }
+
+    /** @param more slots that are not removed yet */
+    Table without(BitSet more) {
+        long bytes = removedBytes;
+        for (int slot = more.nextSetBit(0); slot >= 0; slot = more.nextSetBit(slot + 1)) {
+            bytes += slots.begin(slot + 1) - slots.begin(slot) - TableFormat.BLOCK_OVERHEAD_BYTES;
+        }
+        BitSet all = new BitSet();
+        all.or(removed);
+        all.or(more);
+        return new Table(file, slots, entries, all, bytes);
+    }
+
+    Row row(int slot) throws IOException {
+        int length = slots.begin(slot + 1) - slots.begin(slot);
+        return row(slot, file.read(slots.begin(slot), length, new byte[length]), slots.begin(slot));
+    }
+
+    /** @param offset where {@code blocks} begin in the file */
+    private Row row(int slot, byte[] blocks, int offset) throws IOException {
+        Row row = TableFormat.row(blocks, slots.begin(slot) - offset, slots.begin(slot + 1) - offset);
+        if (row == null || slots.compare(slot, row.revision()) != 0) {
+            throw file.damaged("bad block at byte " + slots.begin(slot) + ", revision "
+                    + slots.revision(slot).main());
+        }
+        return row;
+    }
+
+    /** Adds the live rows from slot {@code from} on, as far as one read reaches. Returns the slot to go on from. */
+    int rows(int from, int to, TableCursor.Buffer buffer, Collection<Row> rows) throws IOException {
+        int offset = slots.begin(from);
+        int end = from + 1;
+        int next = removed.nextClearBit(end);
+        for (; next < to && slots.begin(next + 1) - offset <= READ_BYTES; next = removed.nextClearBit(end)) {
+            end = next + 1;
+        }
+        int length = slots.begin(end) - offset;
+        byte[] blocks = file.read(offset, length, buffer.ofAtLeast(length));
+        for (int slot = from; slot < end; slot = removed.nextClearBit(slot + 1)) {
+            rows.add(row(slot, blocks, offset));
+        }
+        return next;
+    }
+
+    /** The index entries, from the start of the array. */
+    byte[] index() throws IOException {
+        return (entries == null ? readIndex(file, bytes()) : entries).bytes;
+    }
+
+    /** Adds the heads of the live records from slot {@code from} to {@code to}, which it returns. */
+    int heads(int from, int to, Collection<RevisionHead> heads) throws IOException {
+        byte[] index = index();
+        for (int slot = 0, at = 0, next; slot < to; slot++, at = next) {
+            next = TableFormat.nextEntry(index, at);
+            if (slot >= from && !removed.get(slot)) {
+                heads.add(TableFormat.head(index, at, next));
+            }
+        }
+        return to;
+    }
+}

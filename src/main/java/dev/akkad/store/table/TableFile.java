@@ -1,0 +1,64 @@
+package dev.akkad.store.table;
+
+import dev.akkad.store.level.DamagedException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.LoggerFactory;
+
+/** A table's file, open for reading until the store and its last reader have released it, even if it is deleted. */
+final class TableFile {
+    final Path path;
+    final long number;
+    // Not a channel: an interrupt of one reader would close it for all.
+    private final RandomAccessFile file;
+    private final AtomicInteger references = new AtomicInteger(1);
+
+    TableFile(Path directory, long number) throws IOException {
+        this.path = path(directory, number);
+        this.number = number;
+        this.file = new RandomAccessFile(path.toFile(), "r");
+    }
+
+    static Path path(Path directory, long number) {
+        String digits = Long.toString(number);
+        return directory.resolve("0".repeat(Math.max(0, 6 - digits.length())) + digits + ".sst");
+    }
+
+    long length() throws IOException {
+        return file.length();
+    }
+
+    synchronized byte[] read(long offset, int length, byte[] into) throws IOException {
+        try {
+            file.seek(offset);
+            file.readFully(into, 0, length);
+            return into;
+        } catch (EOFException e) {
+            throw damaged("it ends before byte " + (offset + length));
+        } catch (IOException e) {
+            throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    DamagedException damaged(String what) {
+        return new DamagedException("table " + path + " is damaged: " + what);
+    }
+
+    /** Returns false if the file is closed already. */
+    boolean retain() {
+        return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+    }
+
+    void release() {
+        if (references.decrementAndGet() == 0) {
+            try {
+                file.close();
+            } catch (IOException e) {
+                LoggerFactory.getLogger(TableFile.class).warn("cannot close {}", path, e);
+            }
+        }
+    }
+}

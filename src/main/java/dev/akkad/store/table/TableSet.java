@@ -1,0 +1,104 @@
+package dev.akkad.store.table;
+
+import dev.akkad.mvcc.Revision;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The store at one commit: its applied index and its tables, in the order of their revisions. Immutable. */
+public final class TableSet {
+    /** What a record adds to a table's weight: many small ones make a large index. */
+    private static final int RECORD_WEIGHT = 512;
+
+    private final long index;
+    private final long term;
+    private final long bucketBytes;
+    private final long liveBytes;
+    private final long garbageBytes;
+    final List<Table> tables;
+
+    TableSet(long index, long term, List<Table> tables, long bucketBytes) {
+        this.index = index;
+        this.term = term;
+        this.tables = List.copyOf(tables);
+        this.bucketBytes = bucketBytes;
+        this.liveBytes =
+                bucketBytes + tables.stream().mapToLong(Table::liveBytes).sum();
+        this.garbageBytes = tables.stream().mapToLong(Table::removedBytes).sum();
+    }
+
+    public long index() {
+        return index;
+    }
+
+    public long term() {
+        return term;
+    }
+
+    /** The keys and values of all records that are not removed. */
+    public long liveBytes() {
+        return liveBytes;
+    }
+
+    /** The keys and values of the removed records that the tables still hold. */
+    public long garbageBytes() {
+        return garbageBytes;
+    }
+
+    long bucketBytes() {
+        return bucketBytes;
+    }
+
+    /** The position of the last table that begins at or before {@code revision}; -1 if there is none. */
+    static int floor(List<Table> tables, Revision revision) {
+        int low = 0;
+        int high = tables.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (tables.get(middle).slots().compare(0, revision) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
+    }
+
+    /** The tables that may hold revisions from {@code from} to {@code to}. */
+    List<Table> between(Revision from, Revision to) {
+        int first = Math.max(0, floor(tables, from));
+        return tables.subList(first, Math.max(first, floor(tables, to) + 1));
+    }
+
+    /**
+     * What to copy next: the eligible table with the largest share of garbage, and its small neighbours, so that small
+     * tables do not pile up. Empty if no eligible table has garbage.
+     */
+    List<Table> worthCopying(Predicate<Table> isEligible, int tableBytes) {
+        Table deadest = tables.stream()
+                .filter(table -> table.removedBytes() > 0 && isEligible.test(table))
+                .min(Comparator.comparingDouble(table -> (double) table.liveBytes() / table.removedBytes()))
+                .orElse(null);
+        if (deadest == null) {
+            return List.of();
+        }
+        int from = floor(tables, deadest.first());
+        int to = from + 1;
+        long room = tableBytes / 2 - weight(deadest);
+        while (from > 0 && weight(tables.get(from - 1)) <= Math.min(room, tableBytes / 8)) {
+            room -= weight(tables.get(--from));
+        }
+        while (to < tables.size()
+                && tables.get(to).isSealed()
+                && weight(tables.get(to)) <= Math.min(room, tableBytes / 8)) {
+            room -= weight(tables.get(to++));
+        }
+        return tables.subList(from, to);
+    }
+
+    private static long weight(Table table) {
+        return table.liveBytes()
+                + (long) RECORD_WEIGHT
+                        * (table.slots().count() - table.removed().cardinality());
+    }
+}

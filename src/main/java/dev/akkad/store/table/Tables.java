@@ -1,0 +1,297 @@
+package dev.akkad.store.table;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.store.level.Directories;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The durable store: revisions in tables, and the few other records in the catalog and in memory.
+ *
+ * <p>One commit runs at a time; one that fails changes nothing and may be repeated. Any number of threads read the
+ * last commit without waiting for the next. {@link TableUpkeep} frees space and verifies values beside them.
+ */
+public final class Tables implements Closeable {
+    /**
+     * What one commit changes.
+     *
+     * @param rows ascending, above all earlier ones
+     * @param buckets records other than revisions; null = deleted
+     */
+    public record Batch(
+            long index, long term, List<Row> rows, List<Revision> removed, Map<Bytes, @Nullable Bytes> buckets) {}
+
+    /** Everything at one commit. Close the cursor. */
+    public record View(TableSet state, TableCursor<Row> rows, SortedMap<Bytes, Bytes> buckets) {}
+
+    /** Fills a commit. */
+    @FunctionalInterface
+    interface Change {
+        void to(Commit commit) throws IOException;
+    }
+
+    static final Revision FIRST = new Revision(0, 0);
+    static final Revision END = new Revision(Long.MAX_VALUE, 0);
+    static final int BUFFER_BYTES = 256 << 10;
+    /** Enough to keep up with what commits append; {@link TableUpkeep} deletes the rest. */
+    private static final int DELETIONS_PER_COMMIT = 2;
+
+    final TableDirectory directory;
+    final TableSettings settings;
+    private final Catalog catalog;
+    private final TableUpkeep upkeep = new TableUpkeep(this);
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+    /** Changed together with {@link #current}, under its own lock. */
+    private final SortedMap<Bytes, Bytes> buckets = new TreeMap<>();
+
+    private volatile TableSet current;
+    private volatile Object writer = this;
+    /** The last writer that removed anything. */
+    private volatile @Nullable Object remover;
+
+    private volatile boolean isClosed;
+    /** The owner and the writers that have not left. */
+    private int holders = 1;
+
+    private Tables(TableDirectory directory, TableSettings settings, Catalog catalog, Catalog.Edit state)
+            throws IOException {
+        this.directory = directory;
+        this.settings = settings;
+        this.catalog = catalog;
+        List<TableFile> files = new ArrayList<>();
+        List<Table> tables = new ArrayList<>();
+        try {
+            for (Map.Entry<Long, Catalog.Listing> listed : state.tables().entrySet()) {
+                TableFile file = directory.open(listed.getKey());
+                files.add(file);
+                tables.add(Table.open(file, listed.getValue()));
+            }
+        } catch (IOException | RuntimeException e) {
+            files.forEach(TableFile::release);
+            throw e;
+        }
+        tables.sort(Comparator.comparing(Table::first));
+        this.current = new TableSet(state.index(), state.term(), tables, change(state.buckets()));
+    }
+
+    /** Makes an empty store in a new directory. */
+    public static void create(Path directory) throws IOException {
+        Directories.createPrivate(directory);
+        new Catalog(directory, TableSettings.STANDARD).rewrite(new Catalog.Edit(0, 0, Map.of(), Map.of()));
+    }
+
+    /** Opens and verifies a store. Writes nothing, so that damaged files stay as they were found. */
+    public static Tables open(Path directory, TableSettings settings) throws IOException {
+        Catalog catalog = new Catalog(directory, settings);
+        Catalog.Edit state = catalog.read();
+        return new Tables(new TableDirectory(directory, state.tables().keySet()), settings, catalog, state);
+    }
+
+    /**
+     * Syncs what {@link #open} found, before anything relies on it: a killed process may not have synced its last
+     * commit. What else it left is deleted along with later commits.
+     */
+    public void recover() throws IOException {
+        Directories.sync(catalog.path);
+        Directories.sync(directory.path);
+    }
+
+    public Path directory() {
+        return directory.path;
+    }
+
+    public TableSet current() {
+        return current;
+    }
+
+    public TableUpkeep upkeep() {
+        return upkeep;
+    }
+
+    /** Makes {@code next} the only writer, and keeps the tables readable until it {@link #leave}s. */
+    public synchronized void takeOver(Object next) throws IOException {
+        requireOpen();
+        writer = next;
+        holders++;
+    }
+
+    public synchronized void leave() {
+        if (--holders == 0) {
+            current.tables.forEach(table -> table.file().release());
+        }
+    }
+
+    /** Call after a read by {@code by}. Throws if a later writer has removed records, so the read may be incomplete. */
+    public void requireWhole(Object by) throws IOException {
+        Object last = remover;
+        if (writer != by && last != null && last != by) {
+            throw replaced();
+        }
+    }
+
+    /** Makes a batch durable, if {@code by} is the writer: at first, this object itself. */
+    public synchronized void write(Object by, Batch batch) throws IOException {
+        if (writer != by) {
+            throw replaced();
+        }
+        if (!batch.removed().isEmpty()) {
+            remover = by;
+        }
+        commit(batch.index(), batch.term(), batch.buckets(), List.of(), commit -> {
+            commit.append(batch.rows());
+            commit.remove(batch.removed());
+        });
+    }
+
+    /** Commits a change of the files that leaves the contents as they are. */
+    synchronized void rearrange(List<TableFile> created, Change change) throws IOException {
+        commit(current.index(), current.term(), Map.of(), created, change);
+    }
+
+    private void commit(
+            long index, long term, Map<Bytes, @Nullable Bytes> changed, List<TableFile> created, Change change)
+            throws IOException {
+        Commit commit = new Commit(current.tables, directory, settings, buffer);
+        commit.created.addAll(created);
+        try {
+            deleteUnlisted(DELETIONS_PER_COMMIT);
+            change.to(commit);
+            commit.retireEmptyTables();
+            if (!commit.created.isEmpty() && settings.sync()) {
+                Directories.sync(directory.path);
+            }
+            catalog.append(new Catalog.Edit(index, term, commit.listings, changed));
+        } catch (IOException | RuntimeException e) {
+            commit.created.forEach(directory::unlist);
+            throw e;
+        }
+        synchronized (buckets) {
+            current = new TableSet(index, term, commit.tables, current.bucketBytes() + change(changed));
+        }
+        commit.retired.forEach(directory::unlist);
+    }
+
+    /** First makes sure that the catalog on disk is {@link #current}: a failed commit may have reached it. */
+    synchronized void deleteUnlisted(int count) throws IOException {
+        requireOpen();
+        if (catalog.needsRewrite()) {
+            Map<Long, Catalog.Listing> listings = new TreeMap<>();
+            for (Table table : current.tables) {
+                listings.put(
+                        table.file().number, new Catalog.Listing(table.bytes(), table.isSealed(), table.removed()));
+            }
+            catalog.rewrite(new Catalog.Edit(current.index(), current.term(), listings, new TreeMap<>(buckets)));
+        }
+        directory.deleteUnlisted(count);
+    }
+
+    /** Returns by how many bytes the buckets have grown. */
+    private long change(Map<Bytes, @Nullable Bytes> changed) {
+        long bytes = 0;
+        for (Map.Entry<Bytes, @Nullable Bytes> record : changed.entrySet()) {
+            Bytes key = record.getKey();
+            Bytes value = record.getValue();
+            Bytes before = value == null ? buckets.remove(key) : buckets.put(key, value);
+            bytes += value == null ? 0 : key.length() + value.length();
+            bytes -= before == null ? 0 : key.length() + before.length();
+        }
+        return bytes;
+    }
+
+    /** The record of a revision, unless it was removed. */
+    public @Nullable Row row(Revision revision) throws IOException {
+        List<Table> holder = retain(state -> state.between(revision, revision));
+        if (holder.isEmpty()) {
+            return null;
+        }
+        Table table = holder.get(0);
+        try {
+            int slot = table.find(revision);
+            return slot < 0 ? null : table.row(slot);
+        } finally {
+            table.file().release();
+        }
+    }
+
+    /** @param to excluded */
+    public TableCursor<Row> rows(Revision from, Revision to) throws IOException {
+        return new TableCursor<>(retain(state -> state.between(from, to)), from, to, Table::rows);
+    }
+
+    /** Like {@link #rows}, but reads only the tables' indexes. */
+    public TableCursor<RevisionHead> heads(Revision from, Revision to) throws IOException {
+        return new TableCursor<>(
+                retain(state -> state.between(from, to)),
+                from,
+                to,
+                (table, slot, end, unused, heads) -> table.heads(slot, end, heads));
+    }
+
+    public View view() throws IOException {
+        synchronized (buckets) {
+            return new View(current, rows(FIRST, END), new TreeMap<>(buckets));
+        }
+    }
+
+    /** Retains some tables of one commit. If a later commit has closed one meanwhile, it looks again. */
+    List<Table> retain(Function<TableSet, List<Table>> choice) throws IOException {
+        while (true) {
+            TableSet seen = current;
+            List<Table> tables = choice.apply(seen);
+            int retained = 0;
+            while (retained < tables.size() && tables.get(retained).file().retain()) {
+                retained++;
+            }
+            if (retained == tables.size()) {
+                return tables;
+            }
+            tables.subList(0, retained).forEach(table -> table.file().release());
+            if (seen == current) {
+                throw closed();
+            }
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    private void requireOpen() throws IOException {
+        if (isClosed) {
+            throw closed();
+        }
+    }
+
+    private IOException closed() {
+        return new IOException("store " + directory.path + " is closed");
+    }
+
+    private IOException replaced() {
+        return new IOException("store " + directory.path + " has a new writer");
+    }
+
+    /** Ends all writing, so that the directory may be deleted. Writers that have not left, and cursors, still read. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+        }
+        upkeep.awaitStep();
+        leave();
+    }
+}

@@ -1,0 +1,255 @@
+package dev.akkad.store.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyValueCodec;
+import dev.akkad.mvcc.Revision;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.SpaceGuard;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class TablesTest {
+    private static final TableSettings SMALL = new TableSettings(32 * 1024, false);
+
+    @TempDir
+    Path root;
+
+    private final Random random = new Random(35);
+    private final TreeMap<Revision, Row> model = new TreeMap<>();
+    private final TreeMap<Bytes, Bytes> buckets = new TreeMap<>();
+    private Tables tables;
+    private SpaceGuard space;
+    private long main;
+
+    @BeforeEach
+    void create() throws IOException {
+        Tables.create(root);
+        tables = Tables.open(root, SMALL);
+        space = new SpaceGuard(() -> Long.MAX_VALUE / 2, new SpaceGuard.Marks(0, 0, 0), root.resolve("reserve"));
+    }
+
+    @AfterEach
+    void close() {
+        tables.close();
+    }
+
+    @Test
+    void anyHistoryOfCommitsCopiesAndRestartsReadsBack() throws IOException {
+        for (int round = 0; round < 150; round++) {
+            commit(random.nextInt(30), random.nextInt(4) == 0 ? random.nextInt(model.size() + 1) : 0);
+            if (random.nextInt(3) == 0) {
+                tables.upkeep().free(0, Long.MAX_VALUE, space);
+            }
+            if (random.nextInt(8) == 0) {
+                reopen();
+            }
+            assertHoldsModel();
+        }
+    }
+
+    @Test
+    void removalsDuringACopyAreNotUndoneByIt() throws IOException {
+        AtomicBoolean isOver = new AtomicBoolean();
+        CompletableFuture<Void> copying = CompletableFuture.runAsync(() -> {
+            try {
+                while (!isOver.get()) {
+                    tables.upkeep().free(0, Long.MAX_VALUE, space);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        try {
+            for (int round = 0; round < 300; round++) {
+                commit(10, Math.min(9, model.size()));
+                assertThat(all(tables.rows(Tables.FIRST, Tables.END))).isEqualTo(List.copyOf(model.values()));
+            }
+        } finally {
+            isOver.set(true);
+            copying.join();
+        }
+        reopen();
+        assertHoldsModel();
+    }
+
+    @Test
+    void defragmentingLeavesFewTablesAndNoGarbage() throws IOException {
+        commit(1000, 0);
+        int before = files().size();
+        commit(0, 980);
+        freeAll();
+        assertThat(before).isGreaterThan(20);
+        assertThat(files()).hasSizeLessThan(6).hasSameSizeAs(tables.current().tables);
+        assertThat(tables.current().garbageBytes()).isZero();
+        assertHoldsModel();
+    }
+
+    @Test
+    void aViewReadsItsCommitFromDeletedFiles() throws IOException {
+        commit(200, 0);
+        List<Row> then = List.copyOf(model.values());
+        Tables.View view = tables.view();
+        commit(0, 200);
+        freeAll();
+        assertThat(files()).isEmpty();
+        assertThat(all(view.rows())).isEqualTo(then);
+    }
+
+    @Test
+    void aFailedCommitChangesNothingAndItsTablesAreDeleted() throws IOException {
+        commit(10, 0);
+        List<Row> rows = new ArrayList<>();
+        for (int i = 1; i <= 100; i++) {
+            rows.add(row(new Revision(main + i, 0)));
+        }
+        rows.add(rows.get(0));
+        assertThatThrownBy(() -> tables.write(tables, new Tables.Batch(99, 1, rows, List.of(), Map.of())))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertHoldsModel();
+        commit(3, 0);
+        freeAll();
+        assertThat(files()).hasSameSizeAs(tables.current().tables);
+        reopen();
+        assertHoldsModel();
+    }
+
+    @Test
+    void theCatalogStaysWithinTwiceItsState() throws IOException {
+        for (int round = 0; round < 500; round++) {
+            commit(1, round % 2);
+        }
+        assertThat(Files.size(root.resolve("catalog"))).isLessThan(3L * SMALL.catalogBytes());
+    }
+
+    @Test
+    void aDamagedValueIsNeverReturnedAndScrubbingFindsIt() throws IOException {
+        commit(200, 0);
+        assertThat(tables.upkeep().scrub(10_000)).isTrue();
+        assertThat(tables.upkeep().scrub(Long.MAX_VALUE)).isFalse();
+        Path file = files().get(2);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[40] ^= 1;
+        Files.write(file, bytes);
+        reopen();
+        Revision damaged = tables.current().tables.get(2).first();
+        assertThatThrownBy(() -> tables.row(damaged)).isInstanceOf(DamagedException.class);
+        assertThatThrownBy(() -> tables.upkeep().scrub(Long.MAX_VALUE))
+                .isInstanceOf(DamagedException.class)
+                .hasMessageContaining(file.toString());
+    }
+
+    @Test
+    void aRecordLargerThanATableIsStoredAndCopied() throws IOException {
+        Row large = new Row(new Revision(++main, 0), false, Bytes.wrap(new byte[3 * Table.READ_BYTES]));
+        Row small = row(new Revision(0, 1));
+        model.put(large.revision(), large);
+        tables.write(tables, new Tables.Batch(1, 1, List.of(small, large), List.of(small.revision()), Map.of()));
+        freeAll();
+        reopen();
+        assertHoldsModel();
+    }
+
+    private void commit(int appended, int removed) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        while (rows.size() < appended) {
+            main++;
+            for (int sub = 0, subs = 1 + random.nextInt(3); sub < subs && rows.size() < appended; sub++) {
+                rows.add(row(new Revision(main, sub)));
+            }
+        }
+        rows.forEach(row -> model.put(row.revision(), row));
+        List<Revision> live = new ArrayList<>(model.keySet());
+        List<Revision> gone = new ArrayList<>();
+        while (gone.size() < removed) {
+            gone.add(live.remove(random.nextInt(live.size())));
+        }
+        gone.forEach(model::remove);
+        Bytes name = Bytes.of(0x10, random.nextInt(5));
+        Map<Bytes, @Nullable Bytes> changed = new HashMap<>();
+        changed.put(name, random.nextBoolean() ? null : Bytes.wrap(new byte[random.nextInt(3)]));
+        buckets.compute(name, (same, before) -> changed.get(name));
+        tables.write(tables, new Tables.Batch(tables.current().index() + 1, 1, rows, gone, changed));
+    }
+
+    private Row row(Revision revision) {
+        byte[] value = new byte[random.nextInt(2000)];
+        random.nextBytes(value);
+        Bytes key = Bytes.utf8("key" + random.nextInt(1000));
+        return random.nextInt(10) == 0
+                ? new Row(revision, true, KeyValueCodec.encodeTombstone(key))
+                : new Row(revision, false, KeyValueCodec.encode(new KeyValue(key, 1, 2, 3, Bytes.wrap(value), 4)));
+    }
+
+    private void freeAll() throws IOException {
+        for (int steps = 0; tables.upkeep().free(0, Long.MAX_VALUE, space); steps++) {
+            assertThat(steps).isLessThan(1000);
+        }
+    }
+
+    private void reopen() throws IOException {
+        long index = tables.current().index();
+        tables.close();
+        tables = Tables.open(root, SMALL);
+        assertThat(tables.current().index()).isEqualTo(index);
+    }
+
+    private List<Path> files() throws IOException {
+        return Directories.list(root).stream()
+                .filter(file -> file.toString().endsWith(".sst"))
+                .toList();
+    }
+
+    private void assertHoldsModel() throws IOException {
+        Tables.View view = tables.view();
+        assertThat(all(view.rows())).isEqualTo(List.copyOf(model.values()));
+        assertThat(view.buckets()).isEqualTo(buckets);
+        Revision from = new Revision(random.nextInt((int) main + 1), random.nextInt(2));
+        Revision to = new Revision(from.main() + 1 + random.nextInt(80), 0);
+        List<Row> window = List.copyOf(model.subMap(from, to).values());
+        assertThat(all(tables.rows(from, to))).isEqualTo(window);
+        assertThat(all(tables.heads(from, to)))
+                .isEqualTo(window.stream().map(Row::head).toList());
+        for (long at = from.main(); at < to.main(); at++) {
+            assertThat(tables.row(new Revision(at, 1))).isEqualTo(model.get(new Revision(at, 1)));
+        }
+        long bucketBytes = buckets.entrySet().stream()
+                .mapToLong(
+                        record -> record.getKey().length() + record.getValue().length())
+                .sum();
+        assertThat(tables.current().liveBytes())
+                .isEqualTo(bucketBytes
+                        + model.values().stream()
+                                .mapToLong(row -> row.head().length())
+                                .sum());
+    }
+
+    private static <T> List<T> all(TableCursor<T> cursor) throws IOException {
+        try (cursor) {
+            List<T> all = new ArrayList<>();
+            for (T next = cursor.next(); next != null; next = cursor.next()) {
+                all.add(next);
+            }
+            return all;
+        }
+    }
+}
