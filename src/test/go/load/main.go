@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -42,6 +43,8 @@ type options struct {
 }
 
 func main() {
+	// Memory is cheaper than the processors, which the members need.
+	debug.SetGCPercent(200)
 	os.Exit(execute(os.Args[1:], os.Stdout, os.Stderr))
 }
 
