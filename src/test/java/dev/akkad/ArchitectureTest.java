@@ -40,6 +40,9 @@ final class ArchitectureTest {
     /** The classes that create the real clock, random generator and threads, which all others get injected. */
     private static final String ADAPTERS = tree("member.system");
 
+    /** Part of the real disk, which the simulation replaces as a whole. */
+    private static final String DISK_THREAD = "dev.akkad.store.journal.GenerationKeeper";
+
     /** Loaded only by a test that has gRPC itself. */
     private static final String GRPC_ADAPTERS = "dev.akkad.embed.sim.Simulated";
 
@@ -157,6 +160,8 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule TIME_CHANCE_AND_THREADS_ARE_INJECTED = noClasses()
             .that(resideInAnyPackage(layersUpTo(LAST_INJECTED_LAYER)).and(notIn(ADAPTERS)))
+            .and()
+            .doNotHaveFullyQualifiedName(DISK_THREAD)
             .should()
             .accessTargetWhere(ForbiddenCalls.FORBIDDEN)
             .because("the simulation replays these layers from a seed");

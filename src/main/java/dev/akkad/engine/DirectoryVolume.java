@@ -27,7 +27,7 @@ record DirectoryVolume(ServerSettings settings, Identity identity) implements Vo
             }
             HostedMember hosted = Volume.host(MemberWiring.settings(settings, identity), directory.space()::low);
             DiskPorts ports = new DiskPorts(directory, directory.openJournal(), hosted);
-            return new Opened(hosted, ports.journal(), ports, ports, ports, directory::requireHealthy, ports);
+            return new Opened(hosted, ports.journal(), ports, ports, ports, ports);
         } catch (IOException | RuntimeException e) {
             directory.close();
             throw e;

@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
 final class Incarnation {
     private static final Logger LOG = LoggerFactory.getLogger(Incarnation.class);
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
     private static final Duration FENCE_LIMIT = Duration.ofSeconds(2);
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
@@ -92,7 +91,7 @@ final class Incarnation {
         return EngineThreads.join(port).ports().get(0);
     }
 
-    /** What the actors cannot report themselves: that they are gone, or stuck in a database that has failed. */
+    /** What the actors cannot report themselves: that they are gone. */
     private void watch(ActorSystem<?> actors, BiConsumer<ExitReason, String> fatal) {
         Runnable terminated = () -> {
             if (!isKilled) {
@@ -101,15 +100,6 @@ final class Incarnation {
         };
         // Scala's thenRun would start the JDK's common pool.
         var unused = actors.getWhenTerminated().thenRunAsync(terminated, Runnable::run);
-        Runnable poll = () -> {
-            try {
-                volume.health().require();
-            } catch (IOException e) {
-                fatal.accept(ExitReason.DISK, String.valueOf(e.getMessage()));
-            }
-        };
-        var unusedTimer = actors.scheduler()
-                .scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, poll, actors.executionContext());
     }
 
     HostedMember hosted() {

@@ -19,7 +19,6 @@ final class MemoryVolume implements Volume {
     public Opened open() {
         DataDirectory directory = disk.open();
         MemoryPorts ports = new MemoryPorts(directory);
-        return new Opened(
-                Volume.host(settings, () -> false), directory.journal(), ports, ports, () -> {}, () -> {}, disk::letGo);
+        return new Opened(Volume.host(settings, () -> false), directory.journal(), ports, ports, () -> {}, disk::letGo);
     }
 }

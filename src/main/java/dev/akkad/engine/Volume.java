@@ -23,14 +23,7 @@ interface Volume {
             MemberPorts.Incoming incoming,
             MemberPorts.StoreSource stores,
             MemberPorts.Reclaim reclaim,
-            Health health,
             Closeable release) {}
-
-    @FunctionalInterface
-    interface Health {
-        /** Throws if the volume has failed in the background. */
-        void require() throws IOException;
-    }
 
     /** A member that has not started yet, on the real clock. */
     static HostedMember host(MemberSettings settings, BooleanSupplier isSpaceLow) {

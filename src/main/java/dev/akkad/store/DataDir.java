@@ -3,16 +3,16 @@ package dev.akkad.store;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.store.journal.JournalDamagedException;
+import dev.akkad.store.journal.JournalFiles;
 import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalMark;
+import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDamagedException;
-import dev.akkad.store.level.LevelDb;
 import dev.akkad.store.level.LevelDriver;
-import dev.akkad.store.level.LevelFiles;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
-import dev.akkad.store.level.StoreHandle;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.Closeable;
@@ -20,10 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member's data directory: its lock, its identity, and two LevelDB databases, the journal and the store.
+ * A member's data directory: its lock, its identity, the journal and the store.
  *
- * <p>This object owns both databases; the journals and stores that it returns share them. When an actor restarts and
- * opens the journal or store again, it gets a fresh instance at the durable state. The previous instance can no longer
- * write, but its readers may finish: a database closes only after its last reader.
+ * <p>When an actor restarts and opens the journal or store again, it gets a fresh instance at the durable state. The
+ * previous instance can no longer write.
  *
  * <p>Installing a snapshot takes three steps: {@link #incoming} receives and syncs it; the caller records the
  * installation in its journal; {@link #adopt} names it as the store in the {@link IdentityFile}. A received snapshot that the
@@ -80,13 +77,13 @@ public final class DataDir implements Closeable {
     private final DirectoryLock lock;
     private final @Nullable DirectoryLock journalLock;
     private final SpaceGuard space;
-    /** Databases verified at startup and not yet opened. */
-    private final Map<Path, LevelFiles> verified = new TreeMap<>();
 
     private @Nullable IdentityFile identity;
-    private @Nullable StoreHandle journalHandle;
+    /** Verified at startup and not yet opened. */
+    private @Nullable JournalVerification verifiedJournal;
+
+    private @Nullable LevelJournal journal;
     private @Nullable Tables tables;
-    private int openDatabases;
     private boolean closed;
 
     private DataDir(DataDirLayout layout, Settings settings, DirectoryLock lock, @Nullable DirectoryLock journalLock)
@@ -177,9 +174,7 @@ public final class DataDir implements Closeable {
         }
         JournalMark.Content mark = JournalMark.read(layout.journalMark());
         boolean neverWritten = mark != null && mark.last() == 0;
-        if (!neverWritten
-                && !layout.isJournalAway()
-                && !Files.exists(layout.journal().resolve("CURRENT"))) {
+        if (!neverWritten && !layout.isJournalAway() && !JournalFiles.exists(layout.journal())) {
             throw new JournalDamagedException(gone + "its journal is missing" + advice);
         }
     }
@@ -189,11 +184,7 @@ public final class DataDir implements Closeable {
         if (identity == null) {
             return;
         }
-        try {
-            verified.put(layout.journal(), LevelFiles.verify(layout.journal()));
-        } catch (LevelDamagedException e) {
-            throw journalDamaged(e);
-        }
+        verifiedJournal = JournalVerification.of(layout.journal(), layout.journalMark());
         if (identity.format() != IdentityFile.FORMAT) {
             throw new IOException("data directory " + layout.root() + " is of format " + identity.format());
         }
@@ -208,23 +199,12 @@ public final class DataDir implements Closeable {
         if (identity == null) {
             space.start();
         } else {
-            space.restart(verified.values().stream()
-                    .mapToLong(LevelFiles::openingBytes)
-                    .max()
-                    .orElse(0));
+            space.restart(0);
         }
-    }
-
-    private static JournalDamagedException journalDamaged(LevelDamagedException e) {
-        return new JournalDamagedException(
-                e.getMessage() + "; replace this member, do not start it on what is left", e);
     }
 
     /** Finishes or discards what a crash left half done. */
     private void sweep() throws IOException {
-        for (LevelFiles files : verified.values()) {
-            files.deleteLeftovers();
-        }
         for (Path path : Directories.list(layout.member())) {
             String name = path.getFileName().toString();
             if (name.endsWith(".part") || name.endsWith(".tmp")) {
@@ -263,7 +243,7 @@ public final class DataDir implements Closeable {
             return true;
         }
         JournalMark.Content mark = JournalMark.read(layout.journalMark());
-        return journalHandle == null && mark != null && mark.last() == 0;
+        return journal == null && mark != null && mark.last() == 0;
     }
 
     /** Assigns the directory to a member. Does nothing if that member already owns it; throws if another does. */
@@ -300,7 +280,7 @@ public final class DataDir implements Closeable {
         Directories.delete(layout.journal());
         Directories.delete(layout.identity());
         identity = null;
-        verified.clear();
+        verifiedJournal = null;
         closeTables();
         discard(index -> true);
     }
@@ -309,15 +289,22 @@ public final class DataDir implements Closeable {
     public synchronized LevelJournal openJournal() throws IOException {
         requireFounded();
         requireJournal(layout);
-        try {
-            StoreHandle handle = usable(journalHandle, layout.journal(), settings.journal());
-            journalHandle = handle;
-            JournalHistory history =
-                    new JournalHistory(layout.history(), settings.keepsLog(), JournalHistory.FILE_BYTES);
-            return LevelJournal.open(handle, layout.journalMark(), space, history);
-        } catch (LevelDamagedException e) {
-            throw journalDamaged(e);
+        if (journal != null) {
+            journal.close();
         }
+        JournalVerification found = verifiedJournal != null
+                ? verifiedJournal
+                : JournalVerification.of(layout.journal(), layout.journalMark());
+        verifiedJournal = null;
+        JournalHistory history = new JournalHistory(layout.history(), settings.keepsLog());
+        journal = LevelJournal.open(found, settings.journal(), space, history);
+        return journal;
+    }
+
+    /** Visits every journal record on disk, those of the history first. The journal must not be open. */
+    public synchronized void replayHistory(JournalLog.Visitor visitor) throws IOException {
+        JournalHistory.replay(
+                layout.history(), JournalVerification.of(layout.journal(), layout.journalMark()), visitor);
     }
 
     /** Opens the store at its durable state. A store returned earlier can no longer write. */
@@ -328,26 +315,6 @@ public final class DataDir implements Closeable {
         }
         tables.recover();
         return new TableStore(tables, space);
-    }
-
-    private StoreHandle usable(@Nullable StoreHandle open, Path directory, LevelSettings with) throws IOException {
-        if (open != null) {
-            if (!open.hasFailed() && !open.isClosed() && open.directory().equals(directory)) {
-                return open;
-            }
-            open.close();
-        }
-        LevelFiles files = verified.remove(directory);
-        LevelDb db = space.open(files == null ? LevelFiles.verify(directory) : files, with);
-        openDatabases++;
-        return new StoreHandle(db, this::databaseClosed);
-    }
-
-    /** Throws if a database has failed in the background. Call it periodically; it does not wait for writes. */
-    public void requireHealthy() throws IOException {
-        for (LevelDb db : space.databases()) {
-            db.requireHealthy();
-        }
     }
 
     private void requireFounded() throws IOException {
@@ -416,15 +383,7 @@ public final class DataDir implements Closeable {
         return layout.root();
     }
 
-    private synchronized void databaseClosed() {
-        openDatabases--;
-        unlockIfDone();
-    }
-
-    private void unlockIfDone() {
-        if (!closed || openDatabases > 0) {
-            return;
-        }
+    private void unlock() {
         try (lock;
                 journalLock) {
             if (journalLock != null && Files.getOwner(layout.journalHome()).equals(Files.getOwner(layout.member()))) {
@@ -436,17 +395,21 @@ public final class DataDir implements Closeable {
         }
     }
 
-    /** Closes the databases. The lock is released once their last reader is done. */
+    /** Closes the journal and the store, and releases the lock. */
     @Override
     public synchronized void close() {
         if (closed) {
             return;
         }
         closed = true;
-        if (journalHandle != null) {
-            journalHandle.close();
+        try {
+            if (journal != null) {
+                journal.close();
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot close the journal of {}", layout.root(), e);
         }
         closeTables();
-        unlockIfDone();
+        unlock();
     }
 }

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.store.journal.JournalFiles;
 import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.net.URI;
@@ -48,7 +49,7 @@ final class JournalHome {
             return null;
         }
         claim(layout);
-        if (Files.exists(layout.journal().resolve("CURRENT"))) {
+        if (JournalFiles.exists(layout.journal())) {
             Directories.delete(inside);
         }
         return DirectoryLock.take(link);
@@ -96,12 +97,7 @@ final class JournalHome {
         Path home = Files.createTempDirectory(walDir, "akkad-");
         try {
             if (Files.exists(journal)) {
-                Path copy = home.resolve("journal");
-                Directories.createPrivate(copy);
-                for (Path file : Directories.list(journal)) {
-                    Files.copy(file, copy.resolve(file.getFileName()));
-                }
-                Directories.syncAll(copy);
+                JournalFiles.copy(journal, home.resolve("journal"));
             }
             Directories.sync(walDir);
             return home;

@@ -200,7 +200,7 @@ final class DataDirTest {
 
     @Test
     void missingJournalUnderAnIdentityIsRefused() throws IOException {
-        for (String lost : List.of("journal", "journal.mark", "journal/CURRENT")) {
+        for (String lost : List.of("journal", "journal.mark", "journal/1")) {
             Path root = used(temp.resolve("without-" + lost.replace('/', '-')));
             Directories.delete(root.resolve("member").resolve(lost));
             assertThatThrownBy(() -> open(root))
@@ -255,8 +255,8 @@ final class DataDirTest {
     @Test
     void damageFoundAtTheStartLeavesEveryFileAsItIs() throws IOException {
         for (String database : List.of("journal", "tables-0")) {
-            for (String file :
-                    database.equals("journal") ? List.of("CURRENT", "MANIFEST-", ".log") : List.of("catalog", ".sst")) {
+            boolean isJournal = database.equals("journal");
+            for (String file : isJournal ? List.of(".log") : List.of("catalog", ".sst")) {
                 Path root = used(temp.resolve("data-" + database + file));
                 try (DataDir dir = open(root);
                         LevelJournal journal = dir.openJournal();
@@ -267,10 +267,12 @@ final class DataDirTest {
                         CheckpointStoreContract.writeAll(store);
                     }
                 }
-                Path victim = Directories.list(root.resolve("member").resolve(database)).stream()
-                        .filter(path -> path.getFileName().toString().contains(file))
-                        .findFirst()
-                        .orElseThrow();
+                Path victim = isJournal
+                        ? Fixtures.newestLog(root.resolve("member/journal"))
+                        : Directories.list(root.resolve("member").resolve(database)).stream()
+                                .filter(path -> path.getFileName().toString().contains(file))
+                                .findFirst()
+                                .orElseThrow();
                 byte[] bytes = Files.readAllBytes(victim);
                 bytes[10] ^= 1;
                 Files.write(victim, bytes);
@@ -282,7 +284,7 @@ final class DataDirTest {
                         .hasMessageNotContaining("\n");
                 assertThat(tree(root)).isEqualTo(before);
                 Files.delete(victim);
-                boolean unknown = file.equals(".log");
+                boolean unknown = !isJournal && file.equals(".log");
                 if (!unknown) {
                     assertThatThrownBy(() -> open(root)).isInstanceOf(DamagedException.class);
                 }
@@ -293,19 +295,14 @@ final class DataDirTest {
     @Test
     void damagedJournalIsOneClearLine() throws IOException {
         Path root = used(temp.resolve("data"));
-        Path log = Directories.list(root.resolve("member/journal")).stream()
-                .filter(path -> path.toString().endsWith(".log"))
-                .findFirst()
-                .orElseThrow();
+        Path log = Fixtures.newestLog(root.resolve("member/journal"));
         try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
             channel.truncate(20);
         }
-        try (DataDir dir = open(root)) {
-            assertThatThrownBy(dir::openJournal)
-                    .isInstanceOf(JournalDamagedException.class)
-                    .hasMessageContaining("record 3 was acknowledged")
-                    .hasMessageNotContaining("\n");
-        }
+        assertThatThrownBy(() -> open(root))
+                .isInstanceOf(JournalDamagedException.class)
+                .hasMessageContaining("record 3 was acknowledged")
+                .hasMessageNotContaining("\n");
     }
 
     private static DataDir.Settings settings(LongSupplier usableBytes) {

@@ -3,11 +3,8 @@ package dev.akkad.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.akkad.Slow;
-import dev.akkad.store.journal.JournalHistory;
-import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDamagedException;
 import dev.akkad.store.level.LevelDriver;
@@ -144,61 +141,8 @@ final class DriverFaultsTest {
         try {
             fill(LevelDriver.JAVA);
             assertWhole(LevelDriver.NATIVE);
-            try (JournalHistory.Writer file = new JournalHistory(root, true, 0).write(7)) {
-                file.publish();
-            }
-            assertThat(root.resolve("0000000000000000007")).exists();
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, before);
-        }
-    }
-
-    /** Too many open files look the same to a driver. */
-    @BothDrivers
-    void aTableThatCannotBeOpenedIsNoDamage(LevelDriver driver) throws IOException {
-        try (OpenDirectory open = open(driver)) {
-            open.append(100, 0);
-        }
-        open(driver).close();
-        try (DataDir verified = DataDir.open(root, Fixtures.settings(driver))) {
-            for (Path file : Directories.list(root.resolve("member/journal"))) {
-                if (file.toString().endsWith(".sst")) {
-                    Files.delete(file);
-                    Files.createSymbolicLink(file, Path.of("/proc/self")); // a directory of no length
-                }
-            }
-            assertThatThrownBy(verified::openJournal)
-                    .hasMessageContaining("LevelDB")
-                    .isNotInstanceOf(DamagedException.class);
-        }
-    }
-
-    @BothDrivers
-    void aTableThatCannotBeWrittenIsReported(LevelDriver driver) throws IOException {
-        try (OpenDirectory open = open(driver)) {
-            open.put(1, 100_000);
-            open.directory.requireHealthy();
-            for (int number = 1; number < 9; number++) {
-                Files.createDirectories(store().resolve("00000" + number + ".sst/in-the-way"));
-            }
-            open.put(1, 100);
-
-            Throwable failure = null;
-            while (failure == null) {
-                failure = catchThrowable(open.directory::requireHealthy);
-            }
-            assertThat(failure).hasMessageContaining("failed in the background").hasMessageContaining(".sst");
-        }
-    }
-
-    @Test
-    void aManifestThatTheNativeDriverCouldNotSyncIsReported() throws IOException {
-        try (OpenDirectory open = open(LevelDriver.NATIVE)) {
-            Files.writeString(
-                    store().resolve("LOG"),
-                    "a line\n".repeat(20_000) + "MANIFEST write: IO error\n",
-                    StandardOpenOption.APPEND);
-            assertThatThrownBy(open.directory::requireHealthy).hasMessageEndingWith("MANIFEST write: IO error");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Directories and settings for the tests of this package. */
@@ -31,7 +34,30 @@ public final class Fixtures {
 
     /** What is dropped from a journal below {@code root} is gone. */
     static JournalHistory noHistory(Path root) {
-        return new JournalHistory(root.resolve("history"), false, 0);
+        return new JournalHistory(root.resolve("history"), false);
+    }
+
+    /** The log of the newest generation that holds records. */
+    public static Path newestLog(Path journal) throws IOException {
+        for (Path generation : generations(journal).descendingMap().values()) {
+            for (Path file : Directories.list(generation)) {
+                if (file.toString().endsWith(".log") && Files.size(file) > 0) {
+                    return file;
+                }
+            }
+        }
+        throw new AssertionError(journal + " holds no record");
+    }
+
+    /** The generations of a journal or its history, by number. */
+    public static NavigableMap<Long, Path> generations(Path journal) throws IOException {
+        NavigableMap<Long, Path> generations = new TreeMap<>();
+        for (Path path : Directories.list(journal)) {
+            if (Files.isDirectory(path) && path.getFileName().toString().matches("\\d+")) {
+                generations.put(Long.valueOf(path.getFileName().toString()), path);
+            }
+        }
+        return generations;
     }
 
     /** The store in {@code directory}, which is created if it is missing. */

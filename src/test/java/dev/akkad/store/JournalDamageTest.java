@@ -1,16 +1,20 @@
 package dev.akkad.store;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
+import dev.akkad.store.journal.ChainedRecord;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalLog.Record;
 import dev.akkad.store.journal.JournalMark;
+import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,42 +41,43 @@ final class JournalDamageTest {
         return records;
     }
 
-    /** Each record an append of its own. @param inTables whether a reopening moves them from the log to a table */
-    private Path journal(String name, LevelDriver driver, boolean inTables) throws IOException {
+    /** Each record an append of its own. */
+    private Path journal(String name, LevelDriver driver) throws IOException {
         Path root = Files.createDirectory(temp.resolve(name));
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
+        try (LevelJournal journal = Journals.open(root, driver)) {
             for (Record record : records()) {
-                open.journal().append(List.of(record), 0);
+                journal.append(List.of(record), 0);
             }
-        }
-        if (inTables) {
-            JournalUnderTest.open(root, Fixtures.small(driver)).close();
         }
         return root;
     }
 
     private static List<Record> replay(Path root, LevelDriver driver) throws IOException {
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
-            return JournalLogContract.replayAll(open.journal());
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            return JournalLogContract.replayAll(journal);
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     void noFlippedByteOfTheLogShortensTheJournal(LevelDriver driver) throws IOException {
-        assertThat(flipEveryByte(journal("journal", driver, false), driver)).isGreaterThan(200);
+        assertThat(flipEveryByte(journal("journal", driver), driver)).isGreaterThan(200);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void noFlippedByteOfTheTablesShortensTheJournal(LevelDriver driver) throws IOException {
-        assertThat(flipEveryByte(journal("journal", driver, true), driver)).isGreaterThan(200);
+    void noFlippedByteOfAFormat1TableShortensTheJournal(LevelDriver driver) throws IOException {
+        Path root = Files.createDirectory(temp.resolve("journal"));
+        Format1Journal.write(root, driver, records(), 1, 1);
+        Format1Journal.migrate(root);
+        assertThat(flipEveryByte(root, driver)).isGreaterThan(200);
     }
 
     /** Returns the number of flips that were detected; the others did no harm. */
     private int flipEveryByte(Path root, LevelDriver driver) throws IOException {
         int noticed = 0;
-        List<Path> files = new ArrayList<>(Directories.list(root.resolve("journal")));
+        List<Path> files = new ArrayList<>(Directories.list(
+                Fixtures.generations(root.resolve("journal")).firstEntry().getValue()));
         files.add(root.resolve("journal.mark"));
         for (Path file : files) {
             String name = file.getFileName().toString();
@@ -115,8 +120,8 @@ final class JournalDamageTest {
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     void lostLastBatchIsNoticed(LevelDriver driver) throws IOException {
-        Path root = journal("journal", driver, false);
-        Path log = onlyLog(root);
+        Path root = journal("journal", driver);
+        Path log = Fixtures.newestLog(root.resolve("journal"));
         byte[] bytes = Files.readAllBytes(log);
         Arrays.fill(bytes, used(bytes) - 20, bytes.length, (byte) 0);
         Files.write(log, bytes);
@@ -125,30 +130,119 @@ final class JournalDamageTest {
                 .hasMessageContaining("ends at record 3, but record 4 was acknowledged");
     }
 
-    private static Path onlyLog(Path root) throws IOException {
-        List<Path> logs = Directories.list(root.resolve("journal")).stream()
-                .filter(path -> path.toString().endsWith(".log"))
-                .toList();
-        assertThat(logs).hasSize(1);
-        return logs.get(0);
+    @BothDrivers
+    void unacknowledgedTornWriteIsNoDamage(LevelDriver driver) throws IOException {
+        assertTornWriteIsDropped(driver, new byte[20_000]);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void unacknowledgedTornWriteIsNoDamage(LevelDriver driver) throws IOException {
-        Path root = journal("journal", driver, false);
-        byte[] mark = Files.readAllBytes(root.resolve("journal.mark"));
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
-            open.journal().append(List.of(new Record(RECORDS + 1, 9, Bytes.wrap(new byte[100_000]))), 0);
+    /** The value is the log of a journal that is further on, so LevelDB's sequence numbers in it do follow. */
+    @BothDrivers
+    void tornWriteThatHoldsALevelDbLogIsNoDamage(LevelDriver driver) throws IOException {
+        Path other = Files.createDirectory(temp.resolve("other"));
+        try (LevelJournal journal = Journals.open(other, driver)) {
+            for (long sequence = 1; sequence <= RECORDS + 1; sequence++) {
+                journal.append(JournalLogContract.records(sequence, sequence), 0);
+            }
         }
-        Path log = onlyLog(root);
+        ByteArrayOutputStream value = new ByteArrayOutputStream();
+        value.writeBytes(new byte[8192]);
+        value.writeBytes(Files.readAllBytes(Fixtures.newestLog(other.resolve("journal"))));
+        assertTornWriteIsDropped(driver, value.toByteArray());
+    }
+
+    private void assertTornWriteIsDropped(LevelDriver driver, byte[] payload) throws IOException {
+        Path root = Files.createDirectory(temp.resolve("journal"));
+        byte[] mark;
+        int whole;
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(), 0);
+            mark = Files.readAllBytes(root.resolve("journal.mark"));
+            whole = used(Files.readAllBytes(Fixtures.newestLog(root.resolve("journal"))));
+            journal.append(List.of(new Record(RECORDS + 1, 9, Bytes.wrap(payload))), 0);
+        }
+        Path log = Fixtures.newestLog(root.resolve("journal"));
         byte[] bytes = Files.readAllBytes(log);
-        // The first page never reached the disk, those after it did.
-        Arrays.fill(bytes, 0, Math.min(4096, bytes.length), (byte) 0);
+        // The first page never reached the disk again, those after it did.
+        Arrays.fill(bytes, whole, 4096, (byte) 0);
         Files.write(log, bytes);
         Files.write(root.resolve("journal.mark"), mark);
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            assertThat(JournalLogContract.replayAll(journal)).isEqualTo(records());
+            journal.append(JournalLogContract.records(RECORDS + 1, RECORDS + 1), 0);
+        }
+        assertThat(replay(root, driver))
+                .startsWith(records().toArray(Record[]::new))
+                .hasSize(RECORDS + 1);
+    }
+
+    /** A power cut has brought back the mark file of the generation's beginning, so it proves nothing. */
+    @BothDrivers
+    void damageBeforeALaterWriteIsNoticedWithoutTheMarkFile(LevelDriver driver) throws IOException {
+        Path root = journal("journal", driver);
+        Journals.forgetUnsyncedMarks(root, 0, 0);
+        assertThat(JournalVerification.of(root.resolve("journal"), root.resolve("journal.mark"))
+                        .mark()
+                        .last())
+                .isEqualTo(RECORDS);
+        Path log = Fixtures.newestLog(root.resolve("journal"));
+        byte[] bytes = Files.readAllBytes(log);
+        for (int write = 0; write < RECORDS - 1; write++) {
+            byte[] damaged = bytes.clone();
+            damaged[write * bytes.length / RECORDS + 50] ^= 1;
+            Files.write(log, damaged);
+            assertThatThrownBy(() -> replay(root, driver))
+                    .isInstanceOf(JournalDamagedException.class)
+                    .hasMessageContaining("damaged LevelDB log");
+        }
+    }
+
+    @BothDrivers
+    void noLostGenerationShortensTheJournal(LevelDriver driver) throws IOException {
+        Path root = Files.createDirectory(temp.resolve("journal"));
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            Journals.fillGenerations(journal, 3);
+        }
+        Record second = replay(root, driver).get(1);
+        Record first = replay(root, driver).get(0);
+        Journals.forgetUnsyncedMarks(
+                root,
+                2,
+                ChainedRecord.of(second, ChainedRecord.of(first, 0).checksum()).checksum());
+        for (Path generation : Fixtures.generations(root.resolve("journal")).values()) {
+            Path log = Directories.list(generation).stream()
+                    .filter(file -> file.toString().endsWith(".log"))
+                    .findAny()
+                    .orElseThrow();
+            for (Path lost : List.of(generation, log)) {
+                Path away = Files.move(lost, temp.resolve("away"));
+                assertThatThrownBy(() -> replay(root, driver))
+                        .as("without %s", lost)
+                        .isInstanceOf(JournalDamagedException.class)
+                        .hasMessageContaining("is missing");
+                Files.move(away, lost);
+            }
+        }
+        assertThat(replay(root, driver)).hasSize(3);
+    }
+
+    @BothDrivers
+    void newerGenerationsUnderAnOlderCopyAreNamed(LevelDriver driver) throws IOException {
+        Path root = journal("journal", driver);
+        Path backup = temp.resolve("backup");
+        Fixtures.copy(root, backup);
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            Journals.fillGenerations(journal, 2);
+        }
+        Directories.delete(root.resolve("journal/1"));
+        Fixtures.copy(backup.resolve("journal/1"), root.resolve("journal/1"));
+        Files.copy(backup.resolve("journal.mark"), root.resolve("journal.mark"), REPLACE_EXISTING);
+
+        assertThatThrownBy(() -> replay(root, driver))
+                .isInstanceOf(JournalDamagedException.class)
+                .hasMessageContaining("generations [2, 3] are newer than journal.mark");
+        Directories.delete(root.resolve("journal/2"));
+        Directories.delete(root.resolve("journal/3"));
         assertThat(replay(root, driver)).isEqualTo(records());
-        assertThat(replay(root, driver)).as("and again").isEqualTo(records());
     }
 
     @ParameterizedTest
@@ -156,9 +250,11 @@ final class JournalDamageTest {
     void imageTakenWhileTheJournalIsOpenIsWhole(LevelDriver driver) throws IOException {
         Path root = Files.createDirectory(temp.resolve("journal"));
         Path image = temp.resolve("image");
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
-            open.journal().append(records(), 0);
-            Fixtures.copy(root, image);
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(), 0);
+            // Only the generation in use: the next one may still be opening.
+            Fixtures.copy(root.resolve("journal/1"), image.resolve("journal/1"));
+            Files.copy(root.resolve("journal.mark"), image.resolve("journal.mark"));
         }
         assertThat(replay(image, driver)).isEqualTo(records());
     }
@@ -166,7 +262,7 @@ final class JournalDamageTest {
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     void removedDatabaseIsNoticed(LevelDriver driver) throws IOException {
-        Path root = journal("journal", driver, false);
+        Path root = journal("journal", driver);
         Directories.delete(root.resolve("journal"));
         assertThatThrownBy(() -> replay(root, driver)).isInstanceOf(JournalDamagedException.class);
     }
@@ -174,7 +270,7 @@ final class JournalDamageTest {
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     void tornMarkFileIsForgivenOnlyBesideRecords(LevelDriver driver) throws IOException {
-        Path root = journal("journal", driver, true);
+        Path root = journal("journal", driver);
         Path mark = root.resolve("journal.mark");
         Files.write(mark, new byte[JournalMark.BYTES]);
         assertThatCode(() -> replay(root, driver)).doesNotThrowAnyException();
@@ -189,20 +285,21 @@ final class JournalDamageTest {
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     void missingMarkFileBesideRecordsIsDamage(LevelDriver driver) throws IOException {
-        Path root = journal("journal", driver, false);
+        Path root = journal("journal", driver);
         Files.delete(root.resolve("journal.mark"));
         assertThatThrownBy(() -> replay(root, driver))
                 .isInstanceOf(JournalDamagedException.class)
                 .hasMessageContaining("journal.mark is missing");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
+    @BothDrivers
     void olderMarkAfterPowerLossIsNoDamage(LevelDriver driver) throws IOException {
-        Path root = journal("journal", driver, false);
-        byte[] old = Files.readAllBytes(root.resolve("journal.mark"));
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
-            open.journal().append(List.of(new Record(RECORDS + 1, 0, Bytes.EMPTY)), 2);
+        Path root = Files.createDirectory(temp.resolve("journal"));
+        byte[] old;
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(), 0);
+            old = Files.readAllBytes(root.resolve("journal.mark"));
+            journal.append(List.of(new Record(RECORDS + 1, 0, Bytes.EMPTY)), 2);
         }
         Files.write(root.resolve("journal.mark"), old);
         assertThat(replay(root, driver)).hasSize(RECORDS - 1);
@@ -211,10 +308,10 @@ final class JournalDamageTest {
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
     void journalOfAnotherHistoryIsNoticed(LevelDriver driver) throws IOException {
-        Path root = journal("journal", driver, false);
+        Path root = journal("journal", driver);
         Path other = Files.createDirectory(temp.resolve("other"));
-        try (JournalUnderTest open = JournalUnderTest.open(other, Fixtures.small(driver))) {
-            open.journal().append(JournalLogContract.records(1, RECORDS), 0);
+        try (LevelJournal journal = Journals.open(other, driver)) {
+            journal.append(JournalLogContract.records(1, RECORDS), 0);
         }
         Directories.delete(root.resolve("journal"));
         Fixtures.copy(other.resolve("journal"), root.resolve("journal"));

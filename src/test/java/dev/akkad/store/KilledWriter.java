@@ -22,9 +22,6 @@ final class KilledWriter {
         dir.found(ME);
         LevelJournal journal = dir.openJournal();
         TableStore store = dir.openStore();
-        Thread reclaimer = new Thread(() -> reclaimForEver(journal));
-        reclaimer.setDaemon(true);
-        reclaimer.start();
         Random random = new Random(journal.lastSequence());
         while (true) {
             long sequence = journal.lastSequence() + 1;
@@ -38,17 +35,6 @@ final class KilledWriter {
             store.write(store.seal());
             System.out.write((sequence + " " + index + "\n").getBytes(StandardCharsets.US_ASCII));
             System.out.flush();
-        }
-    }
-
-    private static void reclaimForEver(LevelJournal journal) {
-        try {
-            while (true) {
-                journal.reclaim();
-                Thread.onSpinWait();
-            }
-        } catch (IOException e) {
-            System.err.println(e);
         }
     }
 }

@@ -1,169 +1,202 @@
 package dev.akkad.store;
 
+import static dev.akkad.store.JournalLogContract.records;
+import static dev.akkad.store.JournalLogContract.replayAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.store.journal.JournalLog.Record;
-import dev.akkad.store.level.LevelCursor;
-import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
-import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.NavigableMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.DBIterator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-@Slow
 final class LevelJournalTest {
-    private static final int PAYLOAD_BYTES = 8 * 1024;
     private static final int MIB = 1024 * 1024;
 
     @TempDir
     Path root;
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void diskStaysBoundedWhileMuchIsAppendedAndDropped(LevelDriver driver) throws IOException {
-        Random random = new Random(1);
-        long biggest = 0;
-        SpaceGuard littleRoom = new SpaceGuard(() -> 256L * MIB, SpaceGuard.Marks.DEFAULT, root.resolve("reserve"));
-        try (JournalUnderTest open = JournalUnderTest.open(
-                root, LevelSettings.journal().withDriver(driver), Fixtures.noHistory(root), littleRoom)) {
-            LevelJournal journal = open.journal();
-            for (int round = 0; round < 30; round++) {
-                append(journal, 512, random);
-                journal.append(List.of(new Record(journal.lastSequence() + 1, 0, Bytes.EMPTY)), journal.lastSequence());
-                assertThat(journal.lastSequence() - journal.firstSequence()).isLessThan(3);
-                journal.reclaim();
-                biggest = Math.max(biggest, journal.fileBytes());
-            }
-            assertThat(biggest).as("120 MiB were written").isLessThan(60L * MIB);
-            assertThat(JournalLogContract.replayAll(journal)).hasSize(1);
+    private NavigableMap<Long, Path> generations() throws IOException {
+        return Fixtures.generations(root.resolve("journal"));
+    }
+
+    private List<Record> replay(LevelDriver driver) throws IOException {
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            return replayAll(journal);
         }
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
-            assertThat(JournalLogContract.replayAll(open.journal())).hasSize(1);
+    }
+
+    @BothDrivers
+    void aCompactionDeletesTheGenerationsBelowItAndNoneHasATable(LevelDriver driver) throws IOException {
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            Journals.fillGenerations(journal, 6);
+            journal.append(List.of(new Record(7, 0, Bytes.EMPTY)), 4);
+            assertThat(replayAll(journal)).extracting(Record::sequence).containsExactly(5L, 6L, 7L);
         }
+        assertThat(generations()).containsOnlyKeys(5L, 6L, 7L);
+        assertThat(replay(driver)).hasSize(3);
+        for (Path generation : generations().values()) {
+            assertThat(generation).isDirectoryNotContaining("glob:**.{sst,ldb}");
+        }
+    }
+
+    @BothDrivers
+    void eitherDriverOpensAGenerationOfTheOther(LevelDriver driver) throws IOException {
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(1, 3), 0);
+        }
+        List<Bytes> values = new ArrayList<>();
+        try (DB db = Format1Journal.open(root.resolve("journal/1"), other(driver));
+                DBIterator all = db.iterator()) {
+            all.seek(new byte[] {1});
+            all.forEachRemaining(entry -> values.add(Bytes.wrap(entry.getValue())));
+        }
+        assertThat(values).isEqualTo(records(1, 3).stream().map(Record::payload).toList());
+        assertThat(replay(driver))
+                .as("although the driver made a table of the log")
+                .isEqualTo(records(1, 3));
+    }
+
+    private static LevelDriver other(LevelDriver driver) {
+        return driver == LevelDriver.NATIVE ? LevelDriver.JAVA : LevelDriver.NATIVE;
+    }
+
+    @BothDrivers
+    void aStartDeletesDroppedGenerationsUnread(LevelDriver driver) throws IOException {
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            Journals.fillGenerations(journal, 1);
+            Journals.dropAll(journal);
+        }
+        Files.writeString(Files.createDirectory(root.resolve("journal/0")).resolve("000005.sst"), "damaged");
+        Files.createDirectory(root.resolve("journal/1.tmp"));
+
+        assertThat(replay(driver)).hasSize(1);
+        assertThat(root.resolve("journal").toFile().list()).containsExactly("2");
     }
 
     @Test
-    void aBusyJournalLeavesItsTablesToLevelDb() throws IOException {
-        Random random = new Random(1);
-        Path log = root.resolve("journal/LOG");
-        try (JournalUnderTest open =
-                JournalUnderTest.open(root, LevelSettings.journal().withDriver(LevelDriver.NATIVE))) {
-            LevelJournal journal = open.journal();
-            for (int round = 0; round < 8; round++) {
-                append(journal, 512, random);
-                journal.append(List.of(new Record(journal.lastSequence() + 1, 0, Bytes.EMPTY)), journal.lastSequence());
-                journal.reclaim();
+    void restartsWithEitherDriverAddNoGenerations() throws IOException {
+        LevelDriver driver = LevelDriver.NATIVE;
+        for (int start = 1; start <= 8; start++) {
+            driver = other(driver);
+            LevelSettings settings = LevelSettings.journal().withDriver(driver);
+            try (LevelJournal journal = Journals.open(root, settings, Fixtures.endlessSpace(root))) {
+                journal.append(records(start, start), 0);
+                assertThat(replayAll(journal)).isEqualTo(records(1, start));
             }
-            assertThat(log).content().doesNotContain("Manual compaction");
-
-            journal.reclaim();
-
-            assertThat(log).content().contains("Manual compaction");
-            assertThat(journal.fileBytes()).isLessThan(8L * MIB);
+            assertThat(replay(driver)).isEqualTo(records(1, start));
+            assertThat(generations()).hasSize(1);
         }
     }
 
-    private static void append(LevelJournal journal, int count, Random random) throws IOException {
-        List<Record> batch = new ArrayList<>();
-        for (int i = 1; i <= count; i++) {
-            byte[] payload = new byte[PAYLOAD_BYTES];
-            random.nextBytes(payload);
-            long sequence = journal.lastSequence() + i;
-            batch.add(new Record(sequence, sequence, Bytes.wrap(payload)));
+    @BothDrivers
+    void aGenerationThatWasCarriedOverButNotDeletedCountsOnce(LevelDriver driver) throws IOException {
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(1, 1), 0);
         }
-        journal.append(batch, 0);
+        Fixtures.copy(root.resolve("journal/1"), root.resolve("copy"));
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(2, 2), 0);
+        }
+        Files.move(root.resolve("copy"), root.resolve("journal/1"));
+
+        assertThat(replay(driver)).isEqualTo(records(1, 2));
+        assertThat(generations()).containsOnlyKeys(2L);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void reclaimingAfterARestartRemovesWhatWasDroppedBefore(LevelDriver driver) throws IOException {
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
-            open.journal().append(JournalLogContract.records(1, 5000), 0);
-            open.journal().append(List.of(new Record(5001, 0, Bytes.EMPTY)), 4990);
+    @BothDrivers
+    void aCrashWhileTheNextGenerationIsOpenedIsNoDamage(LevelDriver driver) throws IOException {
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            Journals.fillGenerations(journal, 1);
         }
-        try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(driver))) {
-            open.journal().reclaim();
-            open.journal().reclaim();
-            assertThat(JournalLogContract.replayAll(open.journal())).hasSize(11);
+        Path next = Files.createDirectory(root.resolve("journal/2"));
+        Files.write(next.resolve("MANIFEST-000001"), new byte[100]);
+        Files.write(next.resolve("000003.log"), new byte[100]);
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(2, 2), 0);
         }
-        try (StoreHandle handle = StoreHandle.open(root.resolve("journal"), Fixtures.small(driver))) {
-            int left = handle.read(db -> count(db));
-            assertThat(left).as("records and the mark").isEqualTo(12);
+        assertThat(replay(driver)).hasSize(2);
+        assertThat(generations()).hasSize(2);
+    }
+
+    @BothDrivers
+    void aFormat1JournalIsGeneration0UntilItIsDropped(LevelDriver driver) throws IOException {
+        Format1Journal.write(root, driver, records(1, 5000), 1000, 3000);
+        assertThat(Journals.verify(root).mark().last()).isEqualTo(5000);
+        assertThatThrownBy(() -> replay(driver)).hasMessageContaining("format 1");
+        Format1Journal.migrate(root);
+
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(5001, 5002), 0);
+        }
+        assertThat(replay(driver)).isEqualTo(records(3000, 5002));
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            Journals.dropAll(journal);
+        }
+        assertThat(generations()).containsOnlyKeys(2L);
+    }
+
+    @Test
+    void aJournalOpenedAgainRefusesItsFormerWriter() throws IOException {
+        try (DataDir directory = DataDir.open(root, Fixtures.settings(LevelDriver.AUTO))) {
+            directory.found(new Identity(1, 2, "a"));
+            LevelJournal former = directory.openJournal();
+            former.append(records(1, 2), 0);
+            LevelJournal present = directory.openJournal();
+
+            assertThatThrownBy(() -> former.append(records(3, 3), 0)).hasMessageEndingWith("is closed");
+            present.append(records(3, 4), 0);
+            assertThat(replayAll(present)).isEqualTo(records(1, 4));
         }
     }
 
-    private static int count(LevelDb db) throws IOException {
-        int count = 0;
-        try (LevelCursor cursor = db.cursor(new byte[0])) {
-            while (cursor.next()) {
-                count++;
-            }
+    @BothDrivers
+    void aNearlyFullDiskRefusesAppendsButNoStart(LevelDriver driver) throws IOException {
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(1, 1), 0);
         }
-        return count;
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void formerWriterIsRefusedAfterATakeover(LevelDriver driver) throws IOException {
-        SpaceGuard space = Fixtures.endlessSpace(root);
-        Path mark = root.resolve("journal.mark");
-        try (StoreHandle handle = StoreHandle.open(root.resolve("journal"), Fixtures.small(driver));
-                LevelJournal former = LevelJournal.open(handle, mark, space, Fixtures.noHistory(root))) {
-            former.append(JournalLogContract.records(1, 2), 0);
-            try (LevelJournal present = LevelJournal.open(handle, mark, space, Fixtures.noHistory(root))) {
-                assertThatThrownBy(() -> former.append(JournalLogContract.records(3, 3), 0))
-                        .isInstanceOf(IOException.class)
-                        .hasMessageContaining("new writer");
-                present.append(JournalLogContract.records(3, 4), 0);
-                assertThat(JournalLogContract.replayAll(present)).hasSize(4);
-            }
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void appendOnANearlyFullDiskIsRefusedBeforeAnythingIsWritten(LevelDriver driver) throws IOException {
-        long[] usable = {Long.MAX_VALUE / 2};
+        AtomicLong usable = new AtomicLong(31L * MIB);
         SpaceGuard space =
-                new SpaceGuard(() -> usable[0], new SpaceGuard.Marks(64L * MIB, 32L * MIB, 0), root.resolve("reserve"));
-        try (StoreHandle handle = StoreHandle.open(root.resolve("journal"), Fixtures.small(driver));
-                LevelJournal journal =
-                        LevelJournal.open(handle, root.resolve("journal.mark"), space, Fixtures.noHistory(root))) {
-            journal.append(JournalLogContract.records(1, 1), 0);
-            usable[0] = 31L * MIB;
-            space.refresh();
-            assertThatThrownBy(() -> journal.append(JournalLogContract.records(2, 2), 0))
-                    .isInstanceOf(NoSpaceException.class);
-            usable[0] = Long.MAX_VALUE / 2;
-            journal.append(JournalLogContract.records(2, 2), 0);
-            assertThat(JournalLogContract.replayAll(journal)).hasSize(2);
+                new SpaceGuard(usable::get, new SpaceGuard.Marks(64L * MIB, 32L * MIB, 0), root.resolve("reserve"));
+        try (LevelJournal journal = Journals.open(root, Fixtures.small(driver), space)) {
+            assertThatThrownBy(() -> journal.append(records(2, 2), 0)).isInstanceOf(NoSpaceException.class);
+            assertThat(generations()).containsOnlyKeys(1L);
+            usable.set(Long.MAX_VALUE / 2);
+            journal.append(records(2, 2), 0);
         }
+        assertThat(replay(driver)).isEqualTo(records(1, 2));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void journalWrittenByOneDriverIsReadByTheOther(LevelDriver driver) throws IOException {
-        LevelDriver other = driver == LevelDriver.NATIVE ? LevelDriver.JAVA : LevelDriver.NATIVE;
-        for (int round = 0; round < 4; round++) {
-            LevelDriver turn = round % 2 == 0 ? driver : other;
-            try (JournalUnderTest open = JournalUnderTest.open(root, Fixtures.small(turn))) {
-                open.journal().append(JournalLogContract.records(round * 500L + 1, round * 500L + 500), 0);
-                assertThat(JournalLogContract.replayAll(open.journal()))
-                        .isEqualTo(JournalLogContract.records(1, round * 500L + 500));
-            }
+    /** The disk fills up between the append's own check and the opening. */
+    @BothDrivers
+    void noSpaceForTheNextGenerationCanBeRetried(LevelDriver driver) throws IOException {
+        Thread writer = Thread.currentThread();
+        AtomicBoolean isFull = new AtomicBoolean(true);
+        SpaceGuard space = new SpaceGuard(
+                () -> isFull.get() && !writer.equals(Thread.currentThread()) ? 1 : Long.MAX_VALUE / 2,
+                new SpaceGuard.Marks(MIB, MIB, 0),
+                root.resolve("reserve"));
+        try (LevelJournal journal = Journals.open(root, Fixtures.small(driver), space)) {
+            assertThatThrownBy(() -> journal.append(records(1, 1), 0)).isInstanceOf(NoSpaceException.class);
+            assertThat(Directories.list(root.resolve("journal"))).isEmpty();
+            isFull.set(false);
+            journal.append(records(1, 1), 0);
         }
+        assertThat(replay(driver)).isEqualTo(records(1, 1));
     }
 }

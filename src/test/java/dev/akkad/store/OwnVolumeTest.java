@@ -142,18 +142,13 @@ final class OwnVolumeTest {
     }
 
     @BothDrivers
-    void theJournalGivesSpaceBackOnceItsCompactionHasRoom(LevelDriver driver) throws IOException {
+    void theJournalGivesSpaceBackWithoutNeedingAny(LevelDriver driver) throws IOException {
         try (OpenDirectory open = open(driver)) {
-            for (int i = 0; i < 20; i++) {
-                open.append(MIB, 0);
-            }
-            open.append(1, 20);
-            leave(MIB);
-            assertThatThrownBy(open.journal::reclaim).isInstanceOf(NoSpaceException.class);
-            leave(200L * MIB);
-            open.journal.reclaim();
-            assertThat(open.journal.fileBytes()).isLessThan(8L * MIB);
+            open.append(64 * MIB, 0);
+            leave(33L * MIB);
+            open.append(1, 1);
         }
+        assertThat(usable()).isGreaterThan(90L * MIB);
     }
 
     @BothDrivers

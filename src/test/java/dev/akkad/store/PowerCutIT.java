@@ -59,7 +59,6 @@ final class PowerCutIT {
                         open.put(1, 25_000);
                         System.out.println("store acknowledged");
                     }
-                    open.journal.reclaim();
                     open.store.defragmentAll();
                 }
             }

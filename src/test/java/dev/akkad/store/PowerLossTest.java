@@ -48,12 +48,12 @@ final class PowerLossTest {
         LevelSettings settings = LevelSettings.journal().withDriver(driver);
         List<Record> records = new ArrayList<>();
         List<Path> copies = new ArrayList<>();
-        Path live = temp.resolve("live");
-        try (JournalUnderTest open = JournalUnderTest.open(live, settings)) {
+        Path live = Files.createDirectory(temp.resolve("live"));
+        try (LevelJournal journal = Journals.open(live, settings, Fixtures.endlessSpace(temp))) {
             copies.add(copy(live, copies.size()));
             for (int i = 1; i <= WRITES; i++) {
                 Record record = new Record(i, i, payload());
-                open.journal().append(List.of(record), 0);
+                journal.append(List.of(record), 0);
                 records.add(record);
                 copies.add(copy(live, copies.size()));
             }
@@ -71,16 +71,16 @@ final class PowerLossTest {
             throws IOException {
         Record next;
         int found;
-        try (JournalUnderTest open = JournalUnderTest.open(survivor, settings)) {
-            List<Record> replayed = JournalLogContract.replayAll(open.journal());
+        try (LevelJournal journal = Journals.open(survivor, settings, Fixtures.endlessSpace(temp))) {
+            List<Record> replayed = JournalLogContract.replayAll(journal);
             found = replayed.size();
             assertThat(found).isBetween(acknowledged, acknowledged + 1);
             assertThat(replayed).isEqualTo(records.subList(0, found));
             next = new Record(found + 1, found + 1, payload());
-            open.journal().append(List.of(next), 0);
+            journal.append(List.of(next), 0);
         }
-        try (JournalUnderTest open = JournalUnderTest.open(survivor, settings)) {
-            List<Record> replayed = JournalLogContract.replayAll(open.journal());
+        try (LevelJournal journal = Journals.open(survivor, settings, Fixtures.endlessSpace(temp))) {
+            List<Record> replayed = JournalLogContract.replayAll(journal);
             assertThat(replayed).hasSize(found + 1).endsWith(next);
         }
     }

@@ -12,7 +12,6 @@ import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.store.DataDir;
-import dev.akkad.store.LevelJournal;
 import dev.akkad.store.TableStore;
 import dev.akkad.wire.EntryCodec;
 import dev.akkad.wire.RequestText;
@@ -44,10 +43,9 @@ final class LogDump {
     static void dump(Job job) throws Failure, IOException {
         Path path = job.onlyFile("log dump");
         SnapshotFiles.requireDataDir(path);
-        try (DataDir directory = job.whenUnlocked(() -> DataDir.open(path));
-                LevelJournal journal = directory.openJournal()) {
+        try (DataDir directory = job.whenUnlocked(() -> DataDir.open(path))) {
             LogDump dump = new LogDump(job.io().out(), job.flags().isSet("whole"));
-            journal.replayHistory(record -> dump.record(record.payload()));
+            directory.replayHistory(record -> dump.record(record.payload()));
             try (TableStore store = directory.openStore()) {
                 dump.end(store.durableIndex());
             }

@@ -65,13 +65,9 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
 
     @Override
     public void run() throws IOException {
-        try {
-            journal.reclaim();
-        } finally {
-            TableStore store = opened;
-            if (store != null) {
-                store.reclaim(member.env().settings().limits().quotaBytes());
-            }
+        TableStore store = opened;
+        if (store != null) {
+            store.reclaim(member.env().settings().limits().quotaBytes());
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.akkad.member.node;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.DispatcherSelector;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.Clock;
 import dev.akkad.member.ExitReason;
@@ -31,7 +30,6 @@ import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
 import dev.akkad.store.TableStore;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -50,14 +48,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
-    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
     private static final long HAND_OVER_MILLIS_MAX = 700;
     private static final long LAST_WRITE_MILLIS_MAX = 400;
 
     private final HostedMember hosted;
     private final MemberContext member;
     private final MemberNode node;
-    private final DataDir directory;
     private final DiskPorts disk;
     private final BiConsumer<ExitReason, String> fatal;
     private final PeerPort peerPort;
@@ -77,7 +73,6 @@ public final class MemberSystem {
         this.hosted = hosted;
         this.member = hosted.context();
         this.node = hosted.node();
-        this.directory = directory;
         this.disk = new DiskPorts(directory, journal, hosted);
         this.fatal = fatal;
         MemberSettings settings = member.env().settings();
@@ -105,7 +100,6 @@ public final class MemberSystem {
                     supervision);
             node.reports.mailboxes(this::mailboxes);
             var unused = system.getWhenTerminated().thenRun(this::ended);
-            watchDatabases(supervision);
         } catch (RuntimeException e) {
             peerPort.close();
             throw e;
@@ -180,19 +174,6 @@ public final class MemberSystem {
                 .isPresent();
         RemoteSettings greeting = flags.withGreeted(peers); // they have quarantined the system that asked
         return hasMoved ? greeting : own.atStart(greeting, isNamed);
-    }
-
-    /** Polls on the read dispatcher, because all writing threads may be blocked in the failed driver. */
-    private void watchDatabases(Supervision supervision) {
-        Runnable poll = () -> {
-            try {
-                directory.requireHealthy();
-            } catch (IOException e) {
-                supervision.end(ExitReason.DISK, String.valueOf(e.getMessage()), null);
-            }
-        };
-        var readers = system.dispatchers().lookup(DispatcherSelector.fromConfig("akkad.read-dispatcher"));
-        var unused = system.scheduler().scheduleWithFixedDelay(HEALTH_INTERVAL, HEALTH_INTERVAL, poll, readers);
     }
 
     /** The guardian is never restarted. Its failure terminates the system, and the process must exit too. */

@@ -1,35 +1,109 @@
 package dev.akkad.store.journal;
 
+import dev.akkad.store.level.Directories;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
 
-/** Passes stored journal records to a visitor in order, skipping duplicates and refusing gaps. */
-public final class HistoryReplay {
-    private final Path journal;
+/**
+ * Reads a journal's history and then the journal, skipping duplicates and refusing gaps.
+ *
+ * <p>Format 1 kept the history in files, each named after its first record: {magic 4}, then each record as {length 4,
+ * sequence 8, value as in the journal}, numbers big-endian. A file may begin within the one before.
+ */
+final class HistoryReplay {
+    private static final int MAGIC = 0x414b4a48;
+    /** The first release wrote the digits of the locale. */
+    private static final Pattern FILE = Pattern.compile("\\p{Nd}{19}");
+
+    private static final int LENGTH_MAX = 1 << 30;
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final JournalVerification journal;
     private final JournalLog.Visitor visitor;
-    private final JournalFormat format = new JournalFormat();
     private long next;
     private int checksum;
 
-    public HistoryReplay(Path journal, JournalLog.Visitor visitor) {
+    HistoryReplay(JournalVerification journal, JournalLog.Visitor visitor) {
         this.journal = journal;
         this.visitor = visitor;
     }
 
-    /** @param value the record in its stored encoding */
-    public void record(long sequence, byte[] value) throws JournalDamagedException {
-        boolean isFirst = next == 0;
-        if (!isFirst && sequence < next) {
-            return;
+    void run(Path history) throws IOException {
+        List<Generation> generations = new ArrayList<>();
+        if (Files.isDirectory(history)) {
+            for (Path file : files(history)) {
+                read(file);
+            }
+            generations.addAll(JournalFiles.generations(history));
+            generations.addAll(journal.dropped);
         }
-        if (!isFirst && sequence > next) {
-            throw new JournalDamagedException("journal " + journal + ": record " + next + " is missing");
+        journal.live.forEach(span -> generations.add(span.generation()));
+        for (int i = 0; i < generations.size(); i++) {
+            long end = end(generations.subList(i + 1, generations.size()));
+            generations.get(i).scan(next, record -> record.sequence() < end && accept(record));
         }
-        JournalLog.Record record = format.decode(sequence, value);
-        if (record == null || (!isFirst && JournalFormat.before(value) != checksum)) {
-            throw new JournalDamagedException("journal " + journal + ": record " + sequence + " is damaged");
+    }
+
+    /** A write that failed may have left a record that a later generation replaces. */
+    private static long end(List<Generation> later) throws IOException {
+        for (Generation generation : later) {
+            long first = generation.firstSequence();
+            if (first > 0) {
+                return first;
+            }
         }
-        checksum = JournalFormat.checksumOf(value);
-        next = sequence + 1;
-        visitor.visit(record);
+        return Long.MAX_VALUE;
+    }
+
+    private static List<Path> files(Path history) throws IOException {
+        return Directories.list(history).stream()
+                .filter(file -> FILE.matcher(file.getFileName().toString()).matches())
+                .sorted(Comparator.comparing(
+                        file -> new BigInteger(file.getFileName().toString())))
+                .toList();
+    }
+
+    private void read(Path file) throws IOException {
+        try (DataInputStream in =
+                new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
+            boolean isOurs = in.readInt() == MAGIC;
+            while (isOurs) {
+                int high = in.read();
+                if (high < 0) {
+                    return;
+                }
+                int length = (high << 24) | (in.readUnsignedByte() << 16) | in.readUnsignedShort();
+                ChainedRecord record = length < 0 || length > LENGTH_MAX
+                        ? null
+                        : JournalFormat.decode(JournalFormat.format1Key(in.readLong()), in.readNBytes(length));
+                isOurs = record != null && accept(record);
+            }
+        } catch (EOFException e) {
+            // A truncated file is damaged too; thrown below.
+        }
+        throw new JournalDamagedException("history of the journal: " + file + " is damaged");
+    }
+
+    private boolean accept(ChainedRecord record) throws JournalDamagedException {
+        if (record.sequence() < next) {
+            return true;
+        }
+        if (next > 0 && (record.sequence() > next || record.before() != checksum)) {
+            throw new JournalDamagedException("journal " + journal.directory() + ": record " + next
+                    + (record.sequence() > next ? " is missing" : " is damaged"));
+        }
+        checksum = record.checksum();
+        next = record.sequence() + 1;
+        visitor.visit(record.record());
+        return true;
     }
 }

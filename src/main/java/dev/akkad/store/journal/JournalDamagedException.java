@@ -1,6 +1,7 @@
 package dev.akkad.store.journal;
 
 import dev.akkad.store.level.DamagedException;
+import java.nio.file.Path;
 
 /**
  * The journal on disk is not what was acknowledged. The member must not serve: replace it from its peers (remove it,
@@ -8,6 +9,7 @@ import dev.akkad.store.level.DamagedException;
  */
 public final class JournalDamagedException extends DamagedException {
     private static final long serialVersionUID = 1L;
+    static final String ADVICE = "; replace this member, do not start it on what is left";
 
     public JournalDamagedException(String message) {
         super(message);
@@ -15,5 +17,9 @@ public final class JournalDamagedException extends DamagedException {
 
     public JournalDamagedException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    static JournalDamagedException in(Path directory, String what) {
+        return new JournalDamagedException("journal " + directory + " is damaged: " + what + ADVICE);
     }
 }

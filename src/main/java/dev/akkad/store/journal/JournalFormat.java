@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The encoding of the journal's records and of its mark record in LevelDB.
  *
  * <ul>
- *   <li>record: key {1, sequence 8} → {checksum of the record before 4, raft index 8, payload, checksum 4}; the
- *       checksum is CRC32C over sequence, checksum before, raft index, payload
+ *   <li>record: key {1, sequence 8, checksum of the record before 4, raft index 8, checksum 4} → payload, which thus
+ *       reaches the driver without a copy
+ *   <li>record of format 1, only read: key {1, sequence 8} → {checksum before 4, raft index 8, payload, checksum 4}
  *   <li>mark: key {0} → {format 1, first sequence 8, checksum before it 4, last sequence 8, last checksum 4, CRC32C
  *       over these 4}
  * </ul>
@@ -31,76 +32,65 @@ public final class JournalFormat {
     private static final byte FORMAT = 1;
     private static final int MARK_BYTES = 29;
     private static final byte RECORD = 1;
-    private static final int KEY_BYTES = 9;
-    private static final int PAYLOAD_AT = 12;
-    private static final int OVERHEAD_BYTES = 16;
+    private static final int KEY_BYTES = 25;
+    private static final int FORMAT_1_KEY_BYTES = 9;
+    private static final int FORMAT_1_PAYLOAD_AT = 12;
 
-    private final CRC32C crc = new CRC32C();
-    private final byte[] sequenceBytes = new byte[8];
+    private JournalFormat() {}
 
-    public static byte[] markKey() {
+    static byte[] markKey() {
         return new byte[] {0};
     }
 
-    public static byte[] key(long sequence) {
-        byte[] key = new byte[KEY_BYTES];
-        key[0] = RECORD;
-        ByteBuffer.wrap(key).putLong(1, sequence);
-        return key;
+    static byte[] key(ChainedRecord chained) {
+        return ByteBuffer.allocate(KEY_BYTES)
+                .put(RECORD)
+                .putLong(chained.sequence())
+                .putInt(chained.before())
+                .putLong(chained.record().raftIndex())
+                .putInt(chained.checksum())
+                .array();
     }
 
-    public static boolean isRecordKey(byte[] key) {
-        return key.length == KEY_BYTES && key[0] == RECORD;
+    static byte[] format1Key(long sequence) {
+        return ByteBuffer.allocate(FORMAT_1_KEY_BYTES)
+                .put(RECORD)
+                .putLong(sequence)
+                .array();
     }
 
-    public static long sequence(byte[] key) {
-        return ByteBuffer.wrap(key).getLong(1);
-    }
-
-    public byte[] encode(JournalLog.Record record, int before) {
-        byte[] payload = record.payload().unsafeArray();
-        byte[] value = new byte[payload.length + OVERHEAD_BYTES];
-        ByteBuffer buffer = ByteBuffer.wrap(value);
-        buffer.putInt(before).putLong(record.raftIndex()).put(payload);
-        buffer.putInt(checksum(record.sequence(), value));
-        return value;
+    /** The sequence in a record's key; 0 for any other key. */
+    static long sequence(byte[] key) {
+        boolean isRecord = (key.length == KEY_BYTES || key.length == FORMAT_1_KEY_BYTES) && key[0] == RECORD;
+        return isRecord ? ByteBuffer.wrap(key).getLong(1) : 0;
     }
 
     /** The record, or null if it is corrupt. */
-    public JournalLog.@Nullable Record decode(long sequence, byte[] value) {
-        if (value.length < OVERHEAD_BYTES || checksumOf(value) != checksum(sequence, value)) {
+    static @Nullable ChainedRecord decode(byte[] key, byte[] value) {
+        if (key.length == KEY_BYTES) {
+            ByteBuffer head = ByteBuffer.wrap(key);
+            return verified(sequence(key), head.getInt(9), head.getLong(13), value, head.getInt(21));
+        }
+        if (value.length < FORMAT_1_PAYLOAD_AT + Integer.BYTES) {
             return null;
         }
-        Bytes payload = Bytes.wrap(Arrays.copyOfRange(value, PAYLOAD_AT, value.length - 4));
-        return new JournalLog.Record(sequence, ByteBuffer.wrap(value).getLong(4), payload);
+        ByteBuffer head = ByteBuffer.wrap(value);
+        byte[] payload = Arrays.copyOfRange(value, FORMAT_1_PAYLOAD_AT, value.length - Integer.BYTES);
+        return verified(sequence(key), head.getInt(0), head.getLong(4), payload, checksumOf(value));
     }
 
-    /** Verifies a record's checksum without copying its payload. */
-    boolean isIntact(long sequence, byte[] value) {
-        return value.length >= OVERHEAD_BYTES && checksumOf(value) == checksum(sequence, value);
+    private static @Nullable ChainedRecord verified(
+            long sequence, int before, long raftIndex, byte[] payload, int checksum) {
+        ChainedRecord chained =
+                ChainedRecord.of(new JournalLog.Record(sequence, raftIndex, Bytes.wrap(payload)), before);
+        return chained.checksum() == checksum ? chained : null;
     }
 
-    static int before(byte[] value) {
-        return ByteBuffer.wrap(value).getInt(0);
+    private static int checksumOf(byte[] value) {
+        return ByteBuffer.wrap(value).getInt(value.length - Integer.BYTES);
     }
 
-    static long raftIndex(byte[] value) {
-        return ByteBuffer.wrap(value).getLong(4);
-    }
-
-    public static int checksumOf(byte[] value) {
-        return ByteBuffer.wrap(value).getInt(value.length - 4);
-    }
-
-    private int checksum(long sequence, byte[] value) {
-        ByteBuffer.wrap(sequenceBytes).putLong(0, sequence);
-        crc.reset();
-        crc.update(sequenceBytes, 0, sequenceBytes.length);
-        crc.update(value, 0, value.length - 4);
-        return (int) crc.getValue();
-    }
-
-    public static byte[] encode(Mark mark) {
+    static byte[] encode(Mark mark) {
         byte[] value = new byte[MARK_BYTES];
         ByteBuffer buffer = ByteBuffer.wrap(value);
         buffer.put(FORMAT)

@@ -7,25 +7,28 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The high-water mark beside the journal: 32 bytes {magic 4, first sequence 8, last sequence 8, last checksum 4, zero
- * 4, own checksum 4}, all big-endian, written in place after each synced batch.
+ * The high-water mark beside the journal: 32 bytes {magic 4, first sequence 8, last sequence 8, last checksum 4,
+ * generation 4, own checksum 4}, all big-endian, written in place after each synced batch.
  *
  * <p>Usually not synced: a power loss may bring back an older mark or tear this one, and both are harmless if the
  * journal is intact. The mark detects the opposite fault: a journal that lost its tail, or all its records.
+ *
+ * <p>It is always synced before the first write to a generation. So that generation must exist, and no later one can
+ * hold records, unless the files come from different times.
  */
 public final class JournalMark implements Closeable {
     /**
      * The contents of the mark file.
      *
      * @param last last sequence written, 0 = none
+     * @param generation the newest that may hold records; format 1 wrote 0
      */
-    public record Content(long first, long last, int checksum) {
-        static final Content EMPTY = new Content(1, 0, 0);
+    public record Content(long first, long last, int checksum, long generation) {
+        static final Content EMPTY = new Content(1, 0, 0, 0);
     }
 
     public static final int BYTES = 32;
@@ -70,15 +73,16 @@ public final class JournalMark implements Closeable {
         if (buffer.getInt(0) != MAGIC || buffer.getInt(BYTES - 4) != (int) crc.getValue()) {
             return null;
         }
-        return new Content(buffer.getLong(4), buffer.getLong(12), buffer.getInt(20));
+        return new Content(
+                buffer.getLong(4), buffer.getLong(12), buffer.getInt(20), Integer.toUnsignedLong(buffer.getInt(24)));
     }
 
     public void write(Content content) throws IOException {
-        Arrays.fill(bytes, (byte) 0);
         buffer.putInt(0, MAGIC)
                 .putLong(4, content.first())
                 .putLong(12, content.last())
-                .putInt(20, content.checksum());
+                .putInt(20, content.checksum())
+                .putInt(24, (int) content.generation());
         crc.reset();
         crc.update(bytes, 0, BYTES - 4);
         buffer.putInt(BYTES - 4, (int) crc.getValue());

@@ -5,17 +5,15 @@ import static dev.akkad.base.Checks.check;
 import java.util.Arrays;
 
 /**
- * Raft index, checksum and size of every record the journal keeps, by sequence: 16 bytes a record, so that dropping a
+ * Raft index and checksum of every record the journal keeps, by sequence: 12 bytes a record, so that dropping a
  * prefix needs no read.
  */
 public final class KeptRecords {
     private long[] indexes = new long[64];
     private int[] checksums = new int[64];
-    private int[] sizes = new int[64];
     private int head;
     private int count;
     private long first;
-    private long bytes;
 
     KeptRecords(long first) {
         this.first = first;
@@ -29,21 +27,14 @@ public final class KeptRecords {
         return first + count - 1;
     }
 
-    /** Bytes of all kept records. */
-    public long bytes() {
-        return bytes;
-    }
-
-    public void add(long raftIndex, int checksum, int size) {
+    public void add(long raftIndex, int checksum) {
         if (count == indexes.length) {
             grow();
         }
         int slot = slot(count);
         indexes[slot] = raftIndex;
         checksums[slot] = checksum;
-        sizes[slot] = size;
         count++;
-        bytes += size;
     }
 
     public int checksum(long sequence) {
@@ -64,7 +55,6 @@ public final class KeptRecords {
     public void dropBefore(long newFirst) {
         check(newFirst >= first && newFirst <= last() + 1, "drop before %d of %d..%d", newFirst, first, last());
         while (first < newFirst) {
-            bytes -= sizes[head];
             head = (head + 1) & (indexes.length - 1);
             count--;
             first++;
@@ -79,15 +69,12 @@ public final class KeptRecords {
         int capacity = indexes.length;
         long[] moreIndexes = Arrays.copyOf(indexes, capacity * 2);
         int[] moreChecksums = Arrays.copyOf(checksums, capacity * 2);
-        int[] moreSizes = Arrays.copyOf(sizes, capacity * 2);
         for (int offset = 0; offset < count; offset++) {
             moreIndexes[offset] = indexes[slot(offset)];
             moreChecksums[offset] = checksums[slot(offset)];
-            moreSizes[offset] = sizes[slot(offset)];
         }
         indexes = moreIndexes;
         checksums = moreChecksums;
-        sizes = moreSizes;
         head = 0;
     }
 }

@@ -28,10 +28,14 @@ public final class CheckedTable implements Closeable {
     private boolean isClosed;
 
     public CheckedTable(File path, Comparator<Slice> order) throws IOException {
+        this(path, path.length(), order);
+    }
+
+    CheckedTable(File path, long size, Comparator<Slice> order) throws IOException {
         this.path = path;
         this.file = new RandomAccessFile(path, "r");
         try {
-            this.size = file.length();
+            this.size = size;
             this.table = new Blocks(order);
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -55,6 +59,14 @@ public final class CheckedTable implements Closeable {
             open.readFully(bytes);
         }
         return bytes;
+    }
+
+    /** Closes the table, and returns the reason why reading it failed, which the driver's iterators wrap. */
+    IOException failed(RuntimeException e) throws IOException {
+        close();
+        return e.getCause() instanceof IOException cause
+                ? cause
+                : new LevelDamagedException("damaged LevelDB table " + path, e);
     }
 
     private IOException corruption(long offset) {

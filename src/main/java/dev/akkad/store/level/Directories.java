@@ -88,7 +88,7 @@ public final class Directories {
     }
 
     /** Bytes of the files of a flat directory; files that vanish meanwhile count 0. */
-    static long bytes(Path directory) throws IOException {
+    public static long bytes(Path directory) throws IOException {
         return bytes(directory, name -> true);
     }
 

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBFactory;
@@ -17,8 +16,6 @@ import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 import org.iq80.leveldb.impl.DbImpl;
-import org.iq80.leveldb.impl.Iq80DBFactory;
-import org.iq80.leveldb.impl.Logs;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +76,7 @@ public final class LevelDb implements Closeable {
     /** Opens a directory that has not been touched since it was verified. */
     static LevelDb open(LevelFiles files, LevelSettings settings, BooleanSupplier low) throws IOException {
         Path directory = files.directory();
-        DBFactory factory = factory(directory, settings.driver());
+        DBFactory factory = settings.driver().factory(directory);
         Path claim = claim(directory);
         try {
             files.prepare();
@@ -124,21 +121,6 @@ public final class LevelDb implements Closeable {
         }
     }
 
-    private static DBFactory factory(Path directory, LevelDriver driver) throws IOException {
-        try {
-            Logs.requireReplaced();
-        } catch (NoSuchMethodError e) {
-            throw new IOException("akkad's jar must come before org.iq80.leveldb on the class path", e);
-        }
-        if (!driver.usesNative(directory)) {
-            return Iq80DBFactory.factory;
-        }
-        if (!NativeLibrary.isLoaded()) {
-            throw new IOException("the native LevelDB library does not load on this machine");
-        }
-        return JniDBFactory.factory;
-    }
-
     static String reason(Throwable e) {
         return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
     }
@@ -168,7 +150,7 @@ public final class LevelDb implements Closeable {
     /** A point-in-time view of the database, starting at {@code from}. */
     public LevelCursor cursor(byte[] from) throws IOException {
         try {
-            return new LevelCursor(this, db.iterator(bulk), from);
+            return new DriverCursor(this, db.iterator(bulk), from);
         } catch (RuntimeException e) {
             throw failed("read", e);
         }

@@ -3,6 +3,10 @@ package dev.akkad.store.level;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.fusesource.leveldbjni.JniDBFactory;
+import org.iq80.leveldb.DBFactory;
+import org.iq80.leveldb.impl.Iq80DBFactory;
+import org.iq80.leveldb.impl.Logs;
 
 /** Which implementation of LevelDB is used; both read and write the same files. */
 public enum LevelDriver {
@@ -27,8 +31,24 @@ public enum LevelDriver {
         throw new IllegalArgumentException(PROPERTY + ": " + chosen + " (expected: auto, native or java)");
     }
 
+    /** The driver that this choice resolves to for a database in {@code directory}. */
+    public DBFactory factory(Path directory) throws IOException {
+        try {
+            Logs.requireReplaced();
+        } catch (NoSuchMethodError e) {
+            throw new IOException("akkad's jar must come before org.iq80.leveldb on the class path", e);
+        }
+        if (!usesNative(directory)) {
+            return Iq80DBFactory.factory;
+        }
+        if (!NativeLibrary.isLoaded()) {
+            throw new IOException("the native LevelDB library does not load on this machine");
+        }
+        return JniDBFactory.factory;
+    }
+
     /** Whether this choice resolves to the native driver. */
-    boolean usesNative(Path directory) {
+    public boolean usesNative(Path directory) {
         return this == NATIVE || (this == AUTO && isSafeForNative(directory) && NativeLibrary.isLoaded());
     }
 

@@ -2,7 +2,6 @@ package dev.akkad.store.level;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -85,16 +85,16 @@ public final class LevelFiles {
             throw LevelDamagedException.in(directory, "the last edit of its manifest is unreadable");
         }
         for (Map.Entry<Long, Path> log : logFiles.tailMap(manifest.firstLog()).entrySet()) {
-            try (LogScan scan = new LogScan(log.getValue(), 0)) {
-                while (scan.next(OutputStream.nullOutputStream())) {
+            try (LogBatches batches = new LogBatches(log.getValue())) {
+                while (batches.next() != null) {
                     // Only the end matters.
                 }
-                LogScan.Rest rest = scan.rest();
-                if (rest == LogScan.Rest.DAMAGED || hasEnded && scan.wholeBytes() > 0) {
+                boolean isTorn = batches.verifyEnd(key -> true);
+                if (hasEnded && batches.wholeBytes() > 0) {
                     throw new LevelDamagedException("damaged LevelDB log in " + directory);
                 }
-                hasEnded |= rest == LogScan.Rest.TORN;
-                logs.add(new Part(log.getValue(), Filename.logFileName(log.getKey()), scan.wholeBytes()));
+                hasEnded |= isTorn;
+                logs.add(new Part(log.getValue(), Filename.logFileName(log.getKey()), batches.wholeBytes()));
             }
         }
     }
@@ -111,6 +111,24 @@ public final class LevelFiles {
             manifest.resize(table, bytes);
             tables.add(new Part(path, name, bytes));
         }
+    }
+
+    /** A cursor over all keys. It writes nothing and needs no driver. */
+    public LevelCursor cursor() throws IOException {
+        return cursor(new byte[0]);
+    }
+
+    /** A cursor that starts at {@code from}. */
+    public LevelCursor cursor(byte[] from) throws IOException {
+        List<FilesCursor.Table> all = manifest.tables().stream()
+                .map(table -> new FilesCursor.Table(Objects.requireNonNull(tableFiles.get(table.number())), table))
+                .toList();
+        return new FilesCursor(all, logs.stream().map(Part::path).toList(), from);
+    }
+
+    /** Bytes of the live tables. */
+    public long tableBytes() {
+        return manifest.bytes();
     }
 
     Path directory() {

@@ -23,7 +23,7 @@ public record LevelSettings(LevelDriver driver, int writeBufferBytes, long cache
 
     /** For a log that is written once, read at start, and dropped from the front. */
     public static LevelSettings journal() {
-        return new LevelSettings(LevelDriver.configured(), 4 * MIB, MIB, 128, true);
+        return new LevelSettings(LevelDriver.configured(), 32 * MIB, MIB, 128, true);
     }
 
     /** For the store: large values, read at random. */

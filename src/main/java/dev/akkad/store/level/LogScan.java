@@ -8,7 +8,9 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a file in LevelDB's log format block by block: a write-ahead log, or a manifest. leveldbjni cannot replace this
@@ -39,10 +41,11 @@ public final class LogScan implements Closeable {
     private final InputStream in;
     private final CRC32C crc = new CRC32C();
     /** The block being read; of the first one, only what follows the place where the scan began. */
-    private byte[] block = new byte[0];
+    private final byte[] block = new byte[BLOCK_BYTES];
 
     private long blockOffset;
     private int position;
+    private int limit;
     private long wholeBytes;
     private boolean isInsideWrite;
 
@@ -61,36 +64,57 @@ public final class LogScan implements Closeable {
 
     /** @return whether another complete write was read; if not, {@code out} may have received part of one */
     public boolean next(OutputStream out) throws IOException {
-        while (block.length - position >= HEADER_BYTES || isAtPadding() && nextBlock()) {
-            if (isAtPadding()) {
-                continue;
-            }
-            int type = type();
-            if (type == 0 || isInsideWrite == isBeginning(type)) {
-                return false;
-            }
-            out.write(block, position + HEADER_BYTES, length());
-            position += HEADER_BYTES + length();
-            isInsideWrite = type == FIRST || type == MIDDLE;
+        for (ByteBuffer fragment = fragment(); fragment != null; fragment = fragment()) {
+            out.write(block, fragment.position(), fragment.remaining());
             if (!isInsideWrite) {
-                wholeBytes = blockOffset + position;
                 return true;
             }
         }
         return false;
     }
 
-    /** Reads to the end of the file, after {@link #next} has returned false. */
-    Rest rest() throws IOException {
+    /** The bytes of the next record, valid until the next call; null if there is none that continues the log. */
+    @Nullable
+    ByteBuffer fragment() throws IOException {
+        while (isAtPadding()) {
+            if (!nextBlock()) {
+                return null;
+            }
+        }
+        int type = type();
+        if (type == 0 || isInsideWrite == isBeginning(type)) {
+            return null;
+        }
+        ByteBuffer fragment = bytes();
+        position = fragment.limit();
+        isInsideWrite = type == FIRST || type == MIDDLE;
+        if (!isInsideWrite) {
+            wholeBytes = blockOffset + position;
+        }
+        return fragment;
+    }
+
+    boolean isInsideWrite() {
+        return isInsideWrite;
+    }
+
+    /**
+     * Reads to the end of the file, after the last complete write.
+     *
+     * @param isLater tells the beginning of a later write from a value in the torn one that looks like a record
+     */
+    Rest rest(Predicate<ByteBuffer> isLater) throws IOException {
         boolean isZero = true;
         do {
-            for (; position < block.length; position++) {
+            for (; position < limit; position++) {
                 isZero &= block[position] == 0;
                 int type = type();
-                if (isBeginning(type)) {
-                    return Rest.DAMAGED;
-                }
-                if (type != 0) { // a value in it may look like a record
+                if (type != 0) {
+                    // A real FIRST fills its block, and may be too short to be judged by its bytes.
+                    boolean isFirst = type == FIRST && (blockOffset + bytes().limit()) % BLOCK_BYTES == 0;
+                    if (isFirst || type == FULL && isLater.test(bytes())) {
+                        return Rest.DAMAGED;
+                    }
                     isZero = false;
                     position += HEADER_BYTES + length() - 1;
                 }
@@ -99,16 +123,20 @@ public final class LogScan implements Closeable {
         return isZero && !isInsideWrite ? Rest.CLEAN : Rest.TORN;
     }
 
+    private ByteBuffer bytes() {
+        return ByteBuffer.wrap(block, position + HEADER_BYTES, length()).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Whether the block is exhausted: a header does not fit into its last six bytes. */
     private boolean isAtPadding() {
-        return position == block.length || BLOCK_BYTES - (blockOffset + position) % BLOCK_BYTES < HEADER_BYTES;
+        return position == limit || BLOCK_BYTES - (blockOffset + position) % BLOCK_BYTES < HEADER_BYTES;
     }
 
     private boolean nextBlock() throws IOException {
-        blockOffset += block.length;
-        block = in.readNBytes((int) (BLOCK_BYTES - blockOffset % BLOCK_BYTES));
+        blockOffset += limit;
+        limit = in.readNBytes(block, 0, (int) (BLOCK_BYTES - blockOffset % BLOCK_BYTES));
         position = 0;
-        return block.length > 0;
+        return limit > 0;
     }
 
     private static boolean isBeginning(int type) {
@@ -121,7 +149,7 @@ public final class LogScan implements Closeable {
 
     /** Type of the valid record at the current position; 0 = there is none. */
     private int type() {
-        int left = block.length - position - HEADER_BYTES;
+        int left = limit - position - HEADER_BYTES;
         int type = left < 0 ? 0 : block[position + 6];
         if (type < FULL || type > LAST || length() > left) {
             return 0;

@@ -84,7 +84,7 @@ final class Manifest {
         Manifest manifest = current(directory);
         try (LogScan scan = new LogScan(manifest.file, 0)) {
             manifest.applyAll(scan);
-            LogScan.Rest rest = scan.rest();
+            LogScan.Rest rest = scan.rest(edit -> true);
             if (rest == LogScan.Rest.DAMAGED || manifest.nextFile == 0) {
                 throw LevelDamagedException.in(directory, manifest.file.getFileName() + " is damaged");
             }

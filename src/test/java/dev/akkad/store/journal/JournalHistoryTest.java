@@ -1,18 +1,16 @@
 package dev.akkad.store.journal;
 
+import static dev.akkad.store.JournalLogContract.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.store.Fixtures;
+import dev.akkad.store.Format1Journal;
 import dev.akkad.store.JournalLogContract;
-import dev.akkad.store.JournalUnderTest;
+import dev.akkad.store.Journals;
 import dev.akkad.store.LevelJournal;
-import dev.akkad.store.journal.JournalLog.Record;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
-import dev.akkad.store.level.LevelSettings;
-import dev.akkad.store.level.StoreHandle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,37 +26,32 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Journals that drop records, and what stays of them. */
 final class JournalHistoryTest {
-    private static final LevelSettings SMALL = Fixtures.small(LevelDriver.JAVA);
-
     @TempDir
     Path root;
 
-    private Path directory;
+    private Path history;
+    private LevelDriver driver = LevelDriver.JAVA;
 
     @BeforeEach
     void nameDirectory() {
-        directory = root.resolve("history");
+        history = root.resolve("history");
     }
 
-    private JournalUnderTest keeping(LevelSettings settings) throws IOException {
-        return JournalUnderTest.open(root, settings, new JournalHistory(directory, true, 1));
+    private LevelJournal open(boolean isKept) throws IOException {
+        return Journals.open(root, driver, new JournalHistory(history, isKept));
     }
 
-    private JournalUnderTest plain() throws IOException {
-        return JournalUnderTest.open(root, SMALL);
-    }
-
-    /** Appends records up to {@code to}, the last of which drops all before it. */
-    private static void appendAndDrop(LevelJournal journal, long to) throws IOException {
-        for (long sequence = journal.lastSequence() + 1; sequence < to; sequence++) {
-            journal.append(List.of(JournalLogContract.record(sequence, sequence)), 0);
+    /** One life of a member: two records that each end a generation, and one that drops both. */
+    private void appendAndDrop(boolean isKept) throws IOException {
+        try (LevelJournal journal = open(isKept)) {
+            Journals.fillGenerations(journal, 2);
+            Journals.dropAll(journal);
         }
-        journal.append(List.of(new Record(to, 0, Bytes.utf8("base"))), to - 1);
     }
 
-    private static List<Long> all(JournalUnderTest open) throws IOException {
+    private List<Long> all() throws IOException {
         List<Long> sequences = new ArrayList<>();
-        open.journal().replayHistory(record -> sequences.add(record.sequence()));
+        JournalHistory.replay(history, Journals.verify(root), record -> sequences.add(record.sequence()));
         return sequences;
     }
 
@@ -67,147 +59,104 @@ final class JournalHistoryTest {
         return LongStream.rangeClosed(from, to).boxed().toList();
     }
 
-    private List<String> files() throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
-    void everyRecordStaysInOrderThoughTheJournalDropsThem(LevelDriver driver) throws IOException {
+    void everyRecordStaysInOrderThoughTheJournalDropsThem(LevelDriver chosen) throws IOException {
+        driver = chosen;
         for (int life = 1; life <= 3; life++) {
-            try (JournalUnderTest open = keeping(Fixtures.small(driver))) {
-                assertThat(open.journal().lastSequence()).isEqualTo((life - 1) * 60L);
-                for (long to = life * 60L - 40; to <= life * 60L; to += 20) {
-                    appendAndDrop(open.journal(), to);
-                    open.journal().reclaim();
-                }
-                assertThat(JournalLogContract.replayAll(open.journal()))
-                        .as("what a start reads")
-                        .hasSize(1);
-                assertThat(all(open)).isEqualTo(range(1, life * 60L));
-            }
+            appendAndDrop(true);
+            assertThat(all()).isEqualTo(range(1, life * 3L));
         }
-        assertThat(files()).hasSize(9);
-        try (StoreHandle handle = StoreHandle.open(root.resolve("journal"), Fixtures.small(driver))) {
-            assertThat(handle.get(JournalFormat.key(1)))
-                    .as("the journal itself has let go of it")
-                    .isNull();
+        assertThat(Fixtures.generations(root.resolve("journal"))).hasSize(1);
+        try (LevelJournal journal = open(true)) {
+            assertThat(JournalLogContract.replayAll(journal))
+                    .as("what a start reads")
+                    .hasSize(1);
         }
     }
 
     @Test
-    void droppedRecordsStayInTheJournalUntilTheyAreWorthAFile() throws IOException {
-        JournalHistory patient = new JournalHistory(directory, true, 1 << 20);
-        try (JournalUnderTest open = JournalUnderTest.open(root, SMALL, patient)) {
-            appendAndDrop(open.journal(), 50);
-            open.journal().reclaim();
+    void aCrashWhileAGenerationIsCopiedToAnotherVolumeLosesAndRepeatsNothing() throws IOException {
+        appendAndDrop(true);
+        Fixtures.copy(history.resolve("1"), root.resolve("journal/1"));
+        Files.move(history.resolve("2"), root.resolve("journal/2"));
+        Files.writeString(Files.createDirectory(history.resolve("2.tmp")).resolve("000001.log"), "half");
+        assertThat(all()).isEqualTo(range(1, 3));
 
-            assertThat(files()).isEmpty();
-            assertThat(all(open)).isEqualTo(range(1, 50));
-        }
-    }
+        open(true).close();
 
-    @Test
-    void recordsInBothPlacesAfterACrashAreSeenOnce() throws IOException {
-        Path crashed = root.resolve("crashed");
-        try (JournalUnderTest open = keeping(SMALL)) {
-            appendAndDrop(open.journal(), 30);
-            Fixtures.copy(root.resolve("journal"), crashed);
-            open.journal().reclaim();
-        }
-        Directories.delete(root.resolve("journal"));
-        Files.move(crashed, root.resolve("journal"));
-        try (JournalUnderTest open = keeping(SMALL)) {
-            assertThat(all(open)).isEqualTo(range(1, 30));
-            appendAndDrop(open.journal(), 60);
-            open.journal().reclaim();
-
-            assertThat(files()).hasSize(1);
-            assertThat(all(open)).isEqualTo(range(1, 60));
-        }
-    }
-
-    @Test
-    void aFileThatACrashLeftHalfWrittenCountsForNothing() throws IOException {
-        try (JournalUnderTest open = keeping(SMALL)) {
-            Files.write(directory.resolve("%019d.part".formatted(1)), new byte[] {1, 2, 3});
-            appendAndDrop(open.journal(), 30);
-            assertThat(all(open)).isEqualTo(range(1, 30));
-            open.journal().reclaim();
-
-            assertThat(files()).containsExactly("%019d".formatted(1));
-            assertThat(all(open)).isEqualTo(range(1, 30));
-        }
+        assertThat(history.toFile().list()).containsExactlyInAnyOrder("1", "2");
+        assertThat(root.resolve("journal").toFile().list()).containsExactly("3");
+        assertThat(all()).isEqualTo(range(1, 3));
     }
 
     @Test
     void aDisabledHistoryIsRemovedByTheNextCompaction() throws IOException {
-        try (JournalUnderTest open = keeping(SMALL)) {
-            appendAndDrop(open.journal(), 30);
-            open.journal().reclaim();
-        }
-        try (JournalUnderTest open = plain()) {
-            open.journal().reclaim();
-            assertThat(all(open)).as("a start alone loses nothing").isEqualTo(range(1, 30));
+        appendAndDrop(true);
+        Files.move(history.resolve("2"), root.resolve("journal/2"));
+        open(false).close();
+        assertThat(all()).as("a start alone loses nothing").isEqualTo(range(1, 3));
 
-            appendAndDrop(open.journal(), 60);
-            open.journal().reclaim();
-            assertThat(directory).doesNotExist();
-            assertThat(all(open)).isEqualTo(range(60, 60));
-        }
+        appendAndDrop(false);
+        assertThat(history).doesNotExist();
+        assertThat(all()).isEqualTo(range(6, 6));
     }
 
     @Test
     void aHistoryEnabledLaterIsKeptFromThenOn() throws IOException {
-        try (JournalUnderTest open = plain()) {
-            appendAndDrop(open.journal(), 30);
-            open.journal().reclaim();
-        }
-        try (JournalUnderTest open = keeping(SMALL)) {
-            appendAndDrop(open.journal(), 60);
-            open.journal().reclaim();
-
-            assertThat(all(open)).isEqualTo(range(30, 60));
-        }
+        appendAndDrop(false);
+        appendAndDrop(true);
+        assertThat(all()).isEqualTo(range(3, 6));
     }
 
     @Test
     void aDamagedHistoryAffectsOnlyItsReader() throws IOException {
-        try (JournalUnderTest open = keeping(SMALL)) {
-            appendAndDrop(open.journal(), 30);
-            open.journal().reclaim();
-        }
-        Path file = directory.resolve("%019d".formatted(1));
-        byte[] bytes = Files.readAllBytes(file);
+        appendAndDrop(true);
+        Path log = Fixtures.newestLog(history);
+        byte[] bytes = Files.readAllBytes(log);
         bytes[bytes.length / 2] ^= 1;
-        Files.write(file, bytes);
-        try (JournalUnderTest open = keeping(SMALL)) {
-            assertThatThrownBy(() -> all(open)).isInstanceOf(JournalDamagedException.class);
-            appendAndDrop(open.journal(), 60);
-            open.journal().reclaim();
-        }
-        Files.write(file, Arrays.copyOf(bytes, 50));
-        try (JournalUnderTest open = keeping(SMALL)) {
-            assertThatThrownBy(() -> all(open)).isInstanceOf(JournalDamagedException.class);
-            Files.delete(file);
-            assertThat(all(open)).as("who takes the oldest away, reads on").isEqualTo(range(30, 60));
-        }
+        Files.write(log, bytes);
+        assertThatThrownBy(this::all).isInstanceOf(JournalDamagedException.class);
+
+        appendAndDrop(true);
+        Directories.delete(history.resolve("1"));
+        Directories.delete(history.resolve("2"));
+        assertThat(all()).as("without the oldest generations").isEqualTo(range(3, 6));
     }
 
     @Test
     void aHoleInTheHistoryIsNoticed() throws IOException {
-        try (JournalUnderTest open = keeping(SMALL)) {
-            for (long to = 20; to <= 60; to += 20) {
-                appendAndDrop(open.journal(), to);
-                open.journal().reclaim();
-            }
-            Files.delete(directory.resolve(files().get(1)));
+        appendAndDrop(true);
+        Directories.delete(history.resolve("2"));
+        assertThatThrownBy(this::all)
+                .isInstanceOf(JournalDamagedException.class)
+                .hasMessageEndingWith("record 2 is missing");
+    }
 
-            assertThatThrownBy(() -> all(open))
-                    .isInstanceOf(JournalDamagedException.class)
-                    .hasMessageEndingWith("record 20 is missing");
+    @Test
+    void aHistoryOfFormat1IsContinuedByGenerations() throws IOException {
+        Format1Journal.write(root, driver, records(1, 60), 30, 50);
+        Format1Journal.writeHistory(root, records(1, 60), 1, 20);
+        Format1Journal.writeHistory(root, records(1, 60), 15, 35);
+        Files.write(history.resolve("0000000000000000030.part"), new byte[] {1, 2, 3});
+        assertThat(all()).isEqualTo(range(1, 60));
+
+        Format1Journal.migrate(root);
+        appendAndDrop(true);
+
+        assertThat(history.resolve("0")).isDirectory();
+        assertThat(all()).isEqualTo(range(1, 63));
+    }
+
+    @Test
+    void aDamagedFileOfFormat1IsNoticed() throws IOException {
+        Format1Journal.write(root, driver, records(1, 60), 30, 50);
+        Path file = Format1Journal.writeHistory(root, records(1, 60), 1, 29);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        for (byte[] damaged : List.of(bytes, Arrays.copyOf(bytes, 50))) {
+            Files.write(file, damaged);
+            assertThatThrownBy(this::all).isInstanceOf(JournalDamagedException.class);
         }
     }
 }

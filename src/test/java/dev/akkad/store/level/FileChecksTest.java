@@ -82,7 +82,7 @@ final class FileChecksTest {
             for (ByteArrayOutputStream write = new ByteArrayOutputStream(); scan.next(write); write.reset()) {
                 writes.add(write.toByteArray());
             }
-            return scan.rest();
+            return scan.rest(write -> true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -158,12 +158,12 @@ final class FileChecksTest {
     @Test
     void writesInALaterLogMakeATornOneDamaged() throws IOException {
         closedDatabase();
-        byte[] torn = log(10, 20);
-        torn[torn.length - 1] ^= 1;
-        Files.write(root.resolve("000109.log"), torn);
+        Files.write(root.resolve("000109.log"), Arrays.copyOf(log(20), 15));
         Files.write(root.resolve("000110.log"), new byte[0]);
         LevelFiles.verify(root);
-        Files.write(root.resolve("000110.log"), log(10));
+        try (SyncedLog later = new SyncedLog(root.resolve("000110.log").toFile(), 110)) {
+            later.addRecord(Slices.allocate(12), false); // an empty batch
+        }
         assertThatThrownBy(() -> LevelFiles.verify(root)).hasMessageContaining("damaged LevelDB log");
     }
 

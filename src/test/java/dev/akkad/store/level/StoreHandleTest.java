@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
 import dev.akkad.store.Fixtures;
-import dev.akkad.store.journal.JournalFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,7 +102,7 @@ final class StoreHandleTest {
             handle.takeOver(this);
             handle.write(this, true, batch -> {
                 for (int i = 0; i < KEYS; i++) {
-                    batch.put(JournalFormat.key(i), new byte[64]);
+                    batch.put(java.nio.ByteBuffer.allocate(8).putLong(i).array(), new byte[64]);
                 }
             });
         }
@@ -132,7 +131,8 @@ final class StoreHandleTest {
 
     private static int count(LevelDb db) throws IOException {
         int count = 0;
-        try (LevelCursor cursor = db.cursor(JournalFormat.key(0))) {
+        try (LevelCursor cursor =
+                db.cursor(java.nio.ByteBuffer.allocate(8).putLong(0).array())) {
             while (cursor.next()) {
                 count++;
             }

@@ -1,0 +1,161 @@
+package dev.akkad.store.journal;
+
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDb;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.SpaceGuard;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the next generation ahead, and closes and removes former ones, on a thread of its own so that no append waits
+ * for it. Tasks run in the order of the calls, which come from one thread at a time.
+ */
+final class GenerationKeeper {
+    /** A generation that is open for writing. */
+    record Open(Generation generation, LevelDb db) {}
+
+    /** Work whose failure costs only disk space. */
+    @FunctionalInterface
+    private interface Chore {
+        void run() throws IOException;
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(GenerationKeeper.class);
+
+    private final Path directory;
+    private final LevelSettings settings;
+    private final SpaceGuard space;
+    private final JournalHistory history;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
+        Thread keeper = new Thread(task, "akkad-journal-keeper");
+        keeper.setDaemon(true);
+        return keeper;
+    });
+    /** Dropped and not yet removed, oldest first. Only the keeper's thread uses it. */
+    private final Deque<Generation> dropped = new ArrayDeque<>();
+
+    private long spareNumber;
+    private CompletableFuture<Open> spare;
+
+    GenerationKeeper(Path directory, long next, LevelSettings settings, SpaceGuard space, JournalHistory history) {
+        this.directory = directory;
+        this.settings = settings;
+        this.space = space;
+        this.history = history;
+        this.spareNumber = next;
+        this.spare = openSpare();
+    }
+
+    /** Whether {@link #takeSpare} would not wait. Repeats an attempt that failed. */
+    boolean hasSpare() {
+        if (spare.isCompletedExceptionally()) {
+            spare = openSpare();
+            return false;
+        }
+        return spare.isDone();
+    }
+
+    /** The next generation: empty, and with durable names. If this throws, it may be called again. */
+    Open takeSpare() throws IOException {
+        if (spare.handle((open, failure) -> open == null).join()) {
+            spare = openSpare(); // the cause may have passed since
+        }
+        try {
+            Open taken = spare.join();
+            spareNumber++;
+            spare = openSpare();
+            return taken;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException failure) {
+                throw failure.getCause();
+            }
+            throw e;
+        }
+    }
+
+    private CompletableFuture<Open> openSpare() {
+        Generation generation = new Generation(spareNumber, JournalFiles.generation(directory, spareNumber));
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return open(generation);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                thread);
+    }
+
+    private Open open(Generation generation) throws IOException {
+        Directories.delete(generation.directory()); // what a failed attempt left
+        space.check(0);
+        Files.createDirectory(generation.directory());
+        LevelDb db = LevelDb.open(generation.directory(), settings.withWriteBufferBytes(1 << 30));
+        try {
+            Directories.sync(generation.directory());
+            Directories.sync(directory);
+        } catch (IOException e) {
+            db.close();
+            throw e;
+        }
+        return new Open(generation, db);
+    }
+
+    /** Closes a generation, which frees its memtable. */
+    void close(Open open) {
+        later(open.db()::close);
+    }
+
+    /** Deletes a generation that has no record of its own. */
+    void delete(Generation generation) {
+        later(generation::delete);
+    }
+
+    /** Deletes generations or moves them to the history. One that fails stays, with all after it, until the next call. */
+    void drop(List<Generation> generations) {
+        later(() -> {
+            dropped.addAll(generations);
+            while (!dropped.isEmpty()) {
+                history.take(dropped.element(), space);
+                dropped.remove();
+            }
+        });
+    }
+
+    void onCompaction() {
+        later(history::onCompaction);
+    }
+
+    private void later(Chore chore) {
+        thread.execute(() -> {
+            try {
+                chore.run();
+            } catch (IOException e) {
+                LOG.warn("cannot clean up the journal in {}: {}", directory, e.toString());
+            }
+        });
+    }
+
+    /** Deletes the spare, and waits for all tasks. */
+    void stop() {
+        later(() -> {
+            if (!spare.isCompletedExceptionally()) {
+                spare.join().db().close();
+            }
+            new Generation(spareNumber, JournalFiles.generation(directory, spareNumber)).delete();
+        });
+        CompletableFuture.runAsync(thread::shutdown, thread).join();
+    }
+}

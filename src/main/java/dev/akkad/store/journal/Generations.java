@@ -1,0 +1,189 @@
+package dev.akkad.store.journal;
+
+import dev.akkad.store.journal.Generation.Span;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The row of LevelDBs that holds the journal's records. Only the newest is open, and it ends long before its write
+ * buffer is full. So the driver never flushes or merges, a byte is written once, and space returns by deleting whole
+ * generations. Not thread-safe.
+ */
+public final class Generations {
+    /**
+     * After this many writes a generation ends at an eighth of its size: they outweigh the syncs that a new one costs,
+     * and a quiet member keeps a small memtable.
+     */
+    private static final int MANY_WRITES = 256;
+
+    private static final int EARLY_END_SHARE = 8;
+    /** The Java driver's memtable is on the heap, and may take this fraction of it. */
+    private static final int HEAP_SHARE = 32;
+    /** A start copies a last generation below this fraction of the size into the next, so that restarts add none. */
+    private static final int CARRIED_SHARE = 128;
+
+    private final Path directory;
+    private final SpaceGuard space;
+    private final long bytesMax;
+    /** Oldest first; the last one is open if {@link #open} is set. */
+    private final Deque<Span> spans;
+
+    private final List<ChainedRecord> carried = new ArrayList<>();
+    private final GenerationKeeper keeper;
+    private GenerationKeeper.@Nullable Open open;
+    private int writes;
+
+    /** Call {@link #sync} first, and then sync a mark file that names the generation that it returns. */
+    public Generations(JournalVerification verified, LevelSettings settings, SpaceGuard space, JournalHistory history)
+            throws IOException {
+        this.directory = verified.directory();
+        this.space = space;
+        this.spans = new ArrayDeque<>(verified.live);
+        this.bytesMax = settings.driver().usesNative(directory)
+                ? settings.writeBufferBytes()
+                : Math.min(settings.writeBufferBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+        settings.driver().factory(directory); // a driver that does not load fails the start, not the first append
+        Span newest = spans.peekLast();
+        if (newest != null && newest.bytes() < bytesMax / CARRIED_SHARE) {
+            newest.generation().scan(newest.first(), carried::add);
+        }
+        Directories.createPrivate(directory);
+        JournalFiles.deleteTemporary(directory);
+        history.begin();
+        long number = newest == null ? 0 : newest.generation().number();
+        for (Generation unused : verified.unused) {
+            unused.delete();
+            number = Math.max(number, unused.number());
+        }
+        this.keeper = new GenerationKeeper(directory, number + 1, settings, space, history);
+        keeper.drop(List.copyOf(verified.dropped));
+    }
+
+    /**
+     * Syncs the newest records: a process that was killed may have written its last batch without syncing it.
+     *
+     * @return the generation that holds them; 0 if there are none
+     */
+    public static long sync(JournalVerification verified) throws IOException {
+        Span newest = verified.live.peekLast();
+        if (newest == null) {
+            return 0;
+        }
+        for (Path log : newest.generation().files(".log")) {
+            Directories.sync(log);
+        }
+        return newest.generation().number();
+    }
+
+    /** Whether a generation is open; if not, {@link #begin} must precede the next write. */
+    public boolean isOpen() {
+        return open != null;
+    }
+
+    /** Opens a generation for the records from {@code first} on, and returns its number. */
+    public long begin(long first) throws IOException {
+        try {
+            open = keeper.takeSpare();
+        } catch (IOException e) {
+            throw NoSpaceException.ifFull(e);
+        }
+        writes = 0;
+        spans.add(new Span(open.generation(), first, first - 1, 0));
+        return open.generation().number();
+    }
+
+    /**
+     * Writes one synced batch. After a failure it goes on in a new generation, which replaces whatever this write left.
+     */
+    public void write(List<ChainedRecord> records, JournalFormat.Mark mark) throws IOException {
+        GenerationKeeper.Open current = Objects.requireNonNull(open);
+        List<ChainedRecord> all = new ArrayList<>(carried);
+        all.addAll(records);
+        Span span = spans.removeLast();
+        try {
+            deleteFrom(span.first()); // those whose only write failed
+            current.db().write(true, batch -> {
+                all.forEach(record -> batch.put(
+                        JournalFormat.key(record), record.record().payload().unsafeArray()));
+                batch.put(JournalFormat.markKey(), JournalFormat.encode(mark));
+            });
+        } catch (IOException e) {
+            spans.add(span);
+            end(current);
+            throw NoSpaceException.ifFull(e);
+        }
+        long first = Math.min(span.first(), all.get(0).sequence());
+        long bytes = span.bytes() + all.stream().mapToLong(ChainedRecord::bytes).sum();
+        carried.clear();
+        deleteFrom(first); // the one that was carried over
+        spans.add(new Span(span.generation(), first, mark.last(), bytes));
+        writes++;
+        // End now, not before the next write: the memtable may hold a record of hundreds of MiB.
+        if (bytes >= 2 * bytesMax || isDue(bytes) && keeper.hasSpare()) {
+            end(current);
+        }
+    }
+
+    private boolean isDue(long bytes) {
+        return bytes >= (writes >= MANY_WRITES || space.low() ? bytesMax / EARLY_END_SHARE : bytesMax);
+    }
+
+    private void end(GenerationKeeper.Open current) {
+        keeper.close(current);
+        open = null;
+    }
+
+    private void deleteFrom(long first) {
+        while (!spans.isEmpty() && spans.getLast().first() >= first) {
+            keeper.delete(spans.removeLast().generation());
+        }
+    }
+
+    /** Removes the generations that end before {@code first}, which a synced mark must have passed. */
+    public void dropBefore(long first) {
+        List<Generation> dropped = new ArrayList<>();
+        while (spans.getFirst().last() < first) {
+            dropped.add(spans.removeFirst().generation());
+        }
+        keeper.onCompaction();
+        keeper.drop(dropped);
+    }
+
+    /** Visits the live records with {@code from} ≤ sequence ≤ {@code to}. */
+    public void replay(long from, long to, JournalLog.Visitor visitor) throws IOException {
+        long[] next = {from};
+        for (Span span : spans) {
+            long last = Math.min(to, span.last());
+            if (next[0] <= last) {
+                span.generation().scan(next[0], record -> {
+                    if (record.sequence() != next[0]) {
+                        return false;
+                    }
+                    visitor.visit(record.record());
+                    return ++next[0] <= last;
+                });
+            }
+        }
+        if (next[0] <= to) {
+            throw JournalDamagedException.in(directory, "record " + next[0] + " is missing");
+        }
+    }
+
+    /** Returns once every generation is closed, and the dropped ones are removed. */
+    public void close() {
+        if (open != null) {
+            end(open);
+        }
+        keeper.stop();
+    }
+}
