@@ -21,6 +21,8 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
 
     private static final int CHUNK_BYTES_MIN = 512;
     private static final int CHUNK_BYTES_MAX = 32 * 1024;
+    /** A longer element is a chunk of its own, which spares a copy and the unused end of a shared chunk. */
+    private static final int COPIED_BYTES_MAX = 8 * 1024;
 
     private final byte[][] chunks;
     /** Per element: its end offset in the upper 32 bits, its chunk number in the lower. */
@@ -39,6 +41,7 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
         private final List<byte[]> chunks = new ArrayList<>();
         private byte[] last = new byte[0];
         private int used;
+        private int nextChunkBytes = CHUNK_BYTES_MIN;
         private long[] ends = new long[CHUNK_BYTES_MIN / ENTRY_BYTES];
         private int size;
         private long encodedBytes;
@@ -46,12 +49,16 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
         /** @param encoded as {@link KeyValueCodec} writes it */
         public void add(Bytes encoded) {
             int length = encoded.length();
-            if (chunks.isEmpty() || length > last.length - used) {
-                last = new byte[Math.max(length, nextChunkBytes())];
-                chunks.add(last);
-                used = 0;
+            if (length > COPIED_BYTES_MAX) {
+                begin(encoded.unsafeArray());
+                nextChunkBytes = CHUNK_BYTES_MIN;
+            } else {
+                if (chunks.isEmpty() || length > last.length - used) {
+                    begin(new byte[Math.max(length, nextChunkBytes)]);
+                    nextChunkBytes = Math.min(CHUNK_BYTES_MAX, 2 * last.length);
+                }
+                encoded.copyTo(last, used);
             }
-            encoded.copyTo(last, used);
             used += length;
             encodedBytes += length;
             if (size == ends.length) {
@@ -60,8 +67,10 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
             ends[size++] = place(chunks.size() - 1, used);
         }
 
-        private int nextChunkBytes() {
-            return Math.min(CHUNK_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, 2 * last.length));
+        private void begin(byte[] chunk) {
+            chunks.add(chunk);
+            last = chunk;
+            used = 0;
         }
 
         public StoredKeyValues build() {

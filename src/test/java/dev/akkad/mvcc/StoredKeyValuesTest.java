@@ -3,6 +3,7 @@ package dev.akkad.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.akkad.Allocations;
 import dev.akkad.base.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,6 +39,22 @@ class StoredKeyValuesTest {
             assertThat(written.size()).isEqualTo(stored.encodedLength(i));
             assertThat(Bytes.wrap(written.toByteArray())).isEqualTo(KeyValueCodec.encode(expected.get(i)));
         }
+    }
+
+    @Test
+    void longElementsAreNotCopiedAndThoseBetweenThemWasteLittle() {
+        Bytes large = KeyValueCodec.encode(new KeyValue(Bytes.utf8("a"), 2, 3, 1, Bytes.wrap(new byte[20_000]), 0));
+        Bytes small = KeyValueCodec.encode(new KeyValue(Bytes.utf8("b"), 2, 3, 1, Bytes.utf8("v"), 0));
+
+        long allocated = Allocations.of(() -> {
+            StoredKeyValues.Builder builder = new StoredKeyValues.Builder();
+            for (int i = 0; i < 100; i++) {
+                builder.add(large);
+                builder.add(small);
+            }
+        });
+
+        assertThat(allocated).isLessThan(100 * large.length() / 20);
     }
 
     @Test
