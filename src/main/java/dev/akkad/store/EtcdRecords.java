@@ -51,10 +51,7 @@ final class EtcdRecords {
             return;
         }
         if (StoreFormat.isRevisionKey(key)) {
-            writer.put(
-                    RevisionCodec.encode(StoreFormat.revision(key), StoreFormat.isTombstone(key))
-                            .unsafeArray(),
-                    value);
+            writer.put(revisionKey(key), value);
             return;
         }
         Bucket bucket = StoreFormat.bucket(key);
@@ -70,6 +67,16 @@ final class EtcdRecords {
         }
         notice(bucket, Bytes.wrap(name), Bytes.wrap(value));
         writer.put(name, value);
+    }
+
+    /** Like {@link #add} for a revision, while the file is measured. */
+    void measureRevision(byte[] key, int valueLength) {
+        writer.measure(revisionKey(key), valueLength);
+    }
+
+    private static byte[] revisionKey(byte[] key) {
+        return RevisionCodec.encode(StoreFormat.revision(key), StoreFormat.isTombstone(key))
+                .unsafeArray();
     }
 
     private void begin(Bucket bucket) {

@@ -6,80 +6,84 @@ import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
 import dev.akkad.store.table.Row;
 import dev.akkad.store.table.TableSettings;
-import dev.akkad.store.table.Tables;
+import dev.akkad.store.table.TablesBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Fills a new store with records of {@link StoreFormat}. Revisions must ascend; the others may come at any time. */
 final class StoreBuilder implements Closeable {
-    private static final long BATCH_BYTES = 4L << 20;
+    /** Free space is checked after this much, which is well within what the check leaves free. */
+    private static final long CHECK_BYTES = 1L << 20;
 
-    private final Tables tables;
+    private final TablesBuilder tables;
     private final SpaceGuard space;
-    private final List<Row> rows = new ArrayList<>();
-    private final Map<Bytes, @Nullable Bytes> buckets = new HashMap<>();
+    private final Map<Bytes, @Nullable Bytes> buckets = new TreeMap<>();
     private StoreFormat.Meta meta = StoreFormat.Meta.EMPTY;
-    private long batchBytes;
+    private long liveBytes;
+    private long uncheckedBytes;
 
     /** Replaces whatever is in {@code directory}. */
     StoreBuilder(Path directory, TableSettings settings, SpaceGuard space) throws IOException {
         this.space = space;
         Directories.delete(directory);
         space.check(0);
-        Tables.create(directory);
-        this.tables = Tables.open(directory, settings);
+        this.tables = new TablesBuilder(directory, settings);
     }
 
     /** Keeps both arrays. */
     void record(byte[] key, byte[] value) throws IOException {
         if (!StoreFormat.isKey(key)) {
             throw new IOException("unknown record " + Bytes.wrap(key));
-        } else if (StoreFormat.isRevisionKey(key)) {
-            rows.add(new Row(StoreFormat.revision(key), StoreFormat.isTombstone(key), Bytes.wrap(value)));
-        } else if (Arrays.equals(key, StoreFormat.META_KEY)) {
+        }
+        if (Arrays.equals(key, StoreFormat.META_KEY)) {
             StoreFormat.Meta decoded = StoreFormat.decodeMeta(value);
             if (decoded == null) {
                 throw new IOException("the meta record is unreadable");
             }
             meta = decoded;
+            return;
+        }
+        liveBytes += key.length + value.length;
+        uncheckedBytes += Staged.OVERHEAD_BYTES + key.length + value.length;
+        if (uncheckedBytes >= CHECK_BYTES) {
+            space.check(uncheckedBytes);
+            uncheckedBytes = 0;
+        }
+        if (StoreFormat.isRevisionKey(key)) {
+            append(new Row(StoreFormat.revision(key), StoreFormat.isTombstone(key), Bytes.wrap(value)));
         } else {
             buckets.put(Bytes.wrap(key), Bytes.wrap(value));
         }
-        batchBytes += Staged.OVERHEAD_BYTES + key.length + value.length;
-        if (batchBytes >= BATCH_BYTES) {
-            flush();
-        }
     }
 
-    /** Makes everything durable. Returns the index and term of the meta record, and the bytes that were stored. */
-    StoreFormat.Meta finish() throws IOException {
-        flush();
-        return new StoreFormat.Meta(meta.index(), meta.term(), tables.current().liveBytes());
-    }
-
-    private void flush() throws IOException {
-        space.check(batchBytes);
+    private void append(Row row) throws IOException {
         try {
-            tables.write(tables, new Tables.Batch(meta.index(), meta.term(), rows, List.of(), buckets));
+            tables.append(row);
         } catch (IllegalArgumentException e) {
             throw new IOException("revisions out of order: " + e.getMessage(), e);
         } catch (IOException e) {
             throw NoSpaceException.ifFull(e);
         }
-        rows.clear();
-        buckets.clear();
-        batchBytes = 0;
+    }
+
+    /** Makes everything durable. Returns the index and term of the meta record, and the bytes that were stored. */
+    StoreFormat.Meta finish() throws IOException {
+        space.check(uncheckedBytes);
+        try {
+            tables.finish(meta.index(), meta.term(), buckets);
+        } catch (IOException e) {
+            throw NoSpaceException.ifFull(e);
+        }
+        return new StoreFormat.Meta(meta.index(), meta.term(), liveBytes);
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         tables.close();
     }
 }

@@ -10,9 +10,9 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable state as an etcd database file. The file's first pages state its length, so one cursor reads the same
- * point-in-time view twice: first to count the pages, then to write them. Nothing is copied to disk, and memory holds
- * only one chunk and the largest record.
+ * The durable state as an etcd database file. The file's first pages state its length, so the same point-in-time view
+ * is read twice: first the lengths of the values, to count the pages, then the values. Nothing is copied to disk, and
+ * memory holds only one chunk and the largest record.
  */
 final class StoreEtcdFile implements CheckpointStore.EtcdFile {
     private final StoreView view;
@@ -39,7 +39,7 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
             if (layout != null) {
                 return true;
             }
-            if (feed(recordsMax)) {
+            if (measureSome(recordsMax)) {
                 return false;
             }
             BoltLayout measured = records.finish();
@@ -56,12 +56,16 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
     }
 
     /** @return whether there are more records */
-    private boolean feed(int recordsMax) throws IOException {
+    private boolean measureSome(int recordsMax) throws IOException {
         for (int i = 0; i < recordsMax; i++) {
-            if (!view.next()) {
+            if (!view.nextLength()) {
                 return false;
             }
-            records.add(view.key(), view.value());
+            if (StoreFormat.isRevisionKey(view.key())) {
+                records.measureRevision(view.key(), view.valueLength());
+            } else {
+                records.add(view.key(), view.value());
+            }
         }
         return true;
     }
@@ -92,7 +96,9 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
         try {
             view.requireOpen("copy");
             while (!ended && finished.length() < bytesMax) {
-                if (!feed(1)) {
+                if (view.next()) {
+                    records.add(view.key(), view.value());
+                } else {
                     records.finish();
                     ended = true;
                 }

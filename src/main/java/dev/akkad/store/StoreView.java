@@ -14,6 +14,18 @@ interface StoreView extends Closeable {
 
     byte[] value();
 
+    /**
+     * Like {@link #next}, for a pass that needs of a revision's value only the {@link #valueLength}. A {@link #rewind}
+     * must lie between the two kinds of call.
+     */
+    default boolean nextLength() throws IOException {
+        return next();
+    }
+
+    default int valueLength() {
+        return value().length;
+    }
+
     /** Goes back to before the first record. */
     void rewind() throws IOException;
 

@@ -1,7 +1,9 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.table.Row;
+import dev.akkad.store.table.TableCursor;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.util.Iterator;
@@ -11,14 +13,17 @@ import org.jspecify.annotations.Nullable;
 /** One commit of the tables as the records of {@link StoreFormat}: the meta record, the revisions, the buckets. */
 final class TableView implements StoreView {
     private final Tables.View view;
+    private final TableCursor<RevisionHead> heads;
     private final StoreFormat.Meta meta;
     private @Nullable Iterator<Map.Entry<Bytes, Bytes>> buckets;
     private byte[] key = {};
     private byte[] value = {};
+    private int valueLength;
     private boolean closed;
 
     TableView(Tables.View view) {
         this.view = view;
+        this.heads = view.rows().heads();
         this.meta = new StoreFormat.Meta(
                 view.state().index(), view.state().term(), view.state().liveBytes());
     }
@@ -31,25 +36,47 @@ final class TableView implements StoreView {
     @Override
     public boolean next() throws IOException {
         if (buckets == null) {
-            buckets = view.buckets().entrySet().iterator();
-            return show(StoreFormat.META_KEY, StoreFormat.encode(meta));
+            return showMeta();
         }
         Row row = view.rows().next();
-        if (row != null) {
-            return show(
-                    StoreFormat.revisionKey(row.revision(), row.tombstone()),
-                    row.value().unsafeArray());
+        return row == null
+                ? showNext(buckets)
+                : show(
+                        StoreFormat.revisionKey(row.revision(), row.tombstone()),
+                        row.value().unsafeArray());
+    }
+
+    @Override
+    public boolean nextLength() throws IOException {
+        if (buckets == null) {
+            return showMeta();
         }
-        if (!buckets.hasNext()) {
+        RevisionHead head = heads.next();
+        if (head == null) {
+            return showNext(buckets);
+        }
+        show(StoreFormat.revisionKey(head.revision(), head.tombstone()), Bytes.EMPTY.unsafeArray());
+        valueLength = head.encodedLength();
+        return true;
+    }
+
+    private boolean showMeta() {
+        buckets = view.buckets().entrySet().iterator();
+        return show(StoreFormat.META_KEY, StoreFormat.encode(meta));
+    }
+
+    private boolean showNext(Iterator<Map.Entry<Bytes, Bytes>> records) {
+        if (!records.hasNext()) {
             return false;
         }
-        Map.Entry<Bytes, Bytes> record = buckets.next();
+        Map.Entry<Bytes, Bytes> record = records.next();
         return show(record.getKey().unsafeArray(), record.getValue().unsafeArray());
     }
 
     private boolean show(byte[] nextKey, byte[] nextValue) {
         key = nextKey;
         value = nextValue;
+        valueLength = nextValue.length;
         return true;
     }
 
@@ -64,8 +91,14 @@ final class TableView implements StoreView {
     }
 
     @Override
+    public int valueLength() {
+        return valueLength;
+    }
+
+    @Override
     public void rewind() {
         buckets = null;
+        heads.rewind();
         view.rows().rewind();
     }
 

@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore.Bucket;
@@ -10,6 +11,7 @@ import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -103,6 +105,23 @@ final class EtcdFileTest {
                         .containsEntry(
                                 RevisionCodec.encode(new Revision(REVISIONS, 0), true),
                                 KeyValueCodec.encodeTombstone(Bytes.utf8("key2")));
+            }
+        }
+    }
+
+    @Test
+    void measuringReadsNoValueAndADamagedOneIsNotWritten() throws IOException {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
+            fill(store);
+            Path table = root.resolve("db/000002.sst");
+            byte[] bytes = Files.readAllBytes(table);
+            bytes[100] ^= 1;
+            Files.write(table, bytes);
+
+            try (CheckpointStore.EtcdFile file = store.etcdFile()) {
+                assertThat(file.measure(Integer.MAX_VALUE)).isTrue();
+                assertThatThrownBy(() -> copy(file, 1, 1 << 20)).hasCauseInstanceOf(DamagedException.class);
             }
         }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams the store to one client as an etcd snapshot file. Waits until all applied entries are durable, takes a
- * LevelDB snapshot, computes the file size, then reads one piece each time the client asks. A failure ends the stream,
+ * view of the store, computes the file size, then reads one piece each time the client asks. A failure ends the stream,
  * never the member.
  */
 final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand> {

@@ -86,14 +86,18 @@ final class Catalog {
         return isIntact ? length : -1;
     }
 
-    /** Whether {@link #rewrite} must come before any other change to the store's files. */
+    /** Whether the file may list other tables than the last successful commit. */
+    boolean isInDoubt() {
+        return isInDoubt;
+    }
+
+    /** Whether {@link #rewrite} must come before the next {@link #append}; a rewrite that fails leaves it so. */
     boolean needsRewrite() {
         return isInDoubt || bytes - wholeBytes > Math.max(wholeBytes, settings.catalogBytes());
     }
 
     void rewrite(Edit whole) throws IOException {
         byte[] record = record(0, whole);
-        isInDoubt = true;
         Directories.replace(path, record);
         wholeBytes = record.length;
         bytes = record.length;

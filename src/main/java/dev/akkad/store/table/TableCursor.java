@@ -1,6 +1,7 @@
 package dev.akkad.store.table;
 
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionHead;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -36,6 +37,8 @@ public final class TableCursor<T> implements AutoCloseable {
         }
     }
 
+    static final Read<RevisionHead> HEADS = (table, slot, end, unused, heads) -> table.heads(slot, end, heads);
+
     private final Revision from;
     private final Revision to;
     private final Read<T> read;
@@ -68,6 +71,11 @@ public final class TableCursor<T> implements AutoCloseable {
             }
         }
         return ready.poll();
+    }
+
+    /** A cursor on the heads of the same records. It needs no closing, and is valid until this one is closed. */
+    public TableCursor<RevisionHead> heads() {
+        return new TableCursor<>(tables, from, to, HEADS);
     }
 
     public void rewind() {

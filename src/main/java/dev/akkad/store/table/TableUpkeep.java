@@ -38,6 +38,9 @@ public final class TableUpkeep {
      * @return false if there was nothing to do
      */
     public synchronized boolean free(long garbageMax, long numberMax, SpaceGuard space) throws IOException {
+        if (tables.isClosed()) {
+            return false; // its directory may be in deletion, or another process's
+        }
         try {
             if (tables.directory.hasUnlisted()) {
                 tables.deleteUnlisted(1);

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.zip.CRC32C;
@@ -39,6 +40,10 @@ final class TableWriter implements Closeable {
         putChecked(header, header.length);
         putChecked(row.value().unsafeArray(), row.value().length());
         put(TableFormat.trailer(crc));
+    }
+
+    Path path() {
+        return table.file().path;
     }
 
     boolean isFull() {

@@ -167,6 +167,9 @@ public final class Tables implements Closeable {
         commit.created.addAll(created);
         try {
             deleteUnlisted(DELETIONS_PER_COMMIT);
+            if (catalog.needsRewrite()) {
+                rewriteCatalog();
+            }
             change.to(commit);
             commit.retireEmptyTables();
             if (!commit.created.isEmpty() && settings.sync()) {
@@ -186,15 +189,18 @@ public final class Tables implements Closeable {
     /** First makes sure that the catalog on disk is {@link #current}: a failed commit may have reached it. */
     synchronized void deleteUnlisted(int count) throws IOException {
         requireOpen();
-        if (catalog.needsRewrite()) {
-            Map<Long, Catalog.Listing> listings = new TreeMap<>();
-            for (Table table : current.tables) {
-                listings.put(
-                        table.file().number, new Catalog.Listing(table.bytes(), table.isSealed(), table.removed()));
-            }
-            catalog.rewrite(new Catalog.Edit(current.index(), current.term(), listings, new TreeMap<>(buckets)));
+        if (catalog.isInDoubt()) {
+            rewriteCatalog();
         }
         directory.deleteUnlisted(count);
+    }
+
+    private void rewriteCatalog() throws IOException {
+        Map<Long, Catalog.Listing> listings = new TreeMap<>();
+        for (Table table : current.tables) {
+            listings.put(table.file().number, new Catalog.Listing(table.bytes(), table.isSealed(), table.removed()));
+        }
+        catalog.rewrite(new Catalog.Edit(current.index(), current.term(), listings, new TreeMap<>(buckets)));
     }
 
     /** Returns by how many bytes the buckets have grown. */
@@ -232,11 +238,7 @@ public final class Tables implements Closeable {
 
     /** Like {@link #rows}, but reads only the tables' indexes. */
     public TableCursor<RevisionHead> heads(Revision from, Revision to) throws IOException {
-        return new TableCursor<>(
-                retain(state -> state.between(from, to)),
-                from,
-                to,
-                (table, slot, end, unused, heads) -> table.heads(slot, end, heads));
+        return new TableCursor<>(retain(state -> state.between(from, to)), from, to, TableCursor.HEADS);
     }
 
     public View view() throws IOException {

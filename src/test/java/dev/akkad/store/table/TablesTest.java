@@ -133,6 +133,44 @@ final class TablesTest {
         assertHoldsModel();
     }
 
+    /** On a full disk only their deletion makes room for the new catalog. */
+    @Test
+    void emptyTablesAreDeletedWhileALongCatalogCannotBeRewritten() throws IOException {
+        commit(200, 0);
+        Bytes large = Bytes.wrap(new byte[2 * SMALL.catalogBytes()]);
+        tables.write(
+                tables,
+                new Tables.Batch(main, 1, List.of(), List.copyOf(model.keySet()), Map.of(Bytes.of(0x10), large)));
+        Path obstacle = Files.createDirectory(root.resolve("catalog.tmp"));
+        Tables.Batch next = new Tables.Batch(main + 1, 1, List.of(), List.of(), Map.of());
+        assertThatThrownBy(() -> tables.write(tables, next)).hasMessageContaining("catalog.tmp");
+
+        for (int left = files().size(); left > 0; left--) {
+            tables.upkeep().free(Long.MAX_VALUE, Long.MAX_VALUE, space);
+        }
+
+        assertThat(files()).hasSameSizeAs(tables.current().tables);
+        Files.delete(obstacle);
+        tables.write(tables, next);
+        reopen();
+        assertThat(tables.current().index()).isEqualTo(next.index());
+    }
+
+    /** Its directory is being deleted, or belongs to the next process. */
+    @Test
+    void aClosedStoreThatIsStillReadCreatesNoFile() throws IOException {
+        commit(200, 0);
+        commit(0, 100);
+        tables.takeOver(this);
+        tables.close();
+        List<Path> before = files();
+
+        assertThat(tables.upkeep().free(0, Long.MAX_VALUE, space)).isFalse();
+
+        assertThat(files()).isEqualTo(before);
+        tables.leave();
+    }
+
     @Test
     void theCatalogStaysWithinTwiceItsState() throws IOException {
         for (int round = 0; round < 500; round++) {
