@@ -84,7 +84,7 @@ final class Incarnation {
         ActorSystem<GuardianCommand> actors = LocalSystems.create(threads.name());
         system = actors;
         MemberPorts ports =
-                new MemberPorts(volume.incoming(), volume.stores(), volume.reclaim(), NO_GOSSIP, fatal, pause);
+                new MemberPorts(volume.incoming(), volume.stores(), volume.upkeep(), NO_GOSSIP, fatal, pause);
         volume.hosted().start(actors, volume.journal(), link, ports, Secrets.random());
         metrics.bindMailboxes(Mailboxes.of(actors)::waiting);
         watch(actors, fatal);

@@ -1,6 +1,7 @@
 package dev.akkad.engine;
 
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.MemoryPorts;
 import dev.akkad.store.memory.DataDirectory;
 import dev.akkad.store.memory.Disk;
@@ -19,6 +20,12 @@ final class MemoryVolume implements Volume {
     public Opened open() {
         DataDirectory directory = disk.open();
         MemoryPorts ports = new MemoryPorts(directory);
-        return new Opened(Volume.host(settings, () -> false), directory.journal(), ports, ports, () -> {}, disk::letGo);
+        return new Opened(
+                Volume.host(settings, () -> false),
+                directory.journal(),
+                ports,
+                ports,
+                MemberPorts.Upkeep.NONE,
+                disk::letGo);
     }
 }

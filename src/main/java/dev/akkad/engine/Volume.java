@@ -22,7 +22,7 @@ interface Volume {
             JournalLog journal,
             MemberPorts.Incoming incoming,
             MemberPorts.StoreSource stores,
-            MemberPorts.Reclaim reclaim,
+            MemberPorts.Upkeep upkeep,
             Closeable release) {}
 
     /** A member that has not started yet, on the real clock. */

@@ -4,9 +4,11 @@ import dev.akkad.base.Bytes;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.TableStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Decorates a member's ports with named points, store faults and actor faults. */
 final class LabPorts {
@@ -31,8 +33,7 @@ final class LabPorts {
     static MemberPorts around(
             MemberPorts real, Points points, DiskFault store, LabActors actors, LeadershipListener leadership) {
         LabPorts ports = new LabPorts(real, points, store, leadership);
-        return new MemberPorts(
-                ports.incoming(), ports.stores(), ports.reclaim(), ports.cluster(), real.fatal(), actors);
+        return new MemberPorts(ports.incoming(), ports.stores(), ports.upkeep(), ports.cluster(), real.fatal(), actors);
     }
 
     private MemberPorts.Incoming incoming() {
@@ -97,22 +98,32 @@ final class LabPorts {
         };
     }
 
-    private MemberPorts.Reclaim reclaim() {
-        return new MemberPorts.Reclaim() {
+    private MemberPorts.Upkeep upkeep() {
+        return new MemberPorts.Upkeep() {
             @Override
-            public void run() throws IOException {
-                real.reclaim().run();
+            public boolean reclaim() throws IOException {
+                return real.upkeep().reclaim();
             }
 
             @Override
             public void measure() throws IOException {
-                real.reclaim().measure();
+                real.upkeep().measure();
             }
 
             @Override
-            public void defragment() throws IOException {
+            public TableStore.Steps defragment() throws IOException {
                 points.hit(Point.DEFRAG_BEFORE_COPY);
-                real.reclaim().defragment();
+                return real.upkeep().defragment();
+            }
+
+            @Override
+            public boolean scrub(long bytesMax) throws IOException {
+                return real.upkeep().scrub(bytesMax);
+            }
+
+            @Override
+            public void onDamage(Consumer<IOException> listener) {
+                real.upkeep().onDamage(listener);
             }
         };
     }

@@ -402,7 +402,7 @@ final class SimMember {
         return new MemberPorts(
                 new MemoryPorts(directory),
                 stores,
-                () -> {},
+                MemberPorts.Upkeep.NONE,
                 noGossip,
                 (ending, reason) -> ended(started, ending, reason),
                 started.strikes().killer());

@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,11 @@ public interface CheckpointStore extends MachineStore, Closeable {
         long appliedIndex();
 
         long bytes();
+
+        /** The same as one batch per synced write; these may be written in its place. */
+        default List<Sealed> parts() {
+            return List.of(this);
+        }
     }
 
     /** A point-in-time view at ({@link #index}, {@link #term}), read in chunks. */

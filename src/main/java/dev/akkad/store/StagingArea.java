@@ -20,6 +20,13 @@ final class StagingArea {
         public long bytes() {
             return batches.stream().mapToLong(StagedBatch::bytes).sum();
         }
+
+        @Override
+        public List<CheckpointStore.Sealed> parts() {
+            return batches.stream()
+                    .<CheckpointStore.Sealed>map(batch -> new Run(List.of(batch)))
+                    .toList();
+        }
     }
 
     private final List<StagedBatch> batches = new ArrayList<>();

@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class TableStore implements CheckpointStore {
         boolean step() throws IOException;
 
         @Override
-        void close();
+        default void close() {}
     }
 
     /** {@link #reclaim} leaves this much garbage, or as much as is live: a copy then frees more than it writes. */
@@ -315,6 +316,11 @@ public final class TableStore implements CheckpointStore {
         } catch (IOException e) {
             throw NoSpaceException.ifFull(e);
         }
+    }
+
+    /** @param listener gets the first read that finds damage, also one by a snapshot or a copy */
+    public void onDamage(Consumer<IOException> listener) {
+        tables.onDamage(listener);
     }
 
     /** Verifies about {@code bytesMax} more of the stored values. Returns false if that ended a pass over all. */

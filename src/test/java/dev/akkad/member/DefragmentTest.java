@@ -13,6 +13,7 @@ import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
+import dev.akkad.store.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,10 +35,11 @@ final class DefragmentTest {
     private Path directory;
 
     /** Starts rewriting the store, and finishes when the test allows it. */
-    private static final class Slow implements PortDecorator, MemberPorts.Reclaim {
+    private static final class Slow implements PortDecorator, MemberPorts.Upkeep {
         private final CountDownLatch begun = new CountDownLatch(1);
         private final CountDownLatch allowed = new CountDownLatch(1);
         private final CountDownLatch ended = new CountDownLatch(1);
+        private final CountDownLatch measuredMeanwhile = new CountDownLatch(1);
 
         @Override
         public MemberPorts ports(MemberPorts real) {
@@ -46,10 +48,18 @@ final class DefragmentTest {
         }
 
         @Override
-        public void run() {}
+        public void measure() {
+            if (begun.getCount() == 0) {
+                measuredMeanwhile.countDown();
+            }
+        }
 
         @Override
-        public void defragment() throws IOException {
+        public TableStore.Steps defragment() {
+            return this::step;
+        }
+
+        private boolean step() throws IOException {
             begun.countDown();
             try {
                 allowed.await();
@@ -57,6 +67,7 @@ final class DefragmentTest {
                 throw new IOException(e);
             }
             ended.countDown();
+            return false;
         }
     }
 
@@ -101,6 +112,9 @@ final class DefragmentTest {
             CompletableFuture<Outcome> read = new CompletableFuture<>();
             system.node().linearize(read::complete);
             assertThat(within(read)).as("the member serves").isInstanceOf(Outcome.Done.class);
+            assertThat(slow.measuredMeanwhile.await(60, TimeUnit.SECONDS))
+                    .as("the space alarm does not wait")
+                    .isTrue();
 
             slow.allowed.countDown();
             assertThat(slow.ended.await(60, TimeUnit.SECONDS)).isTrue();

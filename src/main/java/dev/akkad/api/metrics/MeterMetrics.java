@@ -188,6 +188,10 @@ final class MeterMetrics {
 
     private void store(StoreMeters store) {
         families.gauge(
+                "akkad_store_last_scrub_timestamp_seconds",
+                "When all stored values were last verified, in seconds since 1970; 0 = not since the start.",
+                store.lastScrubSeconds.get());
+        families.gauge(
                 "etcd_disk_defrag_inflight",
                 "Whether the store is being defragmented; it serves meanwhile.",
                 store.isDefragmenting() ? 1 : 0);

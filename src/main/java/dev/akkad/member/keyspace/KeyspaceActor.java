@@ -27,6 +27,7 @@ import dev.akkad.member.protocol.KeyspaceCommand.Defragmented;
 import dev.akkad.member.protocol.KeyspaceCommand.ReadsConfirmed;
 import dev.akkad.member.protocol.KeyspaceCommand.ReportLeases;
 import dev.akkad.member.protocol.KeyspaceCommand.ReportTo;
+import dev.akkad.member.protocol.KeyspaceCommand.StoreAdvanced;
 import dev.akkad.member.protocol.KeyspaceCommand.StoreWritten;
 import dev.akkad.member.protocol.KeyspaceCommand.ToHub;
 import dev.akkad.member.protocol.LeaseCommand;
@@ -237,6 +238,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 .onMessageEquals(Own.HUB_TURN, this::onHubTurn)
                 .onMessageEquals(Own.STORE_DUE, () -> run(writes::due))
                 .onMessageEquals(Own.STORE_SOON, () -> run(schedule::hurry))
+                .onMessage(StoreAdvanced.class, part -> run(() -> writes.advanced(part.durableIndex())))
                 .onMessage(StoreWritten.class, this::onStoreWritten)
                 .onMessageEquals(CompactSome.INSTANCE, () -> run(upkeep::compactSome))
                 .onMessage(ReportTo.class, this::onReportTo)

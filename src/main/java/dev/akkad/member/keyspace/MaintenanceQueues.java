@@ -1,6 +1,5 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.member.protocol.ReclaimCommand;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -12,6 +11,6 @@ public final class MaintenanceQueues {
     /** Ids of Defragment requests. Answered ones are removed when the next is added. */
     public final Queue<Long> defragments = new ConcurrentLinkedQueue<>();
 
-    /** Defragmentations that {@link SpaceReclaimer} has not started yet. */
-    final Queue<ReclaimCommand.Defragment> rewritings = new ConcurrentLinkedQueue<>();
+    /** Defragmentations that {@link SpaceReclaimer} has not finished, oldest first. */
+    final Queue<Defragmentation> defragmentations = new ConcurrentLinkedQueue<>();
 }

@@ -1,6 +1,8 @@
 package dev.akkad.member.keyspace;
 
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.EtcdError;
@@ -8,38 +10,35 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReclaimCommand;
-import dev.akkad.member.protocol.ReclaimCommand.Defragment;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.TableStore;
 import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the disk and defragments the store, periodically and on request. Warns near the quota and raises the NOSPACE
- * alarm when disk space is low. Failed work is retried at the next check.
+ * Frees the disk space of compacted revisions, one table per step: the excess after a compaction, and all of it for a
+ * defragmentation. Failed work is retried at the next check, which also warns near the quota.
+ *
+ * <p>While clients write, a step is followed by a pause as long as itself, which leaves the journal half of the disk's
+ * time. The tables with the most garbage go first, so a step frees more the further the reclaimer lags.
  */
 public final class SpaceReclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
 
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
-    /** How long it may take to raise the alarm. Each write checks the space itself. */
-    private static final Duration SPACE_INTERVAL = Duration.ofMillis(500);
-    /** The same, once nothing was applied for {@link #IDLE_LOOKS} looks. */
-    private static final Duration IDLE_SPACE_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final long PAUSE_NANOS_MAX = Duration.ofMillis(500).toNanos();
 
-    private static final int IDLE_LOOKS = 10;
-    /** Short, because each write resumes LevelDB's background work until the next check. */
-    private static final Duration LOW_SPACE_INTERVAL = Duration.ofMillis(50);
-
-    private enum Look implements ReclaimCommand.Internal {
-        AT_SPACE,
-        AT_GARBAGE
+    enum Timer implements ReclaimCommand.Internal {
+        CHECK,
+        STEP
     }
 
     private final TimerScheduler<ReclaimCommand> timers;
@@ -47,11 +46,11 @@ public final class SpaceReclaimer {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final MaintenanceQueues maintenance;
-    private final MemberPorts.Reclaim work;
-    private final Runnable alarm;
+    private final MemberPorts.Upkeep disk;
     private final QuotaWarning quota = new QuotaWarning();
-    private long seenIndex;
-    private long idleLooks;
+    private boolean isPausing;
+    private TableStore.@Nullable Steps defragmentation;
+    private long defragmentingSinceNanos;
 
     private SpaceReclaimer(
             TimerScheduler<ReclaimCommand> timers,
@@ -59,57 +58,38 @@ public final class SpaceReclaimer {
             MachineState machineState,
             InFlight inFlight,
             MaintenanceQueues maintenance,
-            MemberPorts.Reclaim work,
-            Runnable alarm) {
+            MemberPorts.Upkeep disk) {
         this.timers = timers;
         this.env = env;
         this.machineState = machineState;
         this.inFlight = inFlight;
         this.maintenance = maintenance;
-        this.work = work;
-        this.alarm = alarm;
+        this.disk = disk;
     }
 
-    /** @param alarm called repeatedly while space is low */
     public static Behavior<ReclaimCommand> create(
             MemberEnvironment env,
             MachineState machineState,
             InFlight inFlight,
             MaintenanceQueues maintenance,
-            MemberPorts.Reclaim work,
-            Runnable alarm) {
+            MemberPorts.Upkeep disk) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            maintenance.rewritings.forEach(context.getSelf()::tell); // a restart may have lost these messages
-            timers.startSingleTimer(Look.AT_SPACE, SPACE_INTERVAL);
-            timers.startTimerWithFixedDelay(Look.AT_GARBAGE, INTERVAL);
-            SpaceReclaimer reclaimer =
-                    new SpaceReclaimer(timers, env, machineState, inFlight, maintenance, work, alarm);
+            if (!maintenance.defragmentations.isEmpty()) {
+                context.getSelf().tell(ReclaimCommand.Reclaim.INSTANCE); // left by a previous incarnation
+            }
+            timers.startTimerWithFixedDelay(Timer.CHECK, CHECK_INTERVAL);
+            SpaceReclaimer reclaimer = new SpaceReclaimer(timers, env, machineState, inFlight, maintenance, disk);
             return Behaviors.receive(ReclaimCommand.class)
-                    .onMessageEquals(Look.AT_SPACE, reclaimer::onSpace)
-                    .onMessageEquals(Look.AT_GARBAGE, reclaimer::onGarbage)
-                    .onMessage(Defragment.class, reclaimer::onDefragment)
+                    .onMessageEquals(Timer.CHECK, reclaimer::onCheck)
+                    .onMessageEquals(Timer.STEP, reclaimer::onStep)
+                    .onMessageEquals(ReclaimCommand.Reclaim.INSTANCE, reclaimer::onReclaim)
+                    .onSignal(PreRestart.class, signal -> reclaimer.onStop())
+                    .onSignal(PostStop.class, signal -> reclaimer.onStop())
                     .build();
         }));
     }
 
-    private Behavior<ReclaimCommand> onSpace() {
-        try {
-            work.measure();
-        } catch (IOException e) {
-            LOG.warn("cannot reserve disk space: {}", e.getMessage());
-        }
-        if (machineState.spaceLow()) {
-            alarm.run(); // urgent: until then other members accept puts that this one must write
-        }
-        long applied = machineState.appliedIndex();
-        idleLooks = applied == seenIndex ? idleLooks + 1 : 0;
-        seenIndex = applied;
-        Duration usual = idleLooks < IDLE_LOOKS ? SPACE_INTERVAL : IDLE_SPACE_INTERVAL;
-        timers.startSingleTimer(Look.AT_SPACE, machineState.spaceLow() ? LOW_SPACE_INTERVAL : usual);
-        return Behaviors.same();
-    }
-
-    private Behavior<ReclaimCommand> onGarbage() {
+    private Behavior<ReclaimCommand> onCheck() {
         CheckpointStore store = machineState.store();
         if (store != null) {
             quota.look(
@@ -118,43 +98,85 @@ public final class SpaceReclaimer {
                             env.settings().limits().quotaBytes())
                     .ifPresent(warning -> LOG.warn(warning));
         }
+        return onReclaim();
+    }
+
+    private Behavior<ReclaimCommand> onReclaim() {
+        return isPausing ? Behaviors.same() : onStep();
+    }
+
+    private Behavior<ReclaimCommand> onStep() {
+        long began = env.clock().monotonicNanos();
+        long applied = machineState.appliedIndex();
+        isPausing = maintenance.defragmentations.isEmpty() ? reclaim() : defragment();
+        if (isPausing) {
+            boolean yields = machineState.appliedIndex() != applied && !machineState.spaceLow();
+            long pause = yields ? Math.min(env.clock().monotonicNanos() - began, PAUSE_NANOS_MAX) : 0;
+            timers.startSingleTimer(Timer.STEP, Duration.ofNanos(pause));
+        }
+        return Behaviors.same();
+    }
+
+    /** @return whether there is more to do */
+    private boolean reclaim() {
         try {
-            work.run();
+            return disk.reclaim();
         } catch (IOException e) {
             LOG.warn("cannot reclaim disk space: {}", e.getMessage());
+            return false;
         }
-
-        return Behaviors.same();
     }
 
-    private Behavior<ReclaimCommand> onDefragment(Defragment defragment) {
-        if (!maintenance.rewritings.remove(defragment)) {
-            return Behaviors.same(); // duplicate message
-        }
-        Outcome outcome = defragmented();
-        defragment.asked().forEach(id -> inFlight.pending.complete(id, outcome));
-        defragment.replyTo().tell(KeyspaceCommand.Defragmented.INSTANCE);
-        return Behaviors.same();
-    }
-
-    private Outcome defragmented() {
-        long started = env.clock().monotonicNanos();
-        env.meters().store().defragmentationStarted();
+    /** One step of the oldest defragmentation. @return whether there is more to do */
+    private boolean defragment() {
+        Outcome outcome;
         try {
-            LOG.info("starting to defragment the store: {}", sizes());
-            work.defragment();
+            if (running().step()) {
+                return true;
+            }
             LOG.info("finished defragmenting the store: {}", sizes());
-            return new Outcome.Done(new Response.Done(machineState.revision()));
+            outcome = new Outcome.Done(new Response.Done(machineState.revision()));
         } catch (NoSpaceException e) {
             LOG.warn("defragmentation failed: {}", e.getMessage());
-            return new Outcome.Refused(EtcdError.NO_SPACE);
+            outcome = new Outcome.Refused(EtcdError.NO_SPACE);
         } catch (IOException | RuntimeException e) {
             LOG.error("defragmentation failed", e);
-            return new Outcome.Refused(EtcdError.NOT_DEFRAGMENTED);
-        } finally {
-            env.meters().store().defragmentationEnded();
-            env.meters().store().defragmentations.add(env.clock().monotonicNanos() - started);
+            outcome = new Outcome.Refused(EtcdError.NOT_DEFRAGMENTED);
         }
+        endDefragmentation();
+        Defragmentation ended = maintenance.defragmentations.remove();
+        for (long id : ended.asked()) {
+            inFlight.pending.complete(id, outcome);
+        }
+        ended.replyTo().tell(KeyspaceCommand.Defragmented.INSTANCE);
+        return !maintenance.defragmentations.isEmpty();
+    }
+
+    private TableStore.Steps running() throws IOException {
+        if (defragmentation == null) {
+            LOG.info("starting to defragment the store: {}", sizes());
+            defragmentingSinceNanos = env.clock().monotonicNanos();
+            env.meters().store().defragmentationStarted();
+            defragmentation = disk.defragment();
+        }
+        return defragmentation;
+    }
+
+    private void endDefragmentation() {
+        if (defragmentation != null) {
+            defragmentation.close();
+            defragmentation = null;
+        }
+        if (env.meters().store().isDefragmenting()) {
+            env.meters().store().defragmentationEnded();
+            env.meters().store().defragmentations.add(env.clock().monotonicNanos() - defragmentingSinceNanos);
+        }
+    }
+
+    /** A running defragmentation stays queued, for the next incarnation. */
+    private Behavior<ReclaimCommand> onStop() {
+        endDefragmentation();
+        return Behaviors.same();
     }
 
     private String sizes() {

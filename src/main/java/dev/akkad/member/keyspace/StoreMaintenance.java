@@ -62,6 +62,7 @@ final class StoreMaintenance {
     private final Queue<Long> hashing = new ArrayDeque<>();
 
     private long removedAtWrite;
+    private long removedAtPreviousWrite;
     private List<Long> defragments = new ArrayList<>();
     private boolean defragmentWanted;
     /** The compaction whose deletions the wanted defragmentation waits for. */
@@ -176,6 +177,11 @@ final class StoreMaintenance {
 
     /** Call after the store has written the sealed batches. */
     void written() {
+        // The write was sealed after the previous one ended, so it may hold any removal since the one before that.
+        if (machine.removedRevisions() != removedAtPreviousWrite) {
+            parts.reclaimer().tell(ReclaimCommand.Reclaim.INSTANCE);
+        }
+        removedAtPreviousWrite = removedAtWrite;
         removedAtWrite = machine.removedRevisions();
         advanceDefragment();
     }
@@ -224,9 +230,8 @@ final class StoreMaintenance {
             writes.writeSealed();
             return;
         }
-        ReclaimCommand.Defragment defragmentation = new ReclaimCommand.Defragment(defragments, keyspace);
-        queues.rewritings.add(defragmentation);
-        parts.reclaimer().tell(defragmentation);
+        queues.defragmentations.add(new Defragmentation(defragments, keyspace));
+        parts.reclaimer().tell(ReclaimCommand.Reclaim.INSTANCE);
         defragments = new ArrayList<>();
         defragmentWanted = false;
         defragmenting = true;

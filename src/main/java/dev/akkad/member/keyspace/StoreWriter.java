@@ -54,7 +54,8 @@ final class StoreWriter {
 
     private Behavior<Write> onWrite(Write write) {
         try {
-            keyspace.tell(new KeyspaceCommand.StoreWritten(batches.writeAll()));
+            long durableIndex = batches.writeAll(index -> keyspace.tell(new KeyspaceCommand.StoreAdvanced(index)));
+            keyspace.tell(new KeyspaceCommand.StoreWritten(durableIndex));
         } catch (NoSpaceException e) {
             // The batch stays queued. KeyspaceActor gets no StoreWritten, so it stops applying once too much is
             // pending.

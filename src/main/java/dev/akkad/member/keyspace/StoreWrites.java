@@ -7,7 +7,8 @@ import dev.akkad.store.CheckpointStore;
 
 /**
  * Starts the writes of {@link StoreWriter}, one at a time, and acknowledges applied batches to RaftMember. If the store
- * lags too far, the acknowledgements wait for the next write, and with them the applying.
+ * lags too far, the acknowledgements wait, and with them the applying: until the next batch is durable, not the
+ * whole backlog.
  */
 final class StoreWrites {
     private final CheckpointStore store;
@@ -67,6 +68,11 @@ final class StoreWrites {
             writing = true;
             writer.tell(StoreWriter.Write.NOW);
         }
+    }
+
+    void advanced(long durableIndex) {
+        raft.tell(new RaftCommand.StoreDurable(durableIndex));
+        confirm();
     }
 
     void written(long durableIndex) {

@@ -8,6 +8,7 @@ import dev.akkad.store.CheckpointStore;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongConsumer;
 
 /**
  * The queue of batches to write to the store. Survives restarts of {@link StoreWriter}: a batch is removed only once it
@@ -31,7 +32,7 @@ final class WriteBehind {
     boolean seal() {
         CheckpointStore.Sealed sealed = store.seal();
         if (sealed != null) {
-            batches.add(sealed);
+            batches.addAll(sealed.parts());
         }
         return !batches.isEmpty();
     }
@@ -40,14 +41,23 @@ final class WriteBehind {
         return batches.isEmpty();
     }
 
-    /** Writes all queued batches; one thread at a time. @return the durable index afterwards */
-    long writeAll() throws IOException {
-        for (CheckpointStore.Sealed batch; (batch = batches.peek()) != null; batches.remove()) {
+    /**
+     * Writes all queued batches; one thread at a time.
+     *
+     * @param advanced gets the durable index after each batch but the last
+     * @return the durable index afterwards
+     */
+    long writeAll(LongConsumer advanced) throws IOException {
+        for (CheckpointStore.Sealed batch; (batch = batches.peek()) != null; ) {
             long started = clock.monotonicNanos();
             store.write(batch);
             long ended = clock.monotonicNanos();
             commits.add(ended - started);
             pauses.note("store write", ended, ended - started);
+            batches.remove();
+            if (!batches.isEmpty()) {
+                advanced.accept(store.durableIndex());
+            }
         }
         return store.durableIndex();
     }

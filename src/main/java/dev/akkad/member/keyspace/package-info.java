@@ -8,8 +8,8 @@
  *   <li>reads: {@code Readers} picks a queue, {@code Reader} executes;
  *   <li>leases: {@code LeaseManager}, {@code LeaseCheckpointer};
  *   <li>persistence: {@code StoreWrites}, {@code WriteBehind}, {@code StoreWriter};
- *   <li>maintenance: {@code AutoCompactor}, {@code StoreMaintenance}, {@code SpaceReclaimer}, {@code CorruptionChecks},
- *       {@code SnapshotStreamSession}.
+ *   <li>maintenance: {@code AutoCompactor}, {@code StoreMaintenance}, {@code SpaceReclaimer}, {@code SpaceMonitor},
+ *       {@code Scrubber}, {@code CorruptionChecks}, {@code SnapshotStreamSession}.
  * </ul>
  *
  * <p>Rules:

@@ -1,5 +1,7 @@
 package dev.akkad.member.meter;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /** The store on disk. Durations in nanoseconds. */
 public final class StoreMeters {
     /** Snapshots streamed out of the store, to a member or to a client. */
@@ -14,6 +16,9 @@ public final class StoreMeters {
     public final Distribution commits = Distribution.doubling(1_000_000, 14);
 
     public final Distribution defragmentations = Distribution.doubling(100_000_000, 13);
+
+    /** When the last pass over all stored values ended without damage, in Unix seconds; 0 = none since the start. */
+    public final AtomicLong lastScrubSeconds = new AtomicLong();
 
     private volatile boolean isDefragmenting;
 

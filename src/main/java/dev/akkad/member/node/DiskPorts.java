@@ -9,15 +9,18 @@ import dev.akkad.store.journal.JournalLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A member's ports to its data directory. */
-public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreSource, MemberPorts.Reclaim, Closeable {
+public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreSource, MemberPorts.Upkeep, Closeable {
     private final DataDir directory;
     private final LevelJournal journal;
     private final MemberContext member;
     /** The store opened last, undecorated; the machine may hold a wrapper around it. */
     private volatile @Nullable TableStore opened;
+
+    private volatile Consumer<IOException> damaged = failure -> {};
 
     public DiskPorts(DataDir directory, LevelJournal journal, HostedMember hosted) {
         this.directory = directory;
@@ -39,6 +42,7 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
     @Override
     public CheckpointStore open() throws IOException {
         TableStore store = directory.openStore();
+        store.onDamage(failure -> damaged.accept(failure));
         opened = store;
         return store;
     }
@@ -64,19 +68,27 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
     }
 
     @Override
-    public void run() throws IOException {
+    public boolean reclaim() throws IOException {
         TableStore store = opened;
-        if (store != null) {
-            store.reclaim(member.env().settings().limits().quotaBytes());
-        }
+        return store != null && store.reclaim(member.env().settings().limits().quotaBytes());
     }
 
     @Override
-    public void defragment() throws IOException {
+    public TableStore.Steps defragment() {
         TableStore store = opened;
-        if (store != null) {
-            store.defragmentAll();
-        }
+        return store == null ? () -> false : store.defragment();
+    }
+
+    /** Before the store is open, the pass has yet to begin. */
+    @Override
+    public boolean scrub(long bytesMax) throws IOException {
+        TableStore store = opened;
+        return store == null || store.scrub(bytesMax);
+    }
+
+    @Override
+    public void onDamage(Consumer<IOException> listener) {
+        damaged = listener;
     }
 
     /** Releases the data directory; call once the actors have stopped. */

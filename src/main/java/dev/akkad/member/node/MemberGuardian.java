@@ -24,7 +24,9 @@ import dev.akkad.member.keyspace.KeyspaceActor;
 import dev.akkad.member.keyspace.LeaseManager;
 import dev.akkad.member.keyspace.MachineHistory;
 import dev.akkad.member.keyspace.Readers;
+import dev.akkad.member.keyspace.Scrubber;
 import dev.akkad.member.keyspace.SnapshotStreams;
+import dev.akkad.member.keyspace.SpaceMonitor;
 import dev.akkad.member.keyspace.SpaceReclaimer;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.ForwarderCommand;
@@ -72,18 +74,19 @@ import java.util.Optional;
  *                 ├─ keyspace ── store-writer  rebuilt from the store
  *                 ├─ leases                 rebuilt from the machine's leases
  *                 ├─ watch-N                one per client stream, resumes by revision
- *                 ├─ reader-N, snapshots, publisher, compactor, timeouts
+ *                 ├─ reader-N, snapshots, publisher, compactor, timeouts, space, scrubber
  *                 ├─ reclaimer              retries
  *                 ├─ checks                 repeats the comparison
  *                 └─ membership             forwards its changes again
  * </pre>
  *
- * <p>{@link Supervision} decides what happens when one of them fails. An unwritable disk stops the member.
+ * <p>{@link Supervision} decides what happens when one of them fails. An unwritable or damaged disk stops the member.
  */
 public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private static final DispatcherSelector CONSENSUS = DispatcherSelector.fromConfig("akkad.raft-dispatcher");
     private static final DispatcherSelector STATE = DispatcherSelector.fromConfig("akkad.keyspace-dispatcher");
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
+    private static final DispatcherSelector UPKEEP = DispatcherSelector.fromConfig("akkad.upkeep-dispatcher");
     private static final Props DEFAULT = Props.empty();
     private static final int EXIT_DELAYS_MAX = 9;
     private static final Duration EXIT_DELAY_MIN = Duration.ofSeconds(1);
@@ -143,6 +146,9 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.reports = node.reports;
         this.noSpace = node.admission.alarms::raiseNoSpace;
         this.supervision = supervision;
+        ActorRef<GuardianCommand> self = context.getSelf();
+        ports.upkeep()
+                .onDamage(damage -> self.tell(new Fatal(ExitReason.DISK, String.valueOf(damage.getMessage()), null)));
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         WatchSettings watchSettings = WatchSettings.of(
                 env.settings().timing().watchProgress(), env.settings().limits().requestBytesMax());
@@ -163,8 +169,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.reclaimer = supervision.spawn(
                 context,
                 "reclaimer",
-                SpaceReclaimer.create(env, machineState, inFlight, member.maintenance(), ports.reclaim(), noSpace),
-                BLOCKING);
+                SpaceReclaimer.create(env, machineState, inFlight, member.maintenance(), ports.upkeep()),
+                UPKEEP);
         this.checks = supervision.spawn(
                 context,
                 "checks",
@@ -211,6 +217,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         supervision.spawn(
                 context, "publisher", Publisher.create(env, raftState, machineState, peerState, node), DEFAULT);
         supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
+        if (!ports.upkeep().equals(MemberPorts.Upkeep.NONE)) {
+            supervision.spawn(context, "scrubber", Scrubber.create(env, ports.upkeep()), UPKEEP);
+        }
+        supervision.spawn(context, "space", SpaceMonitor.create(machineState, ports.upkeep(), noSpace), BLOCKING);
     }
 
     private ActorRef<KeyspaceCommand> spawnKeyspace() {

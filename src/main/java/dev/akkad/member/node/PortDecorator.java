@@ -20,7 +20,7 @@ public interface PortDecorator {
             @Override
             public MemberPorts ports(MemberPorts real) {
                 return new MemberPorts(
-                        real.incoming(), real.stores(), real.reclaim(), real.cluster(), real.fatal(), actors);
+                        real.incoming(), real.stores(), real.upkeep(), real.cluster(), real.fatal(), actors);
             }
         };
     }

@@ -28,6 +28,9 @@ public sealed interface KeyspaceCommand {
         INSTANCE
     }
 
+    /** Part of a backlog is durable; {@link StoreWritten} follows the rest. */
+    record StoreAdvanced(long durableIndex) implements KeyspaceCommand {}
+
     record StoreWritten(long durableIndex) implements KeyspaceCommand {}
 
     /** Hashing for a compaction has finished or failed, so the compacted revisions may be deleted. */

@@ -4,17 +4,19 @@ import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.TableStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * A member's external dependencies besides its transport; the simulation replaces them.
  *
  * @param incoming where snapshots are received
  * @param stores opens the state machine's store
- * @param reclaim frees disk space, on a background thread
+ * @param upkeep background work on the disk
  * @param cluster the Akka Cluster of the Raft members
  * @param fatal ends the member with the given reason
  * @param behaviorDecorator wraps actors, for fault injection
@@ -22,7 +24,7 @@ import java.util.function.BiConsumer;
 public record MemberPorts(
         Incoming incoming,
         StoreSource stores,
-        Reclaim reclaim,
+        Upkeep upkeep,
         ClusterView cluster,
         BiConsumer<ExitReason, String> fatal,
         BehaviorDecorator behaviorDecorator) {
@@ -31,10 +33,10 @@ public record MemberPorts(
     public MemberPorts(
             Incoming incoming,
             StoreSource stores,
-            Reclaim reclaim,
+            Upkeep upkeep,
             ClusterView cluster,
             BiConsumer<ExitReason, String> fatal) {
-        this(incoming, stores, reclaim, cluster, fatal, BehaviorDecorator.NONE);
+        this(incoming, stores, upkeep, cluster, fatal, BehaviorDecorator.NONE);
     }
 
     /** Directories of received snapshots. */
@@ -55,18 +57,31 @@ public record MemberPorts(
         void adopt(long index) throws IOException;
     }
 
-    /** Returns disk space that compactions freed. */
-    @FunctionalInterface
-    public interface Reclaim {
-        void run() throws IOException;
+    /** Background work on the disk, in steps that the caller paces. By default there is nothing to do. */
+    public interface Upkeep {
+        /** For a store in memory. */
+        Upkeep NONE = new Upkeep() {};
 
         /** Measures the free disk space; also called while nothing is written. */
         default void measure() throws IOException {}
 
-        /** Reclaims all freed space now. */
-        default void defragment() throws IOException {
-            run();
+        /** Frees some space of compacted revisions, if they take too much. Returns whether there may be more. */
+        default boolean reclaim() throws IOException {
+            return false;
         }
+
+        /** Begins to free all such space. */
+        default TableStore.Steps defragment() throws IOException {
+            return () -> false;
+        }
+
+        /** Verifies about {@code bytesMax} more of the stored values. Returns false if that ended a pass over all. */
+        default boolean scrub(long bytesMax) throws IOException {
+            return false;
+        }
+
+        /** @param listener gets the first read of the store that fails, whoever made it, on that reader's thread */
+        default void onDamage(Consumer<IOException> listener) {}
     }
 
     /** Keeps the Akka Cluster in step with Raft's membership. Raft never waits for it. */

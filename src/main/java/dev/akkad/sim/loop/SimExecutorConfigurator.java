@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 /** Makes the loop the executor of Akka's dispatchers. Akka instantiates it by class name. */
 public final class SimExecutorConfigurator extends ExecutorServiceConfigurator {
     /** The dispatchers that do disk I/O: each task there takes one disk access. */
-    private static final Set<String> DISK = Set.of("akkad.journal.dispatcher", "akkad.blocking-dispatcher");
+    private static final Set<String> DISK =
+            Set.of("akkad.journal.dispatcher", "akkad.blocking-dispatcher", "akkad.upkeep-dispatcher");
 
     private final Worlds.Place place;
 

@@ -23,6 +23,7 @@ public final class Systems {
             "akkad.read-dispatcher",
             "akkad.password-dispatcher",
             "akkad.blocking-dispatcher",
+            "akkad.upkeep-dispatcher",
             "akkad.journal.dispatcher");
 
     private static final List<String> AKKAS = List.of(

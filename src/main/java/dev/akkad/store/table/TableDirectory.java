@@ -13,12 +13,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Numbers, creates and deletes the files of a store's tables. */
 final class TableDirectory {
     final Path path;
+    final Damage damage;
     private final AtomicLong highest = new AtomicLong();
     private final Queue<Path> unlisted = new ConcurrentLinkedQueue<>();
 
     /** Writes nothing. @param listed the numbers in the catalog */
     TableDirectory(Path path, Set<Long> listed) throws IOException {
         this.path = path;
+        this.damage = new Damage(path);
         for (Path file : Directories.list(path)) {
             String name = file.getFileName().toString();
             if (name.matches("\\d{1,18}\\.sst")) {
@@ -35,14 +37,14 @@ final class TableDirectory {
         if (Files.notExists(TableFile.path(path, number))) {
             throw new DamagedException("table " + TableFile.path(path, number) + " is missing");
         }
-        return new TableFile(path, number);
+        return new TableFile(path, number, damage);
     }
 
     /** Its name is durable once the directory is synced. */
     TableFile create() throws IOException {
         long number = highest.incrementAndGet();
         Files.createFile(TableFile.path(path, number));
-        return new TableFile(path, number);
+        return new TableFile(path, number, damage);
     }
 
     /** The catalog no longer lists this table, or will not once it is rewritten. */

@@ -14,9 +14,11 @@ final class TableFile {
     final long number;
     // Not a channel: an interrupt of one reader would close it for all.
     private final RandomAccessFile file;
+    private final Damage damage;
     private final AtomicInteger references = new AtomicInteger(1);
 
-    TableFile(Path directory, long number) throws IOException {
+    TableFile(Path directory, long number, Damage damage) throws IOException {
+        this.damage = damage;
         this.path = path(directory, number);
         this.number = number;
         this.file = new RandomAccessFile(path.toFile(), "r");
@@ -39,12 +41,12 @@ final class TableFile {
         } catch (EOFException e) {
             throw damaged("it ends before byte " + (offset + length));
         } catch (IOException e) {
-            throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
+            throw damage.found(new IOException("cannot read " + path + ": " + e.getMessage(), e));
         }
     }
 
     DamagedException damaged(String what) {
-        return new DamagedException("table " + path + " is damaged: " + what);
+        return damage.found(new DamagedException("table " + path + " is damaged: " + what));
     }
 
     /** Returns false if the file is closed already. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -101,11 +102,16 @@ public final class Tables implements Closeable {
 
     /**
      * Syncs what {@link #open} found, before anything relies on it: a killed process may not have synced its last
-     * commit. What else it left is deleted along with later commits.
+     * commit. What else it left is deleted along with later commits. Refuses a store in which damage was found.
      */
     public void recover() throws IOException {
+        directory.damage.requireNone(upkeep);
         Directories.sync(catalog.path);
         Directories.sync(directory.path);
+    }
+
+    public void onDamage(Consumer<IOException> listener) {
+        directory.damage.reportTo(listener);
     }
 
     public Path directory() {

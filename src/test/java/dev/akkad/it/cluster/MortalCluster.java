@@ -324,7 +324,7 @@ public final class MortalCluster implements Members, AutoCloseable {
                 }
             };
             return new MemberPorts(
-                    real.incoming(), stores, real.reclaim(), real.cluster(), real.fatal(), deaths.of(index));
+                    real.incoming(), stores, real.upkeep(), real.cluster(), real.fatal(), deaths.of(index));
         }
 
         @Override

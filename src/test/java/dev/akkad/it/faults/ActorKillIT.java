@@ -70,6 +70,7 @@ final class ActorKillIT {
             "reader-hashes",
             "reader-points",
             "reclaimer",
+            "space",
             "watches",
             "watch-session",
             "publisher",
@@ -81,7 +82,8 @@ final class ActorKillIT {
             "joiner");
 
     /** They get none for minutes, so the test sends them one. */
-    private static final List<String> IDLE = List.of("compactor", "roster", "quarantine", "peers", "peers-bulk");
+    private static final List<String> IDLE =
+            List.of("compactor", "scrubber", "roster", "quarantine", "peers", "peers-bulk");
 
     private static final List<String> ACTORS =
             Stream.of(BUSY, IDLE, Chores.TRANSFER_ACTORS).flatMap(List::stream).toList();

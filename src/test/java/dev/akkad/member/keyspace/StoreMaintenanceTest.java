@@ -134,11 +134,26 @@ final class StoreMaintenanceTest {
         keyspace.run(new KeyspaceCommand.Defragment(100));
         overwriteAndCompact();
         writeStore();
-        assertThat(reclaimer.getAllReceived()).noneMatch(ReclaimCommand.Defragment.class::isInstance);
+        assertThat(member.maintenance().defragmentations).isEmpty();
 
         hashOne();
         writeStore();
 
-        assertThat(reclaimer.getAllReceived()).anyMatch(ReclaimCommand.Defragment.class::isInstance);
+        assertThat(member.maintenance().defragmentations).hasSize(1);
+        assertThat(reclaimer.hasMessages()).isTrue();
+    }
+
+    @Test
+    void reclaimingBeginsOnceDeletionsAreWritten() {
+        overwriteAndCompact();
+        hashOne();
+        writeStore();
+        overwriteAndCompact();
+        hashOne();
+        assertThat(reclaimer.hasMessages()).isFalse();
+
+        writeStore();
+
+        assertThat(reclaimer.getAllReceived()).containsExactly(ReclaimCommand.Reclaim.INSTANCE);
     }
 }

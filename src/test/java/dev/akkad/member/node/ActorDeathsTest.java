@@ -61,6 +61,7 @@ final class ActorDeathsTest {
             "reader-hashes",
             "reader-points",
             "reclaimer",
+            "space",
             "watches",
             "watch-session",
             "publisher",
