@@ -2,14 +2,10 @@ package dev.akkad.store;
 
 import static dev.akkad.base.Checks.require;
 
-import dev.akkad.store.journal.JournalDamagedException;
-import dev.akkad.store.journal.JournalFiles;
 import dev.akkad.store.journal.JournalHistory;
-import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalMark;
 import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.level.Directories;
-import dev.akkad.store.level.LevelDamagedException;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
@@ -20,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -35,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * previous instance can no longer write.
  *
  * <p>Installing a snapshot takes three steps: {@link #incoming} receives and syncs it; the caller records the
- * installation in its journal; {@link #adopt} names it as the store in the {@link IdentityFile}. A received snapshot that the
- * journal does not name is deleted by {@link #discardReceived}.
+ * installation in its journal; {@link #adopt} names it as the store in the {@link IdentityFile}. A received snapshot
+ * that the journal does not name is deleted by {@link #discardReceived}.
  */
 public final class DataDir implements Closeable {
     /**
@@ -75,9 +72,9 @@ public final class DataDir implements Closeable {
     private final DataDirLayout layout;
     private final Settings settings;
     private final DirectoryLock lock;
-    private final @Nullable DirectoryLock journalLock;
     private final SpaceGuard space;
 
+    private @Nullable DirectoryLock journalLock;
     private @Nullable IdentityFile identity;
     /** Verified at startup and not yet opened. */
     private @Nullable JournalVerification verifiedJournal;
@@ -86,23 +83,14 @@ public final class DataDir implements Closeable {
     private @Nullable Tables tables;
     private boolean closed;
 
-    private DataDir(DataDirLayout layout, Settings settings, DirectoryLock lock, @Nullable DirectoryLock journalLock)
-            throws IOException {
-        this.journalLock = journalLock;
+    private DataDir(DataDirLayout layout, Settings settings, DirectoryLock lock) {
         this.layout = layout;
         this.settings = settings;
         this.lock = lock;
-        LongSupplier usable = settings.usableBytes();
         this.space = new SpaceGuard(
-                usable != null ? usable : () -> usableBytes(layout, journalLock != null),
+                Objects.requireNonNullElse(settings.usableBytes(), layout::usableBytes),
                 settings.marks(),
                 layout.reserve());
-        this.identity = IdentityFile.read(layout);
-    }
-
-    private static long usableBytes(DataDirLayout layout, boolean hasTwoVolumes) {
-        long bytes = layout.member().toFile().getUsableSpace();
-        return hasTwoVolumes ? Math.min(bytes, layout.journalHome().toFile().getUsableSpace()) : bytes;
     }
 
     /** Throws if the directory is not akkad's or has lost its journal. Writes nothing. */
@@ -110,7 +98,7 @@ public final class DataDir implements Closeable {
         DataDirLayout layout = new DataDirLayout(directory);
         layout.inspect();
         if (IdentityFile.read(layout) != null) {
-            requireJournal(layout);
+            layout.requireJournal();
         }
     }
 
@@ -119,11 +107,16 @@ public final class DataDir implements Closeable {
         return Files.exists(new DataDirLayout(directory).identity());
     }
 
+    /** Whether the next start will migrate the directory. */
+    public static boolean isFormat1(Path directory) throws IOException {
+        IdentityFile file = IdentityFile.read(new DataDirLayout(directory));
+        return file != null && file.isFormat1();
+    }
+
     /** For a founded directory: false if the first start ended before the membership reached the journal. */
     public static boolean hasLog(Path directory) {
         try {
-            JournalMark.Content mark = JournalMark.read(new DataDirLayout(directory).journalMark());
-            return mark == null || mark.last() > 0;
+            return !new DataDirLayout(directory).isJournalUnwritten();
         } catch (IOException e) {
             return true; // opening the directory reports the problem
         }
@@ -133,7 +126,7 @@ public final class DataDir implements Closeable {
         return open(directory, Settings.standard());
     }
 
-    /** Opens and locks a directory, creating it if necessary. */
+    /** Opens and locks a directory, creating or migrating it if necessary. */
     public static DataDir open(Path directory, Settings settings) throws IOException {
         return open(directory, null, settings);
     }
@@ -144,75 +137,40 @@ public final class DataDir implements Closeable {
         DataDirLayout layout = new DataDirLayout(directory);
         Directories.createPrivate(directory);
         Directories.createPrivate(layout.member());
-        DirectoryLock lock = DirectoryLock.take(layout.member());
-        DirectoryLock journalLock = null;
+        DataDir dir = new DataDir(layout, settings, DirectoryLock.take(layout.member()));
         try {
-            journalLock = JournalHome.prepare(layout, walDir);
-            DataDir dir = new DataDir(layout, settings, lock, journalLock);
-            dir.verify();
-            dir.sweep();
-            dir.requireSpace();
-            if (dir.identity != null) {
-                layout.keepEtcdOut();
-            }
+            dir.start(walDir);
             return dir;
         } catch (IOException | RuntimeException e) {
-            if (journalLock != null) {
-                journalLock.close();
-            }
-            lock.close();
+            dir.close();
             throw e;
         }
     }
 
-    /** Throws if the journal is missing: acknowledged writes would be lost. */
-    private static void requireJournal(DataDirLayout layout) throws IOException {
-        String gone = "data directory " + layout.root() + " is damaged: ";
-        String advice = "; replace this member, do not start it on what is left";
-        if (!Files.exists(layout.journalMark())) {
-            throw new JournalDamagedException(gone + "its journal.mark is missing" + advice);
+    /** Verifies before it deletes what a crash left, so that damaged files stay intact for analysis. */
+    private void start(@Nullable Path walDir) throws IOException {
+        identity = IdentityFile.read(layout);
+        if (identity != null && identity.isFormat1()) {
+            identity = new Migration(layout, settings).run(identity, walDir);
         }
-        JournalMark.Content mark = JournalMark.read(layout.journalMark());
-        boolean neverWritten = mark != null && mark.last() == 0;
-        if (!neverWritten && !layout.isJournalAway() && !JournalFiles.exists(layout.journal())) {
-            throw new JournalDamagedException(gone + "its journal is missing" + advice);
-        }
-    }
-
-    /** Verifies both databases before anything is written, so that damaged files stay intact for analysis. */
-    private void verify() throws IOException {
+        journalLock = JournalHome.prepare(layout, walDir);
         if (identity == null) {
+            layout.deletePartialFiles();
+            Migration.deleteFormat1(layout);
+            discard(index -> true);
+            space.start();
             return;
         }
+        long current = identity.store();
+        tables = Tables.open(layout.existingStore(current), settings.store());
+        // A killed process may not have synced the identity, which decides what is deleted below.
+        Directories.sync(layout.member());
+        Migration.deleteFormat1(layout);
         verifiedJournal = JournalVerification.of(layout.journal(), layout.journalMark());
-        if (identity.format() != IdentityFile.FORMAT) {
-            throw new IOException("data directory " + layout.root() + " is of format " + identity.format());
-        }
-        Path store = layout.store(identity.store());
-        if (!Files.isDirectory(store)) {
-            throw new LevelDamagedException("data directory " + layout.root() + " is damaged: its store is missing");
-        }
-        tables = Tables.open(store, settings.store());
-    }
-
-    private void requireSpace() throws IOException {
-        if (identity == null) {
-            space.start();
-        } else {
-            space.restart(0);
-        }
-    }
-
-    /** Finishes or discards what a crash left half done. */
-    private void sweep() throws IOException {
-        for (Path path : Directories.list(layout.member())) {
-            String name = path.getFileName().toString();
-            if (name.endsWith(".part") || name.endsWith(".tmp")) {
-                Directories.delete(path);
-            }
-        }
-        // Only the journal knows whether a newer snapshot must still be adopted.
-        discard(index -> identity == null || index <= identity.store());
+        layout.deletePartialFiles();
+        discard(index -> index <= current); // only the journal knows whether a newer one must still be adopted
+        space.restart(0);
+        layout.keepEtcdOut();
     }
 
     /** Deletes the unwanted ones of the snapshots and stores, except the current store. */
@@ -239,11 +197,7 @@ public final class DataDir implements Closeable {
      * identity may still be replaced.
      */
     public synchronized boolean isUnused() throws IOException {
-        if (identity == null) {
-            return true;
-        }
-        JournalMark.Content mark = JournalMark.read(layout.journalMark());
-        return journal == null && mark != null && mark.last() == 0;
+        return identity == null || journal == null && layout.isJournalUnwritten();
     }
 
     /** Assigns the directory to a member. Does nothing if that member already owns it; throws if another does. */
@@ -288,7 +242,7 @@ public final class DataDir implements Closeable {
     /** Opens and verifies the journal. A journal returned earlier can no longer write. */
     public synchronized LevelJournal openJournal() throws IOException {
         requireFounded();
-        requireJournal(layout);
+        layout.requireJournal();
         if (journal != null) {
             journal.close();
         }
@@ -299,12 +253,6 @@ public final class DataDir implements Closeable {
         JournalHistory history = new JournalHistory(layout.history(), settings.keepsLog());
         journal = LevelJournal.open(found, settings.journal(), space, history);
         return journal;
-    }
-
-    /** Visits every journal record on disk, those of the history first. The journal must not be open. */
-    public synchronized void replayHistory(JournalLog.Visitor visitor) throws IOException {
-        JournalHistory.replay(
-                layout.history(), JournalVerification.of(layout.journal(), layout.journalMark()), visitor);
     }
 
     /** Opens the store at its durable state. A store returned earlier can no longer write. */
@@ -325,10 +273,8 @@ public final class DataDir implements Closeable {
     }
 
     private IdentityFile founded() {
-        if (identity == null) {
-            throw new IllegalArgumentException("data directory " + layout.root() + " (expected: founded)");
-        }
-        return identity;
+        require(identity != null, "data directory %s (expected: founded)", layout.root());
+        return Objects.requireNonNull(identity);
     }
 
     /** Starts receiving the snapshot at {@code index}, replacing any received earlier for that index. */
@@ -383,18 +329,6 @@ public final class DataDir implements Closeable {
         return layout.root();
     }
 
-    private void unlock() {
-        try (lock;
-                journalLock) {
-            if (journalLock != null && Files.getOwner(layout.journalHome()).equals(Files.getOwner(layout.member()))) {
-                Ownership.follow(layout.member(), layout.journalHome().toRealPath());
-            }
-            Ownership.follow(layout.member(), layout.member());
-        } catch (IOException e) {
-            LOG.warn("cannot release the data directory {}", layout.root(), e);
-        }
-    }
-
     /** Closes the journal and the store, and releases the lock. */
     @Override
     public synchronized void close() {
@@ -410,6 +344,15 @@ public final class DataDir implements Closeable {
             LOG.warn("cannot close the journal of {}", layout.root(), e);
         }
         closeTables();
-        unlock();
+        DirectoryLock elsewhere = journalLock;
+        try (lock;
+                elsewhere) {
+            if (elsewhere != null && Files.getOwner(layout.journalHome()).equals(Files.getOwner(layout.member()))) {
+                Ownership.follow(layout.member(), layout.journalHome().toRealPath());
+            }
+            Ownership.follow(layout.member(), layout.member());
+        } catch (IOException e) {
+            LOG.warn("cannot release the data directory {}", layout.root(), e);
+        }
     }
 }

@@ -1,13 +1,15 @@
 package dev.akkad.store;
 
+import dev.akkad.store.journal.JournalDamagedException;
+import dev.akkad.store.journal.JournalFiles;
+import dev.akkad.store.journal.JournalMark;
 import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelDamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -28,6 +30,7 @@ import java.util.regex.Pattern;
  *            snap            a plain file where etcd needs a directory, so that etcd stops before it writes
  *            store-N/        format 1: the store, a LevelDB; the highest N is current
  *            incoming-N/     format 1: a received snapshot
+ *            journal/        format 1: itself one LevelDB
  * DIR/restoring/             a running or interrupted restore
  * }</pre>
  */
@@ -96,6 +99,32 @@ final class DataDirLayout {
         return Files.isDirectory(member.resolve("snap")) || logs != null && logs.length > 0;
     }
 
+    /** Of the fuller volume, if the journal has one of its own. */
+    long usableBytes() {
+        long bytes = member.toFile().getUsableSpace();
+        return Files.exists(journalHome())
+                ? Math.min(bytes, journalHome().toFile().getUsableSpace())
+                : bytes;
+    }
+
+    /** Whether the journal has never held a record. */
+    boolean isJournalUnwritten() throws IOException {
+        JournalMark.Content mark = JournalMark.read(journalMark());
+        return mark != null && mark.last() == 0;
+    }
+
+    /** Throws if the journal is missing: acknowledged writes would be lost. */
+    void requireJournal() throws IOException {
+        String gone = "data directory " + root + " is damaged: ";
+        String advice = "; replace this member, do not start it on what is left";
+        if (!Files.exists(journalMark())) {
+            throw new JournalDamagedException(gone + "its journal.mark is missing" + advice);
+        }
+        if (!isJournalUnwritten() && !isJournalAway() && !JournalFiles.exists(journal())) {
+            throw new JournalDamagedException(gone + "its journal is missing" + advice);
+        }
+    }
+
     Path journalMark() {
         return member.resolve("journal.mark");
     }
@@ -110,6 +139,23 @@ final class DataDirLayout {
 
     Path store(long index) {
         return member.resolve(STORE + index);
+    }
+
+    Path existingStore(long index) throws IOException {
+        return existing(store(index));
+    }
+
+    /** The current store of format 1. */
+    Path format1Store() throws IOException {
+        List<Long> indexes = numbered("store-");
+        return existing(member.resolve("store-" + (indexes.isEmpty() ? 0 : indexes.get(indexes.size() - 1))));
+    }
+
+    private Path existing(Path store) throws IOException {
+        if (!Files.isDirectory(store)) {
+            throw new LevelDamagedException("data directory " + root + " is damaged: its store is missing");
+        }
+        return store;
     }
 
     Path received(long index) {
@@ -149,6 +195,13 @@ final class DataDirLayout {
                                         inner -> inner.getFileName().toString().matches("lost\\+found|akkad-\\d+"));
     }
 
+    /** Deletes what was being written when a process ended. */
+    void deletePartialFiles() throws IOException {
+        for (Path path : named(".*\\.(part|tmp)")) {
+            Directories.delete(path);
+        }
+    }
+
     /** Indexes of store directories, ascending. */
     List<Long> stores() throws IOException {
         return numbered(STORE);
@@ -159,18 +212,23 @@ final class DataDirLayout {
         return numbered(RECEIVED);
     }
 
-    /** Every N for which {@code member} holds {@code prefix} + N, ascending. */
-    List<Long> numbered(String prefix) throws IOException {
-        Pattern pattern = Pattern.compile(prefix + "(\\d{1,18})");
-        List<Long> indexes = new ArrayList<>();
-        for (Path path : Directories.list(member)) {
-            Matcher matcher = pattern.matcher(path.getFileName().toString());
-            if (matcher.matches()) {
-                indexes.add(Long.valueOf(matcher.group(1)));
-            }
-        }
-        indexes.sort(null);
-        return indexes;
+    private List<Long> numbered(String prefix) throws IOException {
+        return named(prefix + "\\d{1,18}").stream()
+                .map(DataDirLayout::index)
+                .sorted()
+                .toList();
+    }
+
+    /** The N of a store or a received snapshot, in either format. */
+    static long index(Path store) {
+        return Long.parseLong(store.getFileName().toString().replaceFirst(".*-", ""));
+    }
+
+    /** The entries of {@code member} whose names match. */
+    List<Path> named(String pattern) throws IOException {
+        return Directories.list(member).stream()
+                .filter(path -> path.getFileName().toString().matches(pattern))
+                .toList();
     }
 
     /** Throws if the directory holds anything that is not akkad's. Writes nothing. */

@@ -63,6 +63,10 @@ record IdentityFile(int format, Identity identity, long source, long store) {
         }
     }
 
+    boolean isFormat1() {
+        return format == 1;
+    }
+
     IdentityFile withSource(long other) {
         return new IdentityFile(format, identity, other, store);
     }

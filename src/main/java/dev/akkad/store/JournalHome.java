@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
  * find it without the flag. Each one gets a fresh name, so another member's files are never overwritten.
  */
 final class JournalHome {
+    private static final String OWNER = "owner";
+
     private JournalHome() {}
 
     /**
@@ -31,10 +33,7 @@ final class JournalHome {
                 point(link, relocated); // the operator has moved or copied it
             }
         }
-        if (layout.isJournalAway()) {
-            throw new IOException("the journal of " + layout.root() + " is in " + Files.readSymbolicLink(link)
-                    + ", which is not there");
-        }
+        requirePresent(layout);
         Path inside = layout.member().resolve("journal");
         if (!Files.isSymbolicLink(link) && Files.isDirectory(link)) { // a copy that followed the link
             if (Files.exists(layout.journal())) {
@@ -49,7 +48,9 @@ final class JournalHome {
             return null;
         }
         claim(layout);
-        if (JournalFiles.exists(layout.journal())) {
+        // Format 1 inside and format 2 outside is no interrupted move, but a backup copied over the directory.
+        if (JournalFiles.exists(layout.journal())
+                && (JournalFiles.isFormat1(layout.journal()) || !JournalFiles.isFormat1(inside))) {
             Directories.delete(inside);
         }
         return DirectoryLock.take(link);
@@ -57,17 +58,30 @@ final class JournalHome {
 
     /** Records which data directory owns the journal: a copy has the same link, and must not write to it. */
     private static void claim(DataDirLayout layout) throws IOException {
-        Path link = layout.journalHome();
-        Path ownerFile = link.resolve("owner");
-        Path owner = Files.exists(ownerFile) ? Path.of(URI.create(Files.readString(ownerFile))) : ownerFile;
-        if (isSame(owner, layout.member())) {
-            return;
+        if (!isSame(requireOwn(layout), layout.member())) {
+            Directories.replace(
+                    layout.journalHome().resolve(OWNER),
+                    layout.member().toRealPath().toUri().toString().getBytes(UTF_8));
         }
-        if (isSame(owner.resolve(link.getFileName()), link)) {
+    }
+
+    /** Throws if the journal is away, or another directory's. Writes nothing. Returns the recorded owner. */
+    static Path requireOwn(DataDirLayout layout) throws IOException {
+        requirePresent(layout);
+        Path link = layout.journalHome();
+        Path ownerFile = link.resolve(OWNER);
+        Path owner = Files.exists(ownerFile) ? Path.of(URI.create(Files.readString(ownerFile))) : ownerFile;
+        if (!isSame(owner, layout.member()) && isSame(owner.resolve(link.getFileName()), link)) {
             throw new IOException("the journal in " + link.toRealPath() + " is in use by " + owner);
         }
-        Directories.replace(
-                ownerFile, layout.member().toRealPath().toUri().toString().getBytes(UTF_8));
+        return owner;
+    }
+
+    private static void requirePresent(DataDirLayout layout) throws IOException {
+        if (layout.isJournalAway()) {
+            throw new IOException("the journal of " + layout.root() + " is in "
+                    + Files.readSymbolicLink(layout.journalHome()) + ", which is not there");
+        }
     }
 
     private static boolean isSame(Path one, Path other) throws IOException {

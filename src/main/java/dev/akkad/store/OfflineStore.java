@@ -2,7 +2,9 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
-import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.Closeable;
@@ -14,50 +16,78 @@ import java.util.Deque;
 import java.util.Objects;
 
 /**
- * The store of a stopped member, opened without its journal and without writing to its directory, which may be damaged,
- * full or read-only. LevelDB runs in a scratch directory that links to the tables.
+ * Reads the data directory of a stopped member, in either format. It writes nothing, so the directory may be full or
+ * read-only, and it opens the journal only to replay it, so that may be damaged.
  */
 public final class OfflineStore implements Closeable {
     /** Resources to close, most recently opened first. */
     private final Deque<Closeable> opened = new ArrayDeque<>();
 
-    private final TableStore store;
-    private final Tables tables;
+    private final DataDirLayout layout;
+    private final StoreView view;
 
-    /** @param scratch where a directory of some tens of MiB may be made */
-    public OfflineStore(Path dataDirectory, Path scratch) throws IOException {
+    /** The directory must be founded. */
+    public OfflineStore(Path dataDirectory) throws IOException {
+        layout = new DataDirLayout(dataDirectory);
         try {
-            DataDirLayout layout = new DataDirLayout(dataDirectory);
-            if (Files.isWritable(layout.member().resolve("lock"))) {
-                opened.push(DirectoryLock.take(layout.member()));
-            }
-            tables = Tables.open(
-                    layout.store(
-                            Objects.requireNonNull(IdentityFile.read(layout)).store()),
-                    TableSettings.STANDARD);
-            opened.push(tables);
-            store = new TableStore(
-                    tables, new SpaceGuard(() -> 0, new SpaceGuard.Marks(0, 0, 0), scratch.resolve("none")));
-            opened.push(store);
+            lock(layout.member());
+            view = open(Objects.requireNonNull(IdentityFile.read(layout)));
+            opened.push(view);
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    /** Writes to it are discarded on close. */
-    public CheckpointStore store() {
-        return store;
+    private void lock(Path directory) throws IOException {
+        if (Files.isWritable(directory.resolve("lock"))) {
+            opened.push(DirectoryLock.take(directory));
+        }
     }
 
-    /** @param version the cluster version that the file carries, such as {@code 3.6.0}; empty = the stored one */
-    public CheckpointStore.EtcdFile etcdFile(String version) throws IOException {
-        Tables.View view = tables.view();
-        if (!version.isEmpty()) {
-            byte[] key = StoreFormat.bucketKey(MachineStore.Bucket.CLUSTER, EtcdRecords.CLUSTER_VERSION.unsafeArray());
-            view.buckets().put(Bytes.wrap(key), Bytes.utf8(version));
+    private StoreView open(IdentityFile identity) throws IOException {
+        if (identity.isFormat1()) {
+            return new Format1View(layout.format1Store());
         }
-        return new StoreEtcdFile(new TableView(view));
+        Tables tables = Tables.open(layout.existingStore(identity.store()), TableSettings.STANDARD);
+        opened.push(tables);
+        return new TableView(tables.view());
+    }
+
+    /** The last entry of the log that the store has applied. */
+    public long index() {
+        return view.meta().index();
+    }
+
+    public long liveBytes() {
+        return view.meta().liveBytes();
+    }
+
+    /** Supports only scans, one at a time. */
+    public MachineStore store() throws IOException {
+        return ScannedStore.of(view);
+    }
+
+    /**
+     * Closing the file ends all reading of the store.
+     *
+     * @param clusterVersion that the file carries, such as {@code 3.6.0}; empty = the stored one
+     */
+    public CheckpointStore.EtcdFile etcdFile(String clusterVersion) throws IOException {
+        view.rewind();
+        byte[] key = StoreFormat.bucketKey(MachineStore.Bucket.CLUSTER, EtcdRecords.CLUSTER_VERSION.unsafeArray());
+        return new StoreEtcdFile(
+                clusterVersion.isEmpty()
+                        ? view
+                        : new AmendedView(view, key, Bytes.utf8(clusterVersion).unsafeArray()));
+    }
+
+    /** Visits every record of the journal that is on disk, those kept with {@code --keep-log} first. */
+    public void replay(JournalLog.Visitor visitor) throws IOException {
+        JournalHome.requireOwn(layout);
+        lock(layout.journalHome());
+        JournalHistory.replay(
+                layout.history(), JournalVerification.of(layout.journal(), layout.journalMark()), visitor);
     }
 
     @Override

@@ -143,7 +143,7 @@ public final class SnapshotFile implements Closeable {
      * @param withKeys whether to load the keys too; their index takes memory
      */
     public Machine machine(boolean withKeys) throws IOException {
-        return Machine.open(new SnapshotStore(database, withKeys), MachineSettings.DEFAULT);
+        return Machine.open(ScannedStore.of(database, withKeys), MachineSettings.DEFAULT);
     }
 
     /** Verifies every page, as bbolt's own check does. */

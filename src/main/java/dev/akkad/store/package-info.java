@@ -1,6 +1,5 @@
 /**
- * A member's data directory: the Raft journal and the state machine's store, both in LevelDB, and snapshots of the
- * store.
+ * A member's data directory: the Raft journal, the state machine's store, and snapshots of the store.
  *
  * <p>Start with {@link dev.akkad.store.DataDir}, which locks the directory and opens both databases; {@code
  * DataDirLayout} lists the files. {@link dev.akkad.store.RestoreArea} builds a directory from a
@@ -11,10 +10,11 @@
  *       a shorter log.
  *   <li>The store ({@link dev.akkad.store.TableStore}) follows behind it, and on disk always reflects an exact prefix
  *       of the log. The log must not be compacted past the store's durable index.
- *   <li>Each installed snapshot gets its own directory, {@code store-N}. Installing and restoring take effect with one
- *       rename, so a crash cannot leave them half done.
+ *   <li>Each installed snapshot gets its own directory, {@code tables-N}. Installing, restoring and migrating take effect
+ *       with one rename, so a crash cannot leave them half done.
  *   <li>Everything is verified before anything is written, so damaged files are left as they were found.
- *   <li>The formats are released: every later version must read them.
+ *   <li>The formats are released: every later version must read them. {@code Migration} converts format 1 at a
+ *       member's start; {@link dev.akkad.store.OfflineStore} reads both without writing.
  * </ul>
  */
 @NullMarked

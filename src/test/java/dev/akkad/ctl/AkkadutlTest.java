@@ -3,7 +3,9 @@ package dev.akkad.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.ctl.command.Io;
+import dev.akkad.it.cluster.FileTree;
 import dev.akkad.store.DataDir;
+import dev.akkad.store.Released;
 import dev.akkad.store.bolt.RealFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,12 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Files of the real etcd, and the directories that are made of them. */
 final class AkkadutlTest {
@@ -87,6 +91,36 @@ final class AkkadutlTest {
                 .isEqualTo("Error: read " + directory + ": is a directory\n");
         assertThat(run("hashkv", root.toString()).err())
                 .isEqualTo("Error: " + root + " is not an akkad data directory\n");
+    }
+
+    /** The store of a killed member lags behind. */
+    private static List<Released> stoppedDirectories() throws IOException {
+        return Released.all().stream()
+                .filter(released -> released.name().equals("stopped"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("stoppedDirectories")
+    void aDirectoryOfAnyReleaseIsReadWithoutAChange(Released released) throws IOException, InterruptedException {
+        Path directory = released.unpackTo(root.resolve("data"));
+        String data = directory.toString();
+        String file = root.resolve("saved.db").toString();
+        String hash =
+                released.expected().replaceAll("(?s).*hashkv (\\d+) at (\\d+), compacted at (\\d+).*", "$1, $2, $3\n");
+        Map<Path, String> before = FileTree.hashes(directory);
+
+        assertThat(run("hashkv", data).out()).isEqualTo(hash);
+        assertThat(run("snapshot", "save", data, file, "--cluster-version=3.6").exit())
+                .isZero();
+        assertThat(run("hashkv", file).out()).isEqualTo(hash);
+        assertThat(run("snapshot", "status", file).out()).endsWith(", 3.6.0\n");
+        assertThat(run("log", "dump", data).out()).contains("\"type\":\"entry\"", "\"type\":\"end\"");
+        if (DataDir.isFormat1(directory)) {
+            assertThat(run("defrag", "--data-dir", data).err()).contains("it is of format 1");
+        }
+
+        assertThat(FileTree.hashes(directory)).isEqualTo(before);
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -176,6 +177,48 @@ final class DataDirTest {
                 .hasMessageContaining("is not akkad's")
                 .hasMessageNotContaining("\n");
         assertThat(tree(root)).isEqualTo(before);
+    }
+
+    @Test
+    void aFoundedDirectoryHasTheWalThatScriptsLookForAndAFileThatStopsEtcd() throws IOException {
+        Path root = temp.resolve("data");
+        Files.createDirectories(root.resolve("proxy"));
+        open(root).close();
+        assertThat(root.resolve("member/wal")).as("before it has joined").doesNotExist();
+
+        DataDir.open(used(root), root.resolve("member/wal"), Fixtures.settings(LevelDriver.AUTO))
+                .close();
+
+        assertThat(root.resolve("member/wal")).isEmptyDirectory();
+        assertThat(root.resolve("member/snap")).isRegularFile();
+        assertThat(root.toFile().list()).containsExactly("member");
+        assertThat(EtcdDirectory.isThere(root)).isFalse();
+    }
+
+    @Test
+    void aNewerStoreLeftUnderACopiedBackupIsNotUsed() throws IOException {
+        Path root = used(temp.resolve("data"));
+        Fixtures.copy(root, temp.resolve("backup"));
+        try (DataDir dir = open(root)) {
+            Fixtures.tables(root.resolve("member/received-50")).close();
+            dir.adopt(50);
+            try (TableStore store = dir.openStore()) {
+                CheckpointStoreContract.putRange(store, 51, 52);
+                CheckpointStoreContract.writeAll(store);
+            }
+            Fixtures.tables(root.resolve("member/received-90")).close();
+        }
+
+        Fixtures.copy(temp.resolve("backup"), root);
+
+        try (DataDir dir = open(root);
+                TableStore store = dir.openStore()) {
+            assertThat(store.durableIndex()).isZero();
+            dir.discardReceived(Set.of());
+        }
+        assertThat(root.resolve("member").toFile().list())
+                .filteredOn(name -> name.contains("-"))
+                .containsExactly("tables-0");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -72,7 +73,7 @@ public final class Fixtures {
         return new SpaceGuard(() -> Long.MAX_VALUE / 2, new SpaceGuard.Marks(0, 0, 0), near.resolve("reserve"));
     }
 
-    /** Copies a directory as a crash would leave it: while it is in use. */
+    /** Copies a directory as a crash would leave it, while it is in use; or over another, as {@code cp -r} does. */
     public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> walk = Files.walk(from)) {
             for (Path path : (Iterable<Path>) walk::iterator) {
@@ -80,7 +81,7 @@ public final class Fixtures {
                 if (Files.isDirectory(path)) {
                     Files.createDirectories(target);
                 } else {
-                    Files.copy(path, target);
+                    Files.copy(path, target, StandardCopyOption.REPLACE_EXISTING);
                 }
             }
         }

@@ -11,8 +11,7 @@ import dev.akkad.raft.Entry;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
-import dev.akkad.store.DataDir;
-import dev.akkad.store.TableStore;
+import dev.akkad.store.OfflineStore;
 import dev.akkad.wire.EntryCodec;
 import dev.akkad.wire.RequestText;
 import java.io.IOException;
@@ -43,12 +42,10 @@ final class LogDump {
     static void dump(Job job) throws Failure, IOException {
         Path path = job.onlyFile("log dump");
         SnapshotFiles.requireDataDir(path);
-        try (DataDir directory = job.whenUnlocked(() -> DataDir.open(path))) {
+        try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(path))) {
             LogDump dump = new LogDump(job.io().out(), job.flags().isSet("whole"));
-            directory.replayHistory(record -> dump.record(record.payload()));
-            try (TableStore store = directory.openStore()) {
-                dump.end(store.durableIndex());
-            }
+            offline.replay(record -> dump.record(record.payload()));
+            dump.end(offline.index());
         } catch (IllegalStateException e) {
             throw new Failure(Failure.ERROR, String.valueOf(e.getMessage()));
         }

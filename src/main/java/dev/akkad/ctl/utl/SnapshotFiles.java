@@ -60,13 +60,13 @@ final class SnapshotFiles {
         }
         requireDataDir(directory);
         try (PrivateFile part = new PrivateFile(file);
-                OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory, file.resolveSibling(".")))) {
+                OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
             copy(offline, version.isEmpty() ? "" : version + ".0", part, new Progress(job.io(), "snapshot"));
             part.publish();
             job.io().out().println("Snapshot saved at " + file);
             job.io()
                     .err()
-                    .println("it holds the log up to index " + offline.store().durableIndex()
+                    .println("it holds the log up to index " + offline.index()
                             + "; later writes, if any, are only in the journal");
         }
     }
@@ -76,7 +76,7 @@ final class SnapshotFiles {
         MessageDigest sha = SnapshotFile.sha256();
         try (CheckpointStore.EtcdFile copy = offline.etcdFile(version)) {
             while (!copy.measure(10_000)) {
-                progress.at(0, offline.store().sizeInUseBytes());
+                progress.at(0, offline.liveBytes());
             }
             for (Bytes piece = copy.next(PIECE_BYTES); piece != null; piece = copy.next(PIECE_BYTES)) {
                 sha.update(piece.unsafeArray());
@@ -107,8 +107,7 @@ final class SnapshotFiles {
     }
 
     private static void hashDirectory(Job job, Path path) throws Failure, IOException {
-        try (OfflineStore offline =
-                job.whenUnlocked(() -> new OfflineStore(path, Path.of(System.getProperty("java.io.tmpdir"))))) {
+        try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(path))) {
             print(
                     job,
                     Machine.open(offline.store(), MachineSettings.DEFAULT)
@@ -150,6 +149,14 @@ final class SnapshotFiles {
     static void defragment(Job job) throws Failure, IOException {
         Path directory = TypedPaths.of(job.required("data-dir"));
         requireDataDir(directory);
+        if (DataDir.isFormat1(directory)) {
+            job.io()
+                    .err()
+                    .println(
+                            "left " + directory
+                                    + " as it is: it is of format 1, and the migration at the member's next start defragments it");
+            return;
+        }
         try (DataDir dir = job.whenUnlocked(() -> DataDir.open(directory));
                 TableStore store = dir.openStore()) {
             long before = store.sizeBytes();

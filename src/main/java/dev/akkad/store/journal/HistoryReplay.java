@@ -43,7 +43,9 @@ final class HistoryReplay {
             for (Path file : files(history)) {
                 read(file);
             }
-            generations.addAll(JournalFiles.generations(history));
+            if (!JournalFiles.isFormat1(journal.directory())) { // else they are left of a newer state
+                generations.addAll(JournalFiles.generations(history));
+            }
             generations.addAll(journal.dropped);
         }
         journal.live.forEach(span -> generations.add(span.generation()));

@@ -30,18 +30,17 @@ public final class JournalFiles {
         return journal.resolve(Long.toString(number));
     }
 
-    /** Oldest first. */
+    /** Oldest first. Generations beside a journal of format 1 do not count: a migration has not finished with them. */
     static List<Generation> generations(Path journal) throws IOException {
+        if (isFormat1(journal)) {
+            return List.of(new Generation(0, journal));
+        }
         List<Generation> all = new ArrayList<>();
         for (Path path : Files.isDirectory(journal) ? Directories.list(journal) : List.<Path>of()) {
             String name = path.getFileName().toString();
             if (NUMBER.matcher(name).matches() && Files.isDirectory(path)) {
                 all.add(new Generation(Long.parseLong(name), path));
             }
-        }
-        if (isFormat1(journal)) {
-            all.removeIf(begun -> begun.number() == 0); // by a migration that did not commit
-            all.add(new Generation(0, journal));
         }
         all.sort(Comparator.comparingLong(Generation::number));
         return all;

@@ -8,8 +8,10 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
+import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.Program;
@@ -17,6 +19,8 @@ import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.member.Build;
 import dev.akkad.server.config.ExitCode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +34,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong.
+ * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong. An upgrade
+ * migrates the data directory, so the way back is to replace the member.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
@@ -93,7 +98,7 @@ final class UpgradeIT {
                 roll(cluster, load, upgrade);
                 load.throttled(() -> awaitProtocolOfAll(cluster));
                 load.awaitProgress(WRITES, LIMIT);
-                roll(cluster, load, downgrade);
+                replaceEach(cluster, load, downgrade);
                 List<Op> ops = load.stop();
 
                 cluster.awaitSameHash(LIMIT);
@@ -114,6 +119,38 @@ final class UpgradeIT {
             });
             load.spread();
             load.awaitProgress(WRITES, LIMIT);
+        }
+    }
+
+    private static void replaceEach(TestCluster cluster, Load load, Consumer<ClusterMember> downgrade) {
+        Changes changes = new Changes(cluster);
+        for (int i = 0; i < cluster.size(); i++) {
+            ClusterMember member = cluster.member(i);
+            int other = cluster.others(i)[0];
+            assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
+            load.awaitProgress(WRITES, LIMIT);
+            load.throttled(() -> {
+                downgrade.accept(member);
+                assertRefusesItsDirectory(cluster, member);
+                changes.remove(other, member);
+                FileTree.delete(member.dataDirectory());
+                changes.begin(member.flags("--initial-cluster-state=existing"), other)
+                        .awaitReady();
+            });
+            load.spread();
+            load.awaitProgress(WRITES, LIMIT);
+        }
+    }
+
+    private static void assertRefusesItsDirectory(TestCluster cluster, ClusterMember member) {
+        try {
+            Map<Path, String> before = FileTree.hashes(member.dataDirectory());
+            member.start(cluster.initialCluster());
+            assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.STARTUP);
+            assertThat(member.log()).contains(member.dataDirectory() + " is not akkad's");
+            assertThat(FileTree.hashes(member.dataDirectory())).isEqualTo(before);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,0 +1,59 @@
+package dev.akkad.store;
+
+import dev.akkad.store.level.LevelCursor;
+import dev.akkad.store.level.LevelDamagedException;
+import dev.akkad.store.level.LevelFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** The records of a store of format 1, which is one LevelDB. No driver opens it, so its files stay as they are. */
+final class Format1View implements StoreView {
+    private final LevelFiles files;
+    private final StoreFormat.Meta meta;
+    private LevelCursor cursor;
+
+    Format1View(Path directory) throws IOException {
+        files = LevelFiles.verify(directory);
+        try (LevelCursor first = files.cursor()) {
+            boolean hasMeta = first.next() && Arrays.equals(first.key(), StoreFormat.META_KEY);
+            StoreFormat.Meta found = hasMeta ? StoreFormat.decodeMeta(first.value()) : StoreFormat.Meta.EMPTY;
+            if (found == null) {
+                throw new LevelDamagedException("store " + directory + " is damaged: its meta record is unreadable");
+            }
+            meta = found;
+        }
+        cursor = files.cursor();
+    }
+
+    @Override
+    public StoreFormat.Meta meta() {
+        return meta;
+    }
+
+    @Override
+    public boolean next() throws IOException {
+        return cursor.next();
+    }
+
+    @Override
+    public byte[] key() {
+        return cursor.key();
+    }
+
+    @Override
+    public byte[] value() {
+        return cursor.value();
+    }
+
+    @Override
+    public void rewind() throws IOException {
+        cursor.close();
+        cursor = files.cursor();
+    }
+
+    @Override
+    public void close() throws IOException {
+        cursor.close();
+    }
+}

@@ -1,0 +1,266 @@
+package dev.akkad.store;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.KeyValueCodec;
+import dev.akkad.store.journal.JournalDamagedException;
+import dev.akkad.store.journal.JournalFiles;
+import dev.akkad.store.journal.JournalVerification;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.table.TableSettings;
+import dev.akkad.store.table.Tables;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns a directory of format 1 into format 2. Format 2 is built whole beside format 1, which is only read; replacing
+ * the {@link IdentityFile} then commits. So the identity alone says which files count, and those of the other format
+ * can always be deleted: whether a crash left them, or a backup was copied over the directory.
+ */
+final class Migration {
+    private static final Logger LOG = LoggerFactory.getLogger(Migration.class);
+    private static final long PROGRESS_BYTES = 256L << 20;
+    /** At most what a table adds to a record, beside a second copy of the key-value without its value. */
+    private static final int RECORD_OVERHEAD_BYTES = 80;
+
+    /** @param tableBytes the most that the records take in format 2 */
+    private record Digest(long records, long hash, long tableBytes) {}
+
+    /** A store or a received snapshot to convert. */
+    private record Copy(Path from, Digest digest, Path to) {
+        /** The previous releases accept this name, and delete it. */
+        Path partial() {
+            return from.resolveSibling(from.getFileName() + ".part");
+        }
+    }
+
+    private final DataDirLayout layout;
+    private final DataDir.Settings settings;
+    private final LongSupplier usableBytes;
+
+    Migration(DataDirLayout layout, DataDir.Settings settings) {
+        this.layout = layout;
+        this.settings = settings;
+        this.usableBytes = Objects.requireNonNullElse(
+                settings.usableBytes(), layout.member().toFile()::getUsableSpace);
+    }
+
+    /** @return the identity in format 2 */
+    IdentityFile run(IdentityFile former, @Nullable Path walDir) throws IOException {
+        // A journal inside the directory moves only afterwards, because the first release would not find it again.
+        boolean isOutside = Files.isSymbolicLink(layout.journalHome());
+        DirectoryLock journalLock = JournalHome.prepare(layout, isOutside ? walDir : null);
+        try (journalLock) {
+            LOG.info("migrating {} to format 2; afterwards earlier releases cannot open it", layout.root());
+            verifyJournal();
+            List<Copy> copies = plan();
+            IdentityFile identity = former.withStore(DataDirLayout.index(copies.get(0).from));
+            commit(copies, identity);
+            deleteFormat1(layout);
+            LOG.info("migrated {} to format 2", layout.root());
+            return identity;
+        }
+    }
+
+    private void verifyJournal() throws IOException {
+        Path journal = layout.journal();
+        if (!JournalFiles.isFormat1(journal) && JournalFiles.exists(journal)) {
+            throw new JournalDamagedException("data directory " + layout.root() + " is of format 1, but the journal in "
+                    + journal.toRealPath() + " is of format 2; if a backup was copied over the data directory, copy it"
+                    + " with its journal into an empty one instead");
+        }
+        JournalVerification.of(journal, layout.journalMark());
+    }
+
+    /** The store first, then the snapshots that the journal may yet name. */
+    private List<Copy> plan() throws IOException {
+        Path store = layout.format1Store();
+        List<Copy> copies = new ArrayList<>(List.of(plan(store, layout.store(DataDirLayout.index(store)))));
+        for (Path received : layout.named("incoming-\\d{1,18}")) {
+            long index = DataDirLayout.index(received);
+            if (index > DataDirLayout.index(store)) {
+                copies.add(plan(received, layout.received(index)));
+            }
+        }
+        return copies;
+    }
+
+    private static Copy plan(Path from, Path to) throws IOException {
+        try (StoreView view = new Format1View(from)) {
+            return new Copy(from, digest(view, "read", from), to);
+        }
+    }
+
+    private void commit(List<Copy> copies, IdentityFile identity) throws IOException {
+        List<Path> stale = deleteFormat2();
+        if (!stale.isEmpty()) {
+            LOG.warn("deleted what an interrupted migration or a newer state had left: {}", stale);
+        }
+        try {
+            build(copies);
+            identity.write(layout);
+        } catch (IOException | RuntimeException e) {
+            if (!DataDir.isFormat1(layout.root())) {
+                throw e; // only the identity's sync has failed
+            }
+            deleteFormat2();
+            String text = "cannot migrate " + layout.root() + " to format 2: " + e.getMessage();
+            throw new IOException(text + "; the previous release can still use it", e);
+        }
+    }
+
+    private void build(List<Copy> copies) throws IOException {
+        long needed = 2 * settings.marks().stopBytes()
+                + copies.stream().mapToLong(copy -> copy.digest.tableBytes).sum();
+        long usable = usableBytes.getAsLong();
+        if (usable < needed) {
+            throw new NoSpaceException(
+                    "no space left for a copy of its store: " + usable + " bytes usable (needed: " + needed + ")");
+        }
+        for (Copy copy : copies) {
+            LOG.info("migration: copying {} records of {}", copy.digest.records, copy.from);
+            write(copy);
+            try (Tables tables = Tables.open(copy.partial(), settings.store());
+                    StoreView view = new TableView(tables.view())) {
+                Digest found = digest(view, "verified", copy.partial());
+                if (!found.equals(copy.digest)) {
+                    throw new DamagedException(
+                            copy.partial() + " reads back as " + found + " (expected: " + copy.digest + ")");
+                }
+            }
+        }
+        linkJournal();
+        // From the first of these names on, the previous releases refuse the directory.
+        for (Copy copy : copies) {
+            Directories.rename(copy.partial(), copy.to);
+        }
+    }
+
+    private void write(Copy copy) throws IOException {
+        SpaceGuard space = new SpaceGuard(usableBytes, settings.marks(), layout.reserve());
+        // Even with --unsafe-no-fsync: the old store is about to be deleted.
+        TableSettings synced = new TableSettings(settings.store().tableBytes(), true);
+        try (StoreView view = new Format1View(copy.from);
+                StoreBuilder builder = new StoreBuilder(copy.partial(), synced, space)) {
+            walk(view, "copied", copy.from, builder::record);
+            builder.finish();
+        }
+    }
+
+    /** The meta record counts with its index and term only: each format measures its size in its own way. */
+    private static Digest digest(StoreView view, String verb, Path directory) throws IOException {
+        CRC32C crc = new CRC32C();
+        crc.update(numbers(view.meta().index(), view.meta().term()));
+        long[] records = {0};
+        long[] tableBytes = {0};
+        walk(view, verb, directory, (key, value) -> {
+            if (!Arrays.equals(key, StoreFormat.META_KEY)) {
+                crc.update(numbers(key.length, value.length));
+                crc.update(key);
+                crc.update(value);
+                records[0]++;
+                int headBytes = StoreFormat.isRevisionKey(key)
+                        ? KeyValueCodec.withoutValue(Bytes.wrap(value)).length()
+                        : 0;
+                tableBytes[0] += key.length + value.length + headBytes + RECORD_OVERHEAD_BYTES;
+            }
+        });
+        return new Digest(records[0], crc.getValue(), tableBytes[0]);
+    }
+
+    private static ByteBuffer numbers(long first, long second) {
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(first)
+                .putLong(second)
+                .flip();
+    }
+
+    private static void walk(StoreView view, String verb, Path directory, SnapshotFormat.Sink sink) throws IOException {
+        long bytes = 0;
+        while (view.next()) {
+            sink.record(view.key(), view.value());
+            long before = bytes;
+            bytes += view.key().length + view.value().length;
+            if (bytes / PROGRESS_BYTES > before / PROGRESS_BYTES) {
+                LOG.info(
+                        "migration: {} {} of {} MiB of {}",
+                        verb,
+                        bytes >> 20,
+                        view.meta().liveBytes() >> 20,
+                        directory);
+            }
+        }
+    }
+
+    /** The old journal becomes generation 0. By links, because moving its files would take it from format 1. */
+    private void linkJournal() throws IOException {
+        if (!JournalFiles.isFormat1(layout.journal())) {
+            return; // never opened
+        }
+        Path generation = JournalFiles.generation(layout.journal(), 0);
+        Directories.createPrivate(generation);
+        for (Path file : entries(layout.journal(), Files::isRegularFile)) {
+            try {
+                Files.createLink(generation.resolve(file.getFileName()), file);
+            } catch (FileSystemException | UnsupportedOperationException e) { // no hard links on this file system
+                Files.copy(file, generation.resolve(file.getFileName()));
+            }
+        }
+        Directories.syncAll(generation);
+    }
+
+    /** Returns the stores and generations that it deleted. */
+    private List<Path> deleteFormat2() throws IOException {
+        List<Path> paths = new ArrayList<>(layout.named("(tables|received)-\\d+"));
+        paths.addAll(entries(layout.journal(), Files::isDirectory));
+        paths.addAll(entries(layout.history(), Files::isDirectory));
+        delete(paths);
+        layout.deletePartialFiles();
+        for (Path marker : layout.named("wal|snap")) {
+            var unused = marker.toFile().delete(); // fails if an operator has put something there
+        }
+        return paths;
+    }
+
+    /** For a directory that is not founded, or whose identity of format 2 is durable and whose store is verified. */
+    static void deleteFormat1(DataDirLayout layout) throws IOException {
+        // Without generations, these files are all that there is of the journal.
+        if (!entries(layout.journal(), Files::isDirectory).isEmpty()) {
+            if (Files.deleteIfExists(layout.journal().resolve("CURRENT"))) {
+                Directories.sync(layout.journal()); // from here on, readers see only the generations
+            }
+            delete(entries(layout.journal(), Files::isRegularFile));
+        }
+        delete(layout.named("(store|incoming)-\\d+"));
+    }
+
+    private static void delete(List<Path> paths) throws IOException {
+        for (Path path : paths) {
+            Directories.delete(path);
+        }
+        for (Path parent : paths.stream().map(Path::getParent).distinct().toList()) {
+            Directories.sync(parent);
+        }
+    }
+
+    private static List<Path> entries(Path directory, Predicate<Path> isWanted) throws IOException {
+        return Files.isDirectory(directory)
+                ? Directories.list(directory).stream().filter(isWanted).toList()
+                : List.of();
+    }
+}

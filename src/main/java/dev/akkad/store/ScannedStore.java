@@ -1,0 +1,160 @@
+package dev.akkad.store;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.MachineStore;
+import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionCodec;
+import dev.akkad.store.bolt.BoltFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A read-only store on records that can only be read in order: a snapshot file, or a stopped member's store. */
+final class ScannedStore implements MachineStore {
+    /** Visits all revisions in ascending order, until the visitor returns false. */
+    @FunctionalInterface
+    private interface Revisions {
+        void scan(RevisionVisitor visitor) throws IOException;
+    }
+
+    private final StoreFormat.Meta meta;
+    private final Revisions revisions;
+    private final Map<Bucket, SortedMap<Bytes, Bytes>> buckets = new EnumMap<>(Bucket.class);
+
+    private ScannedStore(StoreFormat.Meta meta, Revisions revisions) {
+        this.meta = meta;
+        this.revisions = revisions;
+    }
+
+    /** The data that a restore would import. */
+    static ScannedStore of(BoltFile database, boolean hasRevisions) throws IOException {
+        ScannedStore store = new ScannedStore(
+                new StoreFormat.Meta(RestoreArea.INDEX, RestoreArea.TERM, database.bytes()),
+                hasRevisions ? visitor -> scan(database, visitor) : visitor -> {});
+        for (Bucket bucket : Bucket.values()) {
+            database.scan(bucket.etcdName(), (key, value) -> {
+                if (SnapshotImport.keeps(bucket, Bytes.wrap(key))) {
+                    store.records(bucket).put(Bytes.wrap(key), Bytes.wrap(value));
+                }
+            });
+        }
+        return store;
+    }
+
+    static ScannedStore of(StoreView view) throws IOException {
+        ScannedStore store = new ScannedStore(view.meta(), visitor -> scan(view, visitor));
+        for (view.rewind(); view.next(); ) {
+            byte[] key = view.key();
+            if (!StoreFormat.isRevisionKey(key) && !Arrays.equals(key, StoreFormat.META_KEY)) {
+                store.records(StoreFormat.bucket(key))
+                        .put(Bytes.wrap(StoreFormat.bucketName(key)), Bytes.wrap(view.value()));
+            }
+        }
+        return store;
+    }
+
+    private static void scan(BoltFile database, RevisionVisitor visitor) throws IOException {
+        boolean[] more = {true};
+        database.scan(Bucket.REVISIONS_NAME, (key, value) -> {
+            Bytes at = Bytes.wrap(key);
+            more[0] = more[0]
+                    && visitor.visit(RevisionCodec.decode(at), RevisionCodec.isTombstone(at), Bytes.wrap(value));
+        });
+    }
+
+    private static void scan(StoreView view, RevisionVisitor visitor) throws IOException {
+        boolean more = true;
+        for (view.rewind(); more && view.next(); ) {
+            byte[] key = view.key();
+            more = !StoreFormat.isRevisionKey(key)
+                    || visitor.visit(StoreFormat.revision(key), StoreFormat.isTombstone(key), Bytes.wrap(view.value()));
+        }
+    }
+
+    private SortedMap<Bytes, Bytes> records(Bucket bucket) {
+        return buckets.computeIfAbsent(bucket, empty -> new TreeMap<>());
+    }
+
+    @Override
+    public @Nullable Bytes get(Bucket bucket, Bytes key) {
+        return records(bucket).get(key);
+    }
+
+    @Override
+    public void scan(Bucket bucket, Visitor visitor) {
+        for (Map.Entry<Bytes, Bytes> record : records(bucket).entrySet()) {
+            if (!visitor.visit(record.getKey(), record.getValue())) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
+        try {
+            revisions.scan((at, tombstone, encoded) ->
+                    at.main() < fromMain || at.main() < toMain && visitor.visit(at, tombstone, encoded));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public long appliedIndex() {
+        return meta.index();
+    }
+
+    @Override
+    public long appliedTerm() {
+        return meta.term();
+    }
+
+    @Override
+    public long sizeBytes() {
+        return meta.liveBytes();
+    }
+
+    @Override
+    public long sizeInUseBytes() {
+        return meta.liveBytes();
+    }
+
+    @Override
+    public @Nullable Bytes revision(Revision revision) {
+        throw scansOnly();
+    }
+
+    @Override
+    public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
+        throw scansOnly();
+    }
+
+    @Override
+    public void deleteRevision(Revision revision, boolean tombstone) {
+        throw scansOnly();
+    }
+
+    @Override
+    public void put(Bucket bucket, Bytes key, Bytes value) {
+        throw scansOnly();
+    }
+
+    @Override
+    public void delete(Bucket bucket, Bytes key) {
+        throw scansOnly();
+    }
+
+    @Override
+    public void applied(long index, long term) {
+        throw scansOnly();
+    }
+
+    private static UnsupportedOperationException scansOnly() {
+        return new UnsupportedOperationException("this store supports only scans");
+    }
+}
