@@ -1,6 +1,7 @@
 package dev.akkad.member.codec;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.Principal;
 import dev.akkad.member.codec.PeerMessage.AmIKnown;
 import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
@@ -11,6 +12,7 @@ import dev.akkad.member.codec.PeerMessage.SnapshotAck;
 import dev.akkad.member.codec.PeerMessage.SnapshotChunk;
 import dev.akkad.member.codec.PeerMessage.YouAreKnown;
 import dev.akkad.member.codec.PeerMessage.YouAreRemoved;
+import java.util.List;
 import java.util.Map;
 
 /** The messages that members exchange to start, to idle and to serve, without Jackson. */
@@ -62,11 +64,28 @@ final class DirectPeerMessages {
         out.endKind();
     }
 
-    /** Only Jackson reads a chunk, which keeps that work off Raft's thread. */
+    /** A chunk is not among the {@link #KINDS}, because one with tokens needs Jackson. */
     static void writeWithoutTokens(CborWriter out, SnapshotChunk m) {
         out.kind("chunk").number(m.index()).number(m.term()).number(m.offset()).bool(m.last());
         out.number(m.checksum()).bytes(m.data()).size(0);
         out.number(m.transfer()).number(m.attempt()).endKind();
+    }
+
+    private static SnapshotChunk readWithoutTokens(CborReader in) {
+        return new SnapshotChunk(
+                in.number(),
+                in.number(),
+                in.number(),
+                in.bool(),
+                in.smallNumber(),
+                in.bytes(),
+                in.hasField() ? in.list(DirectPeerMessages::giveUpOnToken) : List.of(),
+                in.hasField() ? in.number() : 0,
+                in.hasField() ? in.smallNumber() : 0);
+    }
+
+    private static AuthChange.TokenIssued giveUpOnToken(CborReader in) {
+        throw CborReader.giveUp();
     }
 
     static PeerMessage read(CborReader in) {
@@ -83,6 +102,7 @@ final class DirectPeerMessages {
                         in.hasField() && in.bool());
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
+            case "chunk" -> readWithoutTokens(in);
             case "chunkAck" ->
                 new SnapshotAck(
                         in.number(),

@@ -26,7 +26,7 @@ public final class PeerCodec {
     }
 
     /**
-     * Whether {@code bytes} name a message that only Jackson reads. The first such message takes half a second, so
+     * Whether {@code bytes} name a message that may need Jackson. The first such message takes half a second, so
      * they must not be decoded on Raft's thread.
      */
     public static boolean isRare(Bytes bytes) {

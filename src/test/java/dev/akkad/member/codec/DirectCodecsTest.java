@@ -30,11 +30,15 @@ class DirectCodecsTest {
                 assertThat(PeerCodec.encode(message)).as("seed %d", seed).isEqualTo(expected);
                 assertThat(PeerCodec.isRare(expected)).isNotEqualTo(DirectPeerMessages.writes(message));
                 assertThat(byJackson(expected)).as("seed %d", seed).isEqualTo(message);
-                assertThat(directly(expected))
-                        .as("seed %d", seed)
-                        .isEqualTo(DirectPeerMessages.writes(message) ? message : null);
+                assertThat(directly(expected)).as("seed %d", seed).isEqualTo(isReadDirectly(message) ? message : null);
             }
         }
+    }
+
+    private static boolean isReadDirectly(PeerMessage message) {
+        return DirectPeerMessages.writes(message)
+                || message instanceof PeerMessage.SnapshotChunk chunk
+                        && chunk.tokens().isEmpty();
     }
 
     @Test
