@@ -169,7 +169,7 @@ public final class DataDir implements Closeable {
         verifiedJournal = JournalVerification.of(layout.journal(), layout.journalMark());
         layout.deletePartialFiles();
         discard(index -> index <= current); // only the journal knows whether a newer one must still be adopted
-        space.restart(0);
+        space.restart();
         layout.keepEtcdOut();
     }
 

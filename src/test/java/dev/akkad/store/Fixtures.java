@@ -24,9 +24,9 @@ public final class Fixtures {
 
     private Fixtures() {}
 
-    /** Small buffers, so that tables and compactions happen early. */
+    /** Small generations, so that they end early. */
     public static LevelSettings small(LevelDriver driver) {
-        return LevelSettings.journal().withDriver(driver).withWriteBufferBytes(64 * 1024);
+        return LevelSettings.journal().withDriver(driver).withGenerationBytes(64 * 1024);
     }
 
     static DataDir.Settings settings(LevelDriver driver) {

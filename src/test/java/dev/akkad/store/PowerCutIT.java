@@ -39,7 +39,7 @@ final class PowerCutIT {
     private static DataDir.Settings settings(LevelDriver driver) {
         LevelSettings small = Fixtures.small(driver);
         return new DataDir.Settings(
-                small.withWriteBufferBytes(1_500_000),
+                small.withGenerationBytes(1_500_000),
                 Fixtures.SMALL_TABLES,
                 new SpaceGuard.Marks(0, 0, 0),
                 null,

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.store.level.LevelCursor;
-import dev.akkad.store.level.LevelDb;
-import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.table.TableSettings;
+import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 
 /** Alters a stopped member's data: every checksum still matches, so only comparison with peers reveals it. */
 public final class Tampering {
@@ -22,32 +21,43 @@ public final class Tampering {
     public static void changeValue(Path dataDirectory, String key, String value) {
         DataDirLayout layout = new DataDirLayout(dataDirectory);
         try {
-            List<Long> stores = layout.stores();
-            Path store = layout.store(stores.get(stores.size() - 1));
-            try (LevelDb db = LevelDb.open(store, LevelSettings.store())) {
-                change(db, Bytes.utf8(key), Bytes.utf8(value));
+            Path store = layout.store(IdentityFile.read(layout).store());
+            Path copy = layout.incomingPartial(0);
+            try (Tables tables = Tables.open(store, TableSettings.STANDARD);
+                    StoreView view = new TableView(tables.view());
+                    StoreBuilder builder =
+                            new StoreBuilder(copy, TableSettings.STANDARD, Fixtures.endlessSpace(copy))) {
+                byte[] newest = newest(view, Bytes.utf8(key));
+                view.rewind();
+                while (view.next()) {
+                    builder.record(
+                            view.key(), Arrays.equals(view.key(), newest) ? with(view.value(), value) : view.value());
+                }
+                builder.finish();
             }
+            Directories.delete(store);
+            Directories.rename(copy, store);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void change(LevelDb db, Bytes key, Bytes value) throws IOException {
-        byte @Nullable [] newest = null;
-        @Nullable KeyValue found = null;
-        try (LevelCursor cursor = db.cursor(new byte[] {1})) {
-            while (cursor.next() && StoreFormat.isRevisionKey(cursor.key())) {
-                KeyValue kv = KeyValueCodec.decode(Bytes.wrap(cursor.value()));
-                if (kv.key().equals(key)) {
-                    newest = cursor.key();
-                    found = kv;
-                }
+    private static byte[] newest(StoreView view, Bytes key) throws IOException {
+        byte[] newest = {};
+        while (view.next()) {
+            if (StoreFormat.isRevisionKey(view.key())
+                    && KeyValueCodec.decode(Bytes.wrap(view.value())).key().equals(key)) {
+                newest = view.key();
             }
         }
-        assertThat(found).as("a version of %s in the store", key.utf8()).isNotNull();
-        KeyValue changed = new KeyValue(
-                found.key(), found.createRevision(), found.modRevision(), found.version(), value, found.lease());
-        byte[] at = java.util.Objects.requireNonNull(newest);
-        db.write(true, out -> out.put(at, KeyValueCodec.encode(changed).unsafeArray()));
+        assertThat(newest).as("a version of %s in the store", key.utf8()).isNotEmpty();
+        return newest;
+    }
+
+    private static byte[] with(byte[] encoded, String value) {
+        KeyValue kv = KeyValueCodec.decode(Bytes.wrap(encoded));
+        return KeyValueCodec.encode(new KeyValue(
+                        kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), Bytes.utf8(value), kv.lease()))
+                .unsafeArray();
     }
 }

@@ -164,7 +164,7 @@ final class TracedDisk {
             return List.of(Integer.MAX_VALUE);
         }
         List<Integer> ends = new ArrayList<>();
-        try (LogScan scan = new LogScan(Path.of(file), 0)) {
+        try (LogScan scan = new LogScan(Path.of(file))) {
             while (scan.next(OutputStream.nullOutputStream())) {
                 ends.add((int) scan.wholeBytes());
             }

@@ -101,16 +101,7 @@ final class GenerationKeeper {
     private Open open(Generation generation) throws IOException {
         Directories.delete(generation.directory()); // what a failed attempt left
         space.check(0);
-        Files.createDirectory(generation.directory());
-        LevelDb db = LevelDb.open(generation.directory(), settings.withWriteBufferBytes(1 << 30));
-        try {
-            Directories.sync(generation.directory());
-            Directories.sync(directory);
-        } catch (IOException e) {
-            db.close();
-            throw e;
-        }
-        return new Open(generation, db);
+        return new Open(generation, LevelDb.create(generation.directory(), settings));
     }
 
     /** Closes a generation, which frees its memtable. */

@@ -50,8 +50,8 @@ public final class Generations {
         this.space = space;
         this.spans = new ArrayDeque<>(verified.live);
         this.bytesMax = settings.driver().usesNative(directory)
-                ? settings.writeBufferBytes()
-                : Math.min(settings.writeBufferBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+                ? settings.generationBytes()
+                : Math.min(settings.generationBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
         settings.driver().factory(directory); // a driver that does not load fails the start, not the first append
         Span newest = spans.peekLast();
         if (newest != null && newest.bytes() < bytesMax / CARRIED_SHARE) {
@@ -112,7 +112,7 @@ public final class Generations {
         Span span = spans.removeLast();
         try {
             deleteFrom(span.first()); // those whose only write failed
-            current.db().write(true, batch -> {
+            current.db().write(batch -> {
                 all.forEach(record -> batch.put(
                         JournalFormat.key(record), record.record().payload().unsafeArray()));
                 batch.put(JournalFormat.markKey(), JournalFormat.encode(mark));

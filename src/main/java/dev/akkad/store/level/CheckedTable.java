@@ -1,5 +1,7 @@
 package dev.akkad.store.level;
 
+import java.util.Map;
+import java.util.Iterator;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -13,69 +15,53 @@ import org.iq80.leveldb.table.Table;
 import org.iq80.leveldb.util.Slice;
 import org.iq80.leveldb.util.Slices;
 
-/**
- * A table for the Java driver that verifies each block it reads. Nothing is mapped, so the space of a deleted table is
- * free once it is closed.
- */
-public final class CheckedTable implements Closeable {
+/** A table of format 1, parsed by the Java driver's classes. Unlike them it verifies each block, and maps nothing. */
+final class CheckedTable implements Closeable {
     private static final int TRAILER_BYTES = 5;
 
     private final File path;
-    // Not a channel: an interrupt of one reader would close it for all.
     private final RandomAccessFile file;
     private final long size;
     private final Table table;
-    private boolean isClosed;
-
-    public CheckedTable(File path, Comparator<Slice> order) throws IOException {
-        this(path, path.length(), order);
-    }
 
     CheckedTable(File path, long size, Comparator<Slice> order) throws IOException {
         this.path = path;
         this.file = new RandomAccessFile(path, "r");
+        this.size = size;
         try {
-            this.size = size;
             this.table = new Blocks(order);
         } catch (IOException | RuntimeException e) {
-            file.close();
-            throw e;
+            throw failed(e);
         }
     }
 
-    public Table table() {
-        return table;
+    Iterator<Map.Entry<Slice, Slice>> entries() {
+        return table.iterator();
     }
 
-    private synchronized byte[] read(long offset, int length) throws IOException {
+    private byte[] read(long offset, int length) throws IOException {
         if (offset < 0 || length < TRAILER_BYTES || offset > size - length) {
             throw corruption(offset);
         }
         byte[] bytes = new byte[length];
-        // An iterator may still be reading after the cache has evicted and closed its table.
-        try (RandomAccessFile again = isClosed ? new RandomAccessFile(path, "r") : null) {
-            RandomAccessFile open = again == null ? file : again;
-            open.seek(offset);
-            open.readFully(bytes);
-        }
+        file.seek(offset);
+        file.readFully(bytes);
         return bytes;
     }
 
     /** Closes the table, and returns the reason why reading it failed, which the driver's iterators wrap. */
-    IOException failed(RuntimeException e) throws IOException {
+    IOException failed(Exception e) throws IOException {
         close();
-        return e.getCause() instanceof IOException cause
-                ? cause
-                : new LevelDamagedException("damaged LevelDB table " + path, e);
+        Throwable reason = e instanceof IOException ? e : e.getCause();
+        return reason instanceof IOException known ? known : new LevelDamagedException("damaged LevelDB table " + path, e);
     }
 
     private IOException corruption(long offset) {
-        return new LevelDamagedException("Corruption: bad block at byte " + offset + " of " + path);
+        return new LevelDamagedException("damaged LevelDB table " + path + ": bad block at byte " + offset);
     }
 
     @Override
-    public synchronized void close() throws IOException {
-        isClosed = true;
+    public void close() throws IOException {
         file.close();
     }
 

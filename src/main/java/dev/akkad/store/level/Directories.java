@@ -87,29 +87,13 @@ public final class Directories {
         return entries;
     }
 
-    /** Bytes of the files of a flat directory; files that vanish meanwhile count 0. */
+    /** Bytes of the files of a flat directory. */
     public static long bytes(Path directory) throws IOException {
-        return bytes(directory, name -> true);
-    }
-
-    /** Bytes of those files whose name is wanted. */
-    static long bytes(Path directory, Predicate<String> wanted) throws IOException {
         long sum = 0;
         for (Path file : list(directory)) {
-            if (wanted.test(file.getFileName().toString())) {
-                sum += sizeOrZero(file);
-            }
+            sum += Files.size(file);
         }
         return sum;
-    }
-
-    private static long sizeOrZero(Path file) throws IOException {
-        try {
-            return Files.size(file);
-        } catch (NoSuchFileException e) {
-            // A compaction has just removed it.
-            return 0;
-        }
     }
 
     public static void delete(Path root) throws IOException {

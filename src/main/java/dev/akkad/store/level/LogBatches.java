@@ -34,7 +34,7 @@ public final class LogBatches implements Closeable {
 
     public LogBatches(Path file) throws IOException {
         this.file = file;
-        this.scan = new LogScan(file, 0);
+        this.scan = new LogScan(file);
     }
 
     /** The next complete batch; null after the last one. */

@@ -40,7 +40,6 @@ public final class LogScan implements Closeable {
 
     private final InputStream in;
     private final CRC32C crc = new CRC32C();
-    /** The block being read; of the first one, only what follows the place where the scan began. */
     private final byte[] block = new byte[BLOCK_BYTES];
 
     private long blockOffset;
@@ -49,12 +48,8 @@ public final class LogScan implements Closeable {
     private long wholeBytes;
     private boolean isInsideWrite;
 
-    /** @param offset 0, or the {@link #wholeBytes} of an earlier scan */
-    public LogScan(Path file, long offset) throws IOException {
-        FileInputStream opened = new FileInputStream(file.toFile());
-        this.in = opened;
-        this.blockOffset = opened.skip(offset);
-        this.wholeBytes = offset;
+    public LogScan(Path file) throws IOException {
+        this.in = new FileInputStream(file.toFile());
     }
 
     /** Offset at which the last complete write ends. */
@@ -111,7 +106,7 @@ public final class LogScan implements Closeable {
                 int type = type();
                 if (type != 0) {
                     // A real FIRST fills its block, and may be too short to be judged by its bytes.
-                    boolean isFirst = type == FIRST && (blockOffset + bytes().limit()) % BLOCK_BYTES == 0;
+                    boolean isFirst = type == FIRST && bytes().limit() == BLOCK_BYTES;
                     if (isFirst || type == FULL && isLater.test(bytes())) {
                         return Rest.DAMAGED;
                     }
@@ -129,12 +124,12 @@ public final class LogScan implements Closeable {
 
     /** Whether the block is exhausted: a header does not fit into its last six bytes. */
     private boolean isAtPadding() {
-        return position == limit || BLOCK_BYTES - (blockOffset + position) % BLOCK_BYTES < HEADER_BYTES;
+        return position == limit || BLOCK_BYTES - position < HEADER_BYTES;
     }
 
     private boolean nextBlock() throws IOException {
         blockOffset += limit;
-        limit = in.readNBytes(block, 0, (int) (BLOCK_BYTES - blockOffset % BLOCK_BYTES));
+        limit = in.readNBytes(block, 0, BLOCK_BYTES);
         position = 0;
         return limit > 0;
     }

@@ -13,21 +13,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks free space before every write, because LevelDB must never hit a full disk: the native driver kills the JVM,
- * and the Java driver hangs. leveldbjni has no such check.
+ * Checks free space before every write, because leveldbjni must never hit a full disk: it writes its log through a
+ * mapping, and the JVM would be killed.
  *
- * <p>Room is always reserved for the drivers' background writes ({@link LevelDb#workBytes}). As the rest shrinks,
- * {@link #low} turns true first: the member raises NOSPACE, but deletes and Raft's own records still pass. Next,
- * {@link #check} refuses every write. Rewrites, which free space, are refused last ({@link #checkRewrite}), so a volume
- * that akkad itself filled can be emptied again.
+ * <p>As space shrinks, {@link #low} turns true first: the member raises NOSPACE, but deletes and Raft's own records
+ * still pass. Next, {@link #check} refuses every write. Rewrites, which free space, are refused last
+ * ({@link #checkRewrite}), so a volume that akkad itself filled can be emptied again.
  *
  * <p>Free space is read again for every write: the disk may be shared, and the call costs microseconds where a synced
  * write costs hundreds.
  */
 public final class SpaceGuard {
     /**
-     * @param lowBytes usable space below which the member refuses puts, even if the drivers need less
-     * @param stopBytes space that every write must leave free, on top of what the drivers need
+     * @param lowBytes usable space below which the member refuses puts
+     * @param stopBytes space that every write must leave free
      * @param reserveBytes size of the reserve file, 0 = none
      */
     public record Marks(long lowBytes, long stopBytes, int reserveBytes) {
@@ -43,27 +42,18 @@ public final class SpaceGuard {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
-    /** A byte is written to the log, then to a table; compactions come on top. */
-    private static final int AMPLIFICATION = 3;
+    /** The journal, the store and a snapshot's receiver may each pass the check before any of them has written. */
+    private static final int WRITERS = 3;
 
-    /** One step of a rewrite takes on this fraction of the space above the low mark. */
-    private static final int REWRITE_SHARE = 8;
-
-    /** With this multiple of the low mark free, the manifests are not read. */
-    private static final int PLENTY_FACTOR = 16;
-
-    private final Set<LevelDb> databases = ConcurrentHashMap.newKeySet();
     private final LongSupplier usableBytes;
     private final Marks marks;
     private final Path reserve;
     private long lastBytes;
-    private long workBytes;
     private LongSupplier owedBytes = () -> 0;
     /** Extra space needed by the largest refused write; reset once it is available. */
     private long wantedBytes;
 
     private volatile boolean low;
-    private volatile boolean isExhausted;
 
     public SpaceGuard(LongSupplier usableBytes, Marks marks, Path reserve) {
         this.usableBytes = usableBytes;
@@ -72,23 +62,12 @@ public final class SpaceGuard {
         read();
     }
 
-    /** Opens a database on this disk, and keeps room for it from now on. */
-    public LevelDb open(LevelFiles files, LevelSettings settings) throws IOException {
-        LevelDb db = LevelDb.open(files, settings, () -> isExhausted);
-        databases.add(db);
-        return db;
-    }
 
     /** @param owed bytes accepted from clients but not yet written; a delete would have to wait behind them */
     public synchronized void keepRoomFor(LongSupplier owed) {
         owedBytes = owed;
     }
 
-    /** The databases opened through this guard that are still open. */
-    public Set<LevelDb> databases() {
-        databases.removeIf(LevelDb::isClosed);
-        return databases;
-    }
 
     /** Throws if there is too little space for a new member; otherwise creates the reserve file. */
     public synchronized void start() throws IOException {
@@ -98,21 +77,16 @@ public final class SpaceGuard {
     }
 
     /** Like {@link #start}, for a member with data. It may start while space is low, so that data can be deleted. */
-    public synchronized void restart(long openingBytes) throws IOException {
+    public synchronized void restart() throws IOException {
         read();
-        requireUsable(openingBytes + marks.stopBytes / 4);
+        requireUsable(marks.stopBytes / 4);
         createReserve();
     }
 
-    /**
-     * Throws when there is no room even for one step of a compaction.
-     *
-     * @return bytes that a step may rewrite at once; a cursor may keep every level's copy of them on disk
-     */
-    public synchronized long checkRewrite() throws IOException {
+    /** Throws when there is no room to copy {@code bytes} of live records, which frees the files that hold them. */
+    public synchronized void checkRewrite(long bytes) throws IOException {
         read();
-        requireUsable(workBytes + marks.stopBytes / 4);
-        return Math.max(0, lastBytes - lowBytes()) / REWRITE_SHARE;
+        requireUsable(bytes + marks.stopBytes / 4);
     }
 
     /** Like {@link #check}, for a write that the member waits for: space counts as low until it would pass. */
@@ -120,7 +94,7 @@ public final class SpaceGuard {
         try {
             check(bytes);
         } catch (NoSpaceException e) {
-            wantedBytes = Math.max(wantedBytes, bytes * AMPLIFICATION);
+            wantedBytes = Math.max(wantedBytes, bytes * WRITERS);
             read();
             throw e;
         }
@@ -133,7 +107,7 @@ public final class SpaceGuard {
      */
     public synchronized void check(long bytes) throws IOException {
         read();
-        requireUsable(workBytes + marks.stopBytes + bytes * AMPLIFICATION);
+        requireUsable(marks.stopBytes + bytes * WRITERS);
     }
 
     private void requireUsable(long bytes) throws IOException {
@@ -148,7 +122,7 @@ public final class SpaceGuard {
 
     /**
      * Like {@link #check}, for an optional file. It must leave as much free as it occupies, plus twice the low mark:
-     * the databases keep growing meanwhile, and low space blocks the writes of all clients.
+     * journal and store keep growing meanwhile, and low space blocks the writes of all clients.
      *
      * @param heldBytes current size of the file
      */
@@ -166,17 +140,10 @@ public final class SpaceGuard {
         return low;
     }
 
-    /**
-     * Reads the usable space again and returns whether it is low. Recreates the reserve file if there is room, and
-     * suspends or resumes the native driver's compactions.
-     */
-    public boolean refresh() throws IOException {
-        synchronized (this) {
-            read();
-            createReserve();
-        }
-        // Outside the lock: this may wait for a table to be written, and must not block writes.
-        NativeWork.PROCESS.update();
+    /** Reads the usable space again and returns whether it is low. Recreates the reserve file if there is room. */
+    public synchronized boolean refresh() throws IOException {
+        read();
+        createReserve();
         return low;
     }
 
@@ -185,12 +152,7 @@ public final class SpaceGuard {
         if (isGone()) {
             return; // not a lack of space: the next write reports the real cause
         }
-        // The maximum, not the sum: the native driver runs one task at a time, and the Java one survives a full disk.
-        workBytes = lastBytes > PLENTY_FACTOR * marks.lowBytes
-                ? 0
-                : databases().stream().mapToLong(LevelDb::workBytes).max().orElse(0);
-        isExhausted = lastBytes < workBytes + marks.stopBytes;
-        if (lastBytes >= workBytes + marks.stopBytes + wantedBytes) {
+        if (lastBytes >= marks.stopBytes + wantedBytes) {
             wantedBytes = 0;
         }
         boolean nowLow = low ? !isRoomy() : lastBytes < lowBytes();
@@ -215,7 +177,7 @@ public final class SpaceGuard {
     private long lowBytes() {
         return Math.max(
                 marks.lowBytes,
-                workBytes + marks.stopBytes + Math.max(marks.stopBytes + owedBytes.getAsLong(), wantedBytes));
+                marks.stopBytes + Math.max(marks.stopBytes + owedBytes.getAsLong(), wantedBytes));
     }
 
     private void deleteReserve() {

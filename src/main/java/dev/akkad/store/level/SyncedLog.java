@@ -17,8 +17,8 @@ import org.iq80.leveldb.util.Slice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a file in the format that {@link LogScan} reads: the Java driver's logs and manifests, and the manifest that
- * both drivers start from. After one failure it refuses all writes, because what reached the disk is unknown.
+ * Writes a file in the format that {@link LogScan} reads: the Java driver's logs and manifests.
+ * After one failure it refuses all writes, because what reached the disk is unknown.
  */
 public final class SyncedLog implements LogWriter, Closeable {
     private final File file;
@@ -28,7 +28,6 @@ public final class SyncedLog implements LogWriter, Closeable {
     private final ByteBuffer record =
             ByteBuffer.allocate(HEADER_BYTES + BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private long length;
-    private boolean isNameDurable;
     private boolean isClosed;
     private @Nullable IOException failure;
 
@@ -38,17 +37,14 @@ public final class SyncedLog implements LogWriter, Closeable {
         this.out = new FileOutputStream(file);
     }
 
-    /**
-     * @throws UncheckedIOException never a checked exception: after one, the driver would delete the tables of an edit
-     *     that may have reached the disk, and continue
-     */
+    /** @throws UncheckedIOException never a checked exception, after which the driver would continue */
     @Override
     public synchronized void addRecord(Slice write, boolean force) {
         if (failure == null) {
             try {
                 append(write);
                 if (force) {
-                    sync();
+                    out.getFD().sync();
                 }
                 return;
             } catch (IOException e) {
@@ -97,14 +93,6 @@ public final class SyncedLog implements LogWriter, Closeable {
         return LogScan.masked(crc);
     }
 
-    private void sync() throws IOException {
-        // A manifest edit refers to tables, whose directory entries must survive a power cut too.
-        if (!isNameDurable || file.getName().startsWith("MANIFEST")) {
-            Directories.sync(file.toPath().resolveSibling("."));
-            isNameDurable = true;
-        }
-        out.getFD().sync();
-    }
 
     @Override
     public synchronized void close() throws IOException {

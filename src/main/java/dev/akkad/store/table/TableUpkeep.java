@@ -62,7 +62,7 @@ public final class TableUpkeep {
             if (sources.isEmpty()) {
                 return false;
             }
-            space.checkRewrite();
+            space.checkRewrite(sources.stream().mapToLong(Table::liveBytes).sum());
             if (sources.get(sources.size() - 1).isSealed()) {
                 Table copy = write(rows);
                 tables.rearrange(List.of(copy.file()), commit -> commit.replace(sources, copy));

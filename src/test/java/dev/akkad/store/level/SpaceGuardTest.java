@@ -110,6 +110,13 @@ final class SpaceGuardTest {
     }
 
     @Test
+    void aRewriteNeedsRoomOnlyForItsCopy() throws IOException {
+        usableBytes = 20 * MIB;
+        guard().checkRewrite(12 * MIB);
+        assertThatThrownBy(() -> guard().checkRewrite(13 * MIB)).isInstanceOf(NoSpaceException.class);
+    }
+
+    @Test
     void startIsRefusedBelowTheMark() {
         usableBytes = 63 * MIB;
         assertThatThrownBy(() -> guard().start()).isInstanceOf(NoSpaceException.class);

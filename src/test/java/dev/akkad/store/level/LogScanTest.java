@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The checks that run before LevelDB may open a directory. */
-final class FileChecksTest {
+/** Tells a torn end of a file in LevelDB's log format from damage. */
+final class LogScanTest {
     private static final int HEADER_BYTES = 7;
     private static final int BLOCK_BYTES = 32 * 1024;
 
@@ -78,7 +78,7 @@ final class FileChecksTest {
     }
 
     private LogScan.Rest scan(byte[] log, List<byte[]> writes) {
-        try (LogScan scan = new LogScan(Files.write(root.resolve("scanned"), log), 0)) {
+        try (LogScan scan = new LogScan(Files.write(root.resolve("scanned"), log))) {
             for (ByteArrayOutputStream write = new ByteArrayOutputStream(); scan.next(write); write.reset()) {
                 writes.add(write.toByteArray());
             }
@@ -89,23 +89,16 @@ final class FileChecksTest {
     }
 
     @Test
-    void writesThatEndNearTheEndOfABlockAreWrittenAndFollowed() throws IOException {
+    void writesThatEndNearTheEndOfABlockAreWrittenAndRead() throws IOException {
         Path file = root.resolve("written");
         for (int left = 0; left <= HEADER_BYTES + 1; left++) {
             int[] lengths = {BLOCK_BYTES - HEADER_BYTES - left, 5, 0, 70_000};
             try (SyncedLog log = new SyncedLog(file.toFile(), 1)) {
-                long read = 0;
                 for (int length : lengths) {
                     log.addRecord(Slices.wrappedBuffer("x".repeat(length).getBytes(UTF_8)), false);
-                    try (LogScan scan = new LogScan(file, read)) {
-                        ByteArrayOutputStream write = new ByteArrayOutputStream();
-                        assertThat(scan.next(write)).isTrue();
-                        assertThat(write.size()).isEqualTo(length);
-                        assertThat(scan.next(write)).isFalse();
-                        read = scan.wholeBytes();
-                    }
                 }
             }
+            assertThat(writes(log(lengths)).stream().mapToInt(write -> write.length).toArray()).isEqualTo(lengths);
             assertThat(file).hasBinaryContent(log(lengths));
         }
     }
@@ -153,78 +146,5 @@ final class FileChecksTest {
         byte[] log = log(3000, 3000, 3000, 3000);
         Arrays.fill(log, 0, 4096, (byte) 0);
         assertThat(rest(log)).isEqualTo(LogScan.Rest.DAMAGED);
-    }
-
-    @Test
-    void writesInALaterLogMakeATornOneDamaged() throws IOException {
-        closedDatabase();
-        Files.write(root.resolve("000109.log"), Arrays.copyOf(log(20), 15));
-        Files.write(root.resolve("000110.log"), new byte[0]);
-        LevelFiles.verify(root);
-        try (SyncedLog later = new SyncedLog(root.resolve("000110.log").toFile(), 110)) {
-            later.addRecord(Slices.allocate(12), false); // an empty batch
-        }
-        assertThatThrownBy(() -> LevelFiles.verify(root)).hasMessageContaining("damaged LevelDB log");
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NATIVE", "JAVA"})
-    void removedTableIsDamageAndAnUnfinishedOneIsNot(LevelDriver driver) throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root, Fixtures.small(driver))) {
-            handle.takeOver(this);
-            handle.write(this, true, batch -> batch.put(new byte[] {5}, new byte[100]));
-        }
-        StoreHandle.open(root, Fixtures.small(driver)).close();
-        assertThat(Manifest.read(root).tables()).hasSize(1);
-        Files.write(root.resolve("999999.sst"), new byte[5000]);
-        try (StoreHandle handle = StoreHandle.open(root, Fixtures.small(driver))) {
-            assertThat(handle.get(new byte[] {5})).hasSize(100);
-        }
-        Path table = Directories.list(root).stream()
-                .filter(path -> path.toString().endsWith(".sst"))
-                .findFirst()
-                .orElseThrow();
-        Files.delete(table);
-        assertThatThrownBy(() -> StoreHandle.open(root, Fixtures.small(driver)))
-                .isInstanceOf(LevelDamagedException.class)
-                .hasMessageContaining("damaged LevelDB table " + table.getFileName());
-    }
-
-    /** A database of one table, closed. */
-    private void closedDatabase() throws IOException {
-        try (StoreHandle handle = StoreHandle.open(root, Fixtures.small(LevelDriver.AUTO))) {
-            handle.takeOver(this);
-            for (byte key = 1; key < 20; key++) {
-                byte[] bytes = {key};
-                handle.write(this, false, batch -> batch.put(bytes, new byte[100]));
-            }
-        }
-        StoreHandle.open(root, Fixtures.small(LevelDriver.AUTO)).close();
-        LevelFiles.verify(root);
-    }
-
-    @Test
-    void everyChangedByteOfATableOrOfTheNamesOfTheTablesIsDamage() throws IOException {
-        closedDatabase();
-        List<Path> files = Directories.list(root).stream()
-                .filter(path -> path.getFileName().toString().matches("CURRENT|MANIFEST-.*|.*\\.(sst|ldb)"))
-                .toList();
-        assertThat(files).hasSize(3);
-        for (Path file : files) {
-            byte[] bytes = Files.readAllBytes(file);
-            int end = file.getFileName().toString().equals("CURRENT") ? bytes.length - 1 : bytes.length;
-            for (int at = 0; at < end; at++) {
-                byte[] changed = bytes.clone();
-                changed[at] ^= 4;
-                Files.write(file, changed);
-                assertThatThrownBy(() -> LevelFiles.verify(root))
-                        .as("byte %d of %s", at, file.getFileName())
-                        .isInstanceOf(LevelDamagedException.class)
-                        .hasMessageContaining(root.toString())
-                        .hasMessageNotContaining("\n");
-            }
-            Files.write(file, bytes);
-        }
-        LevelFiles.verify(root);
     }
 }
