@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.store.journal.JournalHistory;
 import dev.akkad.store.journal.JournalLog.Record;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
@@ -117,6 +118,33 @@ final class LevelJournalTest {
 
         assertThat(replay(driver)).isEqualTo(records(1, 2));
         assertThat(generations()).containsOnlyKeys(2L);
+    }
+
+    /** Its sync failed on a full disk, and the member went on with another record in the next generation. */
+    @BothDrivers
+    void aWriteThatFailedButArrivedIsReplaced(LevelDriver driver) throws IOException {
+        byte[] mark;
+        byte[] acknowledged;
+        Path log;
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(1, 5), 0);
+            log = Fixtures.newestLog(root.resolve("journal"));
+            acknowledged = Files.readAllBytes(log);
+            mark = Files.readAllBytes(root.resolve("journal.mark"));
+            journal.append(List.of(new Record(6, 6, Bytes.utf8("failed"))), 3);
+        }
+        byte[] withFailed = Files.readAllBytes(log);
+        Files.write(log, acknowledged);
+        Files.write(root.resolve("journal.mark"), mark);
+        try (LevelJournal journal = Journals.open(root, driver)) {
+            journal.append(records(6, 7), 0);
+        }
+        Files.write(log, withFailed);
+
+        assertThat(replay(driver)).isEqualTo(records(1, 7));
+        List<Record> dumped = new ArrayList<>();
+        JournalHistory.replay(root.resolve("history"), Journals.verify(root), dumped::add);
+        assertThat(dumped).isEqualTo(records(1, 7));
     }
 
     @BothDrivers

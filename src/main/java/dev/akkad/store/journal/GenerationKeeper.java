@@ -6,7 +6,6 @@ import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -114,7 +113,7 @@ final class GenerationKeeper {
         later(generation::delete);
     }
 
-    /** Deletes generations or moves them to the history. One that fails stays, with all after it, until the next call. */
+    /** Deletes generations or moves them to the history. After a failure, the rest wait for the next call. */
     void drop(List<Generation> generations) {
         later(() -> {
             dropped.addAll(generations);

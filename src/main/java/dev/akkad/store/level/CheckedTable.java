@@ -1,12 +1,12 @@
 package dev.akkad.store.level;
 
-import java.util.Map;
-import java.util.Iterator;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.iq80.leveldb.table.Block;
 import org.iq80.leveldb.table.BlockHandle;
@@ -53,7 +53,9 @@ final class CheckedTable implements Closeable {
     IOException failed(Exception e) throws IOException {
         close();
         Throwable reason = e instanceof IOException ? e : e.getCause();
-        return reason instanceof IOException known ? known : new LevelDamagedException("damaged LevelDB table " + path, e);
+        return reason instanceof IOException known
+                ? known
+                : new LevelDamagedException("damaged LevelDB table " + path, e);
     }
 
     private IOException corruption(long offset) {

@@ -1,6 +1,5 @@
 package dev.akkad.store.level;
 
-import java.util.SortedMap;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,18 +10,16 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.PriorityQueue;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.iq80.leveldb.impl.InternalKey;
 import org.iq80.leveldb.impl.InternalKeyComparator;
 import org.iq80.leveldb.impl.InternalUserComparator;
-import org.iq80.leveldb.impl.SequenceNumber;
 import org.iq80.leveldb.impl.ValueType;
 import org.iq80.leveldb.table.BytewiseComparator;
 import org.iq80.leveldb.util.Slice;
 import org.iq80.leveldb.util.Slices;
-import org.iq80.leveldb.util.TableIterator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,6 +10,8 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
+import org.iq80.leveldb.impl.DbImpl;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A new LevelDB that is only written, and closed long before its write buffer is full: the driver appends to one log,
@@ -22,11 +24,17 @@ public final class LevelDb implements Closeable {
     private final Path directory;
     private final DB db;
     private final WriteOptions writeOptions;
+    private final @Nullable LogPages pages;
 
-    private LevelDb(Path directory, DB db, boolean sync) {
+    private LevelDb(Path directory, DB db, boolean sync) throws IOException {
         this.directory = directory;
         this.db = db;
         this.writeOptions = new WriteOptions().sync(sync);
+        Path log = Directories.list(directory).stream()
+                .filter(file -> file.toString().endsWith(".log"))
+                .findAny()
+                .orElseThrow();
+        this.pages = sync && !(db instanceof DbImpl) ? new LogPages(log) : null;
     }
 
     /** Creates the directory and the database. On return, the names of both are durable. */
@@ -59,6 +67,9 @@ public final class LevelDb implements Closeable {
         } catch (RuntimeException e) {
             throw failed("write", directory, e);
         }
+        if (pages != null) {
+            pages.afterWrite();
+        }
     }
 
     private static IOException failed(String what, Path directory, Exception e) {
@@ -69,7 +80,7 @@ public final class LevelDb implements Closeable {
     /** Must not run during a write: the native driver would crash. */
     @Override
     public void close() throws IOException {
-        try {
+        try (pages) {
             db.close();
         } catch (RuntimeException e) {
             throw failed("close", directory, e);

@@ -1,21 +1,14 @@
 package dev.akkad.store.level;
 
-import org.iq80.leveldb.impl.FileMetaData;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
+import org.iq80.leveldb.impl.FileMetaData;
 import org.iq80.leveldb.impl.Filename;
 import org.iq80.leveldb.impl.Filename.FileInfo;
 import org.iq80.leveldb.impl.Filename.FileType;
@@ -99,7 +92,8 @@ public final class LevelFiles {
                 throw LevelDamagedException.in(directory, Filename.tableFileName(table.getNumber()) + " is missing");
             }
             // The native driver trims a table only after syncing it. The Java driver records four bytes too many.
-            tables.add(new LevelCursor.Table(path, Math.min(table.getFileSize(), Files.size(path)), table.getSmallest()));
+            tables.add(
+                    new LevelCursor.Table(path, Math.min(table.getFileSize(), Files.size(path)), table.getSmallest()));
         }
     }
 

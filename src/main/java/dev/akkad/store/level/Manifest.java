@@ -4,16 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.iq80.leveldb.impl.FileMetaData;
-import org.iq80.leveldb.impl.Filename;
 import org.iq80.leveldb.impl.VersionEdit;
 import org.iq80.leveldb.util.Slices;
 

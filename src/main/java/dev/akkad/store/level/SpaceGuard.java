@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,12 +60,10 @@ public final class SpaceGuard {
         read();
     }
 
-
     /** @param owed bytes accepted from clients but not yet written; a delete would have to wait behind them */
     public synchronized void keepRoomFor(LongSupplier owed) {
         owedBytes = owed;
     }
-
 
     /** Throws if there is too little space for a new member; otherwise creates the reserve file. */
     public synchronized void start() throws IOException {
@@ -176,8 +172,7 @@ public final class SpaceGuard {
 
     private long lowBytes() {
         return Math.max(
-                marks.lowBytes,
-                marks.stopBytes + Math.max(marks.stopBytes + owedBytes.getAsLong(), wantedBytes));
+                marks.lowBytes, marks.stopBytes + Math.max(marks.stopBytes + owedBytes.getAsLong(), wantedBytes));
     }
 
     private void deleteReserve() {

@@ -93,7 +93,6 @@ public final class SyncedLog implements LogWriter, Closeable {
         return LogScan.masked(crc);
     }
 
-
     @Override
     public synchronized void close() throws IOException {
         try (out) {

@@ -155,7 +155,9 @@ final class LevelFilesTest {
             }
             Files.write(file, bytes);
         }
-        assertThat(harmless).as("the footer's padding, and the unused meta index").isLessThan(60);
+        assertThat(harmless)
+                .as("the footer's padding, and the unused meta index")
+                .isLessThan(60);
     }
 
     @ParameterizedTest
@@ -165,7 +167,10 @@ final class LevelFilesTest {
         byte[] manifest = Files.readAllBytes(file("MANIFEST"));
         for (int bytes = 1; bytes < 12; bytes++) {
             Files.write(file("MANIFEST"), manifest);
-            Files.write(file("MANIFEST"), Arrays.copyOf(Arrays.copyOf(manifest, bytes), bytes % 2 == 0 ? bytes : 4096), APPEND);
+            Files.write(
+                    file("MANIFEST"),
+                    Arrays.copyOf(Arrays.copyOf(manifest, bytes), bytes % 2 == 0 ? bytes : 4096),
+                    APPEND);
             assertWhole();
         }
     }
@@ -199,5 +204,4 @@ final class LevelFilesTest {
         }
         assertThat(Manifest.read(root).tables()).hasSize(1);
     }
-
 }

@@ -2,9 +2,7 @@ package dev.akkad.store.level;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.store.Fixtures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +17,6 @@ import java.util.zip.CRC32C;
 import org.iq80.leveldb.util.Slices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tells a torn end of a file in LevelDB's log format from damage. */
 final class LogScanTest {
@@ -98,7 +94,10 @@ final class LogScanTest {
                     log.addRecord(Slices.wrappedBuffer("x".repeat(length).getBytes(UTF_8)), false);
                 }
             }
-            assertThat(writes(log(lengths)).stream().mapToInt(write -> write.length).toArray()).isEqualTo(lengths);
+            assertThat(writes(log(lengths)).stream()
+                            .mapToInt(write -> write.length)
+                            .toArray())
+                    .isEqualTo(lengths);
             assertThat(file).hasBinaryContent(log(lengths));
         }
     }
