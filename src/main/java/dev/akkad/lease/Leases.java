@@ -76,7 +76,7 @@ public final class Leases {
      * has since been revoked; its tombstone follows later.
      */
     public void restore(Bytes key, long lease) {
-        attach(key, contains(lease) ? lease : 0);
+        attach(key, lease != 0 && contains(lease) ? lease : 0);
     }
 
     public void detach(Bytes key) {

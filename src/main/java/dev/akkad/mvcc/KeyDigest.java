@@ -22,10 +22,15 @@ final class KeyDigest {
 
     /** @param keys ascending, at least one */
     static KeyDigest of(int size, IntFunction<Bytes> keys) {
-        Bytes prefix = sharedPrefix(keys.apply(0), keys.apply(size - 1));
+        // A loop of its own, so that the processor overlaps its cache misses.
+        byte[][] arrays = new byte[size][];
+        for (int i = 0; i < size; i++) {
+            arrays[i] = keys.apply(i).unsafeArray();
+        }
+        Bytes prefix = sharedPrefix(arrays[0], arrays[size - 1]);
         long[] words = new long[size];
         for (int i = 0; i < size; i++) {
-            words[i] = word(keys.apply(i), prefix.length());
+            words[i] = word(arrays[i], prefix.length());
         }
         return new KeyDigest(prefix, words);
     }
@@ -38,7 +43,7 @@ final class KeyDigest {
         // The prefix may be shorter than possible; the next split recomputes it.
         long[] more = new long[words.length + 1];
         System.arraycopy(words, 0, more, 0, at);
-        more[at] = word(key, prefix.length());
+        more[at] = word(key.unsafeArray(), prefix.length());
         System.arraycopy(words, at, more, at + 1, words.length - at);
         return new KeyDigest(prefix, more);
     }
@@ -55,7 +60,7 @@ final class KeyDigest {
         if (!key.startsWith(prefix)) {
             return key.compareTo(prefix) < 0 ? 0 : words.length;
         }
-        long word = word(key, prefix.length());
+        long word = word(key.unsafeArray(), prefix.length());
         int low = 0;
         int high = words.length;
         while (low < high) {
@@ -70,15 +75,13 @@ final class KeyDigest {
         return low;
     }
 
-    private static Bytes sharedPrefix(Bytes first, Bytes last) {
-        byte[] a = first.unsafeArray();
-        int mismatch = Arrays.mismatch(a, last.unsafeArray());
-        return Bytes.wrap(mismatch < 0 ? a : Arrays.copyOf(a, mismatch));
+    private static Bytes sharedPrefix(byte[] first, byte[] last) {
+        int mismatch = Arrays.mismatch(first, last);
+        return Bytes.wrap(mismatch < 0 ? first : Arrays.copyOf(first, mismatch));
     }
 
     /** Eight bytes starting at {@code from}, zero-padded, encoded like {@link #words}. */
-    static long word(Bytes key, int from) {
-        byte[] bytes = key.unsafeArray();
+    static long word(byte[] bytes, int from) {
         long word = 0;
         int end = Math.min(bytes.length, from + Long.BYTES);
         for (int i = from; i < end; i++) {

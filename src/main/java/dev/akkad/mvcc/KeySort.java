@@ -1,6 +1,5 @@
 package dev.akkad.mvcc;
 
-import dev.akkad.base.Bytes;
 import java.util.Arrays;
 import java.util.Comparator;
 
@@ -21,6 +20,9 @@ final class KeySort {
     /** Bounds the recursion for adversarial keys that share one more chunk at each level. */
     private static final int DEPTH_MAX = 64;
 
+    private static final int RADIX_BITS = 11;
+    private static final int RADIX = 1 << RADIX_BITS;
+
     private static final Comparator<KeyHistory> BY_KEY = Comparator.comparing(KeyHistory::key);
 
     private KeySort() {}
@@ -37,8 +39,7 @@ final class KeySort {
         }
         int placeBits = Integer.SIZE - Integer.numberOfLeadingZeros(to - from - 1);
         long placeMask = (1L << placeBits) - 1;
-        long[] words = words(histories, from, to, placeMask);
-        Arrays.sort(words);
+        long[] words = sorted(words(histories, from, to, placeMask), placeBits);
         KeyHistory[] before = Arrays.copyOfRange(histories, from, to);
         int begin = 0;
         for (int i = 0; i < words.length; i++) {
@@ -52,21 +53,60 @@ final class KeySort {
         sort(histories, from + begin, to, begin == 0 ? DEPTH_MAX : depth + 1);
     }
 
+    /** A radix sort: linear, and its few short loops are compiled long before those of {@code Arrays.sort}. */
+    private static long[] sorted(long[] words, int placeBits) {
+        if (words.length < RADIX) {
+            Arrays.sort(words);
+            return words;
+        }
+        long[] source = words;
+        long[] target = new long[words.length];
+        for (int shift = placeBits; shift < Long.SIZE; shift += RADIX_BITS) {
+            distribute(source, target, shift);
+            long[] free = source;
+            source = target;
+            target = free;
+        }
+        return source;
+    }
+
+    /** One stable pass, by the digit at {@code shift}. */
+    private static void distribute(long[] source, long[] target, int shift) {
+        int[] next = new int[RADIX + 1];
+        for (long word : source) {
+            next[digit(word, shift) + 1]++;
+        }
+        for (int digit = 1; digit < RADIX; digit++) {
+            next[digit] += next[digit - 1];
+        }
+        for (long word : source) {
+            target[next[digit(word, shift)]++] = word;
+        }
+    }
+
+    private static int digit(long word, int shift) {
+        return (int) ((word ^ Long.MIN_VALUE) >>> shift) & (RADIX - 1);
+    }
+
     private static long[] words(KeyHistory[] histories, int from, int to, long placeMask) {
-        int shared = sharedLength(histories, from, to);
-        long[] words = new long[to - from];
+        // A loop of its own, so that the processor overlaps its cache misses.
+        byte[][] keys = new byte[to - from][];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = histories[from + i].key().unsafeArray();
+        }
+        int shared = sharedLength(keys);
+        long[] words = new long[keys.length];
         for (int i = 0; i < words.length; i++) {
-            words[i] = KeyDigest.word(histories[from + i].key(), shared) & ~placeMask | i;
+            words[i] = KeyDigest.word(keys[i], shared) & ~placeMask | i;
         }
         return words;
     }
 
-    private static int sharedLength(KeyHistory[] histories, int from, int to) {
-        Bytes first = histories[from].key();
-        byte[] pattern = first.unsafeArray();
+    private static int sharedLength(byte[][] keys) {
+        byte[] pattern = keys[0];
         int shared = pattern.length;
-        for (int i = from + 1; i < to && shared > 0; i++) {
-            byte[] key = histories[i].key().unsafeArray();
+        for (int i = 1; i < keys.length && shared > 0; i++) {
+            byte[] key = keys[i];
             int mismatch = Arrays.mismatch(pattern, 0, shared, key, 0, Math.min(shared, key.length));
             shared = mismatch < 0 ? shared : mismatch;
         }

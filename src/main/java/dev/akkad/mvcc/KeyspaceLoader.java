@@ -1,11 +1,6 @@
 package dev.akkad.mvcc;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Rebuilds the index in one scan of the revisions' heads, and verifies that they are consistent.
@@ -16,10 +11,7 @@ import java.util.Map;
 final class KeyspaceLoader {
     private final RevisionStore store;
     private final LoadListener loaded;
-    private final Map<Bytes, KeyHistory> histories = new HashMap<>();
-    /** The same histories in allocation order, which is faster to traverse. */
-    private final List<KeyHistory> inOrder = new ArrayList<>();
-
+    private HistoryTable histories = new HistoryTable();
     private long revision = Keyspace.EMPTY_REVISION;
     private long liveKeys;
 
@@ -30,8 +22,8 @@ final class KeyspaceLoader {
 
     Keyspace load(Keyspace.Compacted compacted) {
         store.scanHeads(0, Long.MAX_VALUE, this::add);
-        histories.clear(); // frees memory for the tree
-        KeyHistory[] all = inOrder.toArray(KeyHistory[]::new);
+        KeyHistory[] all = histories.toArray();
+        histories = new HistoryTable(); // frees memory for the tree
         long current = Math.max(revision, compacted.revision());
         return new Keyspace(store, new KeyIndex(all), current, liveKeys, compacted);
     }
@@ -44,11 +36,10 @@ final class KeyspaceLoader {
             return true;
         }
         KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
-        KeyHistory history = histories.get(kv.key());
+        KeyHistory history = histories.find(kv.key());
         if (history == null) {
             history = KeyHistory.restored(kv.key(), at, tombstone, kv.createRevision(), kv.version());
-            histories.put(history.key(), history);
-            inOrder.add(history);
+            histories.add(history);
             liveKeys += tombstone ? 0 : 1;
         } else {
             boolean wasLive = history.isLive();
