@@ -169,6 +169,9 @@ public final class DataDir implements Closeable {
         verifiedJournal = JournalVerification.of(layout.journal(), layout.journalMark());
         layout.deletePartialFiles();
         discard(index -> index <= current); // only the journal knows whether a newer one must still be adopted
+        if (space.low()) {
+            tables.deleteLeftovers();
+        }
         space.restart();
         layout.keepEtcdOut();
     }
@@ -209,6 +212,8 @@ public final class DataDir implements Closeable {
             }
             return;
         }
+        Directories.syncName(layout.root()); // a start that was killed may have made them
+        Directories.syncName(layout.member());
         // Write the identity last: if it exists, so does the rest; if not, the next start begins again.
         JournalMark.create(layout.journalMark());
         Tables.create(layout.store(0));
@@ -233,6 +238,7 @@ public final class DataDir implements Closeable {
         require(isUnused(), "data directory %s (expected: unused)", layout.root());
         Directories.delete(layout.journal());
         Directories.delete(layout.identity());
+        Directories.sync(layout.member());
         identity = null;
         verifiedJournal = null;
         closeTables();

@@ -3,6 +3,8 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
@@ -37,7 +39,8 @@ final class OpenDirectory implements AutoCloseable {
 
     void stage(int bytes) {
         long next = store.appliedIndex() + 1;
-        store.putRevision(new Revision(next, 0), false, payload(next, bytes));
+        KeyValue kv = new KeyValue(Bytes.utf8("k"), 1, next, next, payload(next, bytes), 0);
+        store.putRevision(new Revision(next, 0), false, KeyValueCodec.encode(kv));
         store.applied(next, 1);
     }
 
@@ -51,7 +54,8 @@ final class OpenDirectory implements AutoCloseable {
     /** Reads all revisions, and checks each. */
     long revisions() {
         AtomicLong count = new AtomicLong();
-        store.scanRevisions(0, Long.MAX_VALUE, (revision, tombstone, value) -> {
+        store.scanRevisions(0, Long.MAX_VALUE, (revision, tombstone, encoded) -> {
+            Bytes value = KeyValueCodec.decode(encoded).value();
             assertThat(value.equals(payload(revision.main(), value.length())))
                     .as("%s", revision)
                     .isTrue();

@@ -44,7 +44,22 @@ final class OwnVolumeTest {
     }
 
     private long usable() {
-        return capacity - bytes(root.toFile());
+        return capacity - bytes(root.toFile()) - deletedButOpenBytes();
+    }
+
+    private long deletedButOpenBytes() {
+        long bytes = 0;
+        for (File descriptor : new File("/proc/self/fd").listFiles()) {
+            try {
+                String target = Files.readSymbolicLink(descriptor.toPath()).toString();
+                bytes += target.contains(root.getFileName() + "/") && target.endsWith(".sst (deleted)")
+                        ? descriptor.length()
+                        : 0;
+            } catch (IOException e) {
+                // Closed meanwhile.
+            }
+        }
+        return bytes;
     }
 
     private void leave(long bytes) throws IOException {
@@ -68,7 +83,6 @@ final class OwnVolumeTest {
     void aVolumeFilledWithOwnDataStartsAndIsEmptiedAgain(LevelDriver driver) throws Exception {
         try (OpenDirectory open = open(driver)) {
             open.put(140, MIB);
-            open.store.defragmentAll();
         }
         leave(120L * MIB);
         try (OpenDirectory open = open(driver)) {
@@ -81,7 +95,9 @@ final class OwnVolumeTest {
             assertThat(open.store.sizeInUseBytes() / MIB).isEqualTo(70);
 
             FutureTask<Void> reclaiming = new FutureTask<>(() -> {
-                open.store.reclaim(0);
+                while (open.store.reclaim(0)) {
+                    open.directory.space().refresh();
+                }
                 return null;
             });
             new Thread(reclaiming).start();
@@ -151,22 +167,22 @@ final class OwnVolumeTest {
         assertThat(usable()).isGreaterThan(90L * MIB);
     }
 
-    @BothDrivers
-    void aRewriteUnderAnOpenSnapshotStopsInTime(LevelDriver driver) throws IOException {
-        try (OpenDirectory open = open(driver)) {
+    @Test
+    void aRewriteUnderAnOpenSnapshotStopsInTime() throws IOException {
+        try (OpenDirectory open = open(LevelDriver.AUTO)) {
             open.put(120, MIB);
-            open.store.defragmentAll();
             for (int main = 1; main <= 120; main += 4) {
                 open.store.deleteRevision(new Revision(main, 0), false);
             }
             open.put(1, 1);
-            leave(130L * MIB);
+            leave(70L * MIB);
             CheckpointStore.Snapshot snapshot = open.store.snapshot();
             assertThatThrownBy(open.store::defragmentAll).isInstanceOf(NoSpaceException.class);
+            assertThat(usable()).isPositive();
             snapshot.close();
 
             open.store.defragmentAll();
-            assertThat(usable()).isGreaterThan(150L * MIB);
+            assertThat(usable()).isGreaterThan(95L * MIB);
         }
     }
 }

@@ -49,6 +49,14 @@ public final class Directories {
         }
     }
 
+    /** Forces the entry that names {@code path}, if this user may read the directory that holds it. */
+    public static void syncName(Path path) throws IOException {
+        Path parent = path.toAbsolutePath().getParent();
+        if (parent != null && Files.isReadable(parent)) {
+            sync(parent);
+        }
+    }
+
     /** Forces every file of a flat directory, then the directory. */
     public static void syncAll(Path directory) throws IOException {
         for (Path file : list(directory)) {

@@ -11,6 +11,7 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,14 +22,24 @@ import org.jspecify.annotations.Nullable;
  * The file that says what the store holds: the whole state, then one appended {@link Edit} for each commit. Once the
  * edits outweigh the state, a new file replaces it by a rename.
  *
- * <p>A record is {length 4, CRC32C of its offset and length 4, edit, CRC32C of the edit 4}. Only the last can be torn,
- * and the first never is. An edit consists of varints and of byte strings after their length: {format 2, index, term,
- * count, that many {table, length, sealed, {slots kept, slots removed}…, 0, 0}, count, that many {key, present,
+ * <p>The file begins with a mark, {synced length 4, checksum 4}, which is written after each sync. It tells a commit
+ * that a power cut tore from one that was damaged or cut off later. A mark that is older or torn is harmless.
+ *
+ * <p>A record is {length 4, CRC32C of its offset and length 4, edit, CRC32C of the edit 4}. An edit consists of varints and of byte strings after their length: {format 2, index, term,
+ * count, that many {table, first revision, length, sealed, {slots kept, slots removed}…, 0, 0}, count, that many {key, present,
  * value}}.
  */
 final class Catalog {
-    /** @param bytes of a table's records; 0 = it is deleted @param removed slots, beside those of earlier edits */
-    record Listing(int bytes, boolean isSealed, BitSet removed) {}
+    /**
+     * @param first the revision of a table's first record, which tells it from another table of the same length
+     * @param bytes of its records; 0 = it is deleted
+     * @param removed slots, beside those of earlier edits
+     */
+    record Listing(long first, int bytes, boolean isSealed, BitSet removed) {
+        static Listing of(Table table, BitSet removed) {
+            return new Listing(table.first().main(), table.bytes(), table.isSealed(), removed);
+        }
+    }
 
     /** @param buckets records other than revisions; null = deleted */
     record Edit(long index, long term, Map<Long, Listing> tables, Map<Bytes, @Nullable Bytes> buckets) {}
@@ -36,6 +47,7 @@ final class Catalog {
     static final String NAME = "catalog";
     private static final int FORMAT = 2;
     private static final int HEADER_BYTES = 8;
+    private static final int MARK_BYTES = 8;
 
     final Path path;
     private final TableSettings settings;
@@ -56,22 +68,30 @@ final class Catalog {
         }
         byte[] file = Files.readAllBytes(path);
         Edit state = new Edit(0, 0, new TreeMap<>(), new TreeMap<>());
-        int at = 0;
+        int at = MARK_BYTES;
         for (int length; (length = intactLength(file, at)) >= 0; ) {
             state = decode(CodedInputStream.newInstance(file, at + HEADER_BYTES, length), state);
             at += HEADER_BYTES + length + Integer.BYTES;
             wholeBytes = wholeBytes == 0 ? at : wholeBytes;
         }
-        boolean isDamaged = at == 0;
-        for (int later = at + 1; later < file.length && !isDamaged; later++) {
-            isDamaged = intactLength(file, later) >= 0;
-        }
-        if (isDamaged) {
-            throw new DamagedException("catalog " + path + " is damaged: bad record at byte " + at);
+        if (at == MARK_BYTES || at < syncedBytes(file)) {
+            throw new DamagedException("catalog " + path + " is damaged: bad or missing record at byte " + at);
         }
         bytes = at;
         isInDoubt = at < file.length;
         return state;
+    }
+
+    private static int syncedBytes(byte[] file) {
+        int synced = ByteBuffer.wrap(file).getInt();
+        return Arrays.equals(mark(synced), Arrays.copyOf(file, MARK_BYTES)) ? synced : 0;
+    }
+
+    private static byte[] mark(int syncedBytes) {
+        return ByteBuffer.allocate(MARK_BYTES)
+                .putInt(syncedBytes)
+                .putInt(headerChecksum(0, syncedBytes))
+                .array();
     }
 
     /** The length of the edit in the record at {@code at}; -1 if no intact record begins there. */
@@ -97,10 +117,12 @@ final class Catalog {
     }
 
     void rewrite(Edit whole) throws IOException {
-        byte[] record = record(0, whole);
-        Directories.replace(path, record);
-        wholeBytes = record.length;
-        bytes = record.length;
+        byte[] record = record(MARK_BYTES, whole);
+        int length = MARK_BYTES + record.length;
+        Directories.replace(
+                path, ByteBuffer.allocate(length).put(mark(length)).put(record).array());
+        wholeBytes = length;
+        bytes = length;
         isInDoubt = false;
     }
 
@@ -116,6 +138,8 @@ final class Catalog {
             if (settings.sync()) {
                 file.getFD().sync();
             }
+            file.seek(0);
+            file.write(mark(Math.toIntExact(bytes + record.length)));
         }
         bytes += record.length;
         isInDoubt = false;
@@ -137,7 +161,7 @@ final class Catalog {
         write(out, FORMAT, edit.index(), edit.term(), edit.tables().size());
         for (Map.Entry<Long, Listing> table : edit.tables().entrySet()) {
             Listing listing = table.getValue();
-            write(out, table.getKey(), listing.bytes(), listing.isSealed() ? 1 : 0);
+            write(out, table.getKey(), listing.first(), listing.bytes(), listing.isSealed() ? 1 : 0);
             for (int end = 0, begin; (begin = listing.removed().nextSetBit(end)) >= 0; ) {
                 int kept = begin - end;
                 end = listing.removed().nextClearBit(begin);
@@ -172,8 +196,8 @@ final class Catalog {
         for (int count = in.readUInt32(); count > 0; count--) {
             long number = in.readUInt64();
             Listing before = state.tables().remove(number);
-            Listing listing =
-                    new Listing(in.readUInt32(), in.readBool(), before == null ? new BitSet() : before.removed());
+            Listing listing = new Listing(
+                    in.readUInt64(), in.readUInt32(), in.readBool(), before == null ? new BitSet() : before.removed());
             int begin = in.readUInt32();
             for (int length; (length = in.readUInt32()) > 0; begin += length + in.readUInt32()) {
                 listing.removed().set(begin, begin + length);

@@ -97,7 +97,7 @@ final class Commit {
             if (isGone.test(table)) {
                 all.remove();
                 retired.add(table.file());
-                listings.put(table.file().number, new Catalog.Listing(0, true, new BitSet()));
+                listings.put(table.file().number, new Catalog.Listing(0, 0, true, new BitSet()));
             }
         }
     }
@@ -105,7 +105,7 @@ final class Commit {
     /** Appending comes before removing, so a table's last listing of this commit has all its removals. */
     private void set(int at, Table table, BitSet removed) {
         tables.set(at, removed.isEmpty() ? table : table.without(removed));
-        listings.put(table.file().number, new Catalog.Listing(table.bytes(), table.isSealed(), removed));
+        listings.put(table.file().number, Catalog.Listing.of(table, removed));
     }
 
     private Table last() {

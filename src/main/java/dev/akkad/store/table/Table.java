@@ -45,8 +45,8 @@ record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet
                 entries = entries.plus(row, slots);
             }
         }
-        if (listing.removed().length() > slots.count()) {
-            throw file.damaged("it has fewer records than the catalog says");
+        if (slots.revision(0).main() != listing.first() || listing.removed().length() > slots.count()) {
+            throw file.damaged("it does not hold the records that the catalog lists");
         }
         return new Table(file, slots, entries, new BitSet(), 0).without(listing.removed());
     }

@@ -114,6 +114,12 @@ public final class Tables implements Closeable {
         directory.damage.reportTo(listener);
     }
 
+    /** Deletes at once what {@link #recover} leaves to later commits. Call it before the first of them. */
+    public void deleteLeftovers() throws IOException {
+        recover();
+        directory.deleteUnlisted(Integer.MAX_VALUE);
+    }
+
     public Path directory() {
         return directory.path;
     }
@@ -204,7 +210,7 @@ public final class Tables implements Closeable {
     private void rewriteCatalog() throws IOException {
         Map<Long, Catalog.Listing> listings = new TreeMap<>();
         for (Table table : current.tables) {
-            listings.put(table.file().number, new Catalog.Listing(table.bytes(), table.isSealed(), table.removed()));
+            listings.put(table.file().number, Catalog.Listing.of(table, table.removed()));
         }
         catalog.rewrite(new Catalog.Edit(current.index(), current.term(), listings, new TreeMap<>(buckets)));
     }

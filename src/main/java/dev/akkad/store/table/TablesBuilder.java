@@ -71,7 +71,7 @@ public final class TablesBuilder implements Closeable {
         writer = null;
         try (ending) {
             Table table = ending.finish(ending.isFull());
-            listings.put(table.file().number, new Catalog.Listing(table.bytes(), table.isSealed(), new BitSet()));
+            listings.put(table.file().number, Catalog.Listing.of(table, new BitSet()));
         }
         startSync(ending.path());
     }
