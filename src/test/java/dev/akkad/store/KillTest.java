@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A killed process loses no write that was acknowledged as durable, whatever LevelDB was doing. */
+/** A killed process loses no write that was acknowledged as durable, while generations roll and tables are copied. */
 @Slow
 @Tier.Faults
 final class KillTest {
@@ -38,9 +38,7 @@ final class KillTest {
                     TableStore store = dir.openStore()) {
                 assertThat(journal.lastSequence()).isGreaterThanOrEqualTo(Long.parseLong(acknowledged[0]));
                 assertThat(JournalLogContract.replayAll(journal)).hasSizeBetween(20, 71);
-                assertThat(store.durableIndex()).isGreaterThanOrEqualTo(Long.parseLong(acknowledged[1]));
-                assertThat(CheckpointStoreContract.scan(store, 0, Long.MAX_VALUE))
-                        .hasSize((int) store.durableIndex());
+                assertThat(KilledWriter.SCRIPT.check(store)).isGreaterThanOrEqualTo(Long.parseLong(acknowledged[1]));
             }
         }
     }

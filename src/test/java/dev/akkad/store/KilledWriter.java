@@ -1,7 +1,6 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.Random;
 
 /** A separate process that writes journal and store until it is killed, and prints what was acknowledged. */
 final class KilledWriter {
+    static final StoreScript SCRIPT = new StoreScript(8_000, 300);
     private static final Identity ME = new Identity(1, 2, "killed");
 
     private KilledWriter() {}
@@ -22,6 +22,9 @@ final class KilledWriter {
         dir.found(ME);
         LevelJournal journal = dir.openJournal();
         TableStore store = dir.openStore();
+        Thread reclaimer = new Thread(() -> defragmentForEver(store));
+        reclaimer.setDaemon(true);
+        reclaimer.start();
         Random random = new Random(journal.lastSequence());
         while (true) {
             long sequence = journal.lastSequence() + 1;
@@ -29,12 +32,22 @@ final class KilledWriter {
             random.nextBytes(payload);
             long compactedTo = sequence % 50 == 0 ? sequence - 20 : 0;
             journal.append(List.of(new JournalLog.Record(sequence, sequence, Bytes.wrap(payload))), compactedTo);
-            long index = store.appliedIndex() + 1;
-            store.putRevision(new Revision(index + 1, 0), false, Bytes.wrap(payload));
-            store.applied(index, 1);
-            store.write(store.seal());
+            SCRIPT.write(store, 1);
+            long index = store.durableIndex();
             System.out.write((sequence + " " + index + "\n").getBytes(StandardCharsets.US_ASCII));
             System.out.flush();
+        }
+    }
+
+    private static void defragmentForEver(TableStore store) {
+        try {
+            while (true) {
+                store.defragmentAll();
+                Thread.onSpinWait();
+            }
+        } catch (IOException | RuntimeException e) {
+            System.err.println(e);
+            Runtime.getRuntime().halt(1);
         }
     }
 }

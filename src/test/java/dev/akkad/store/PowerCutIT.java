@@ -1,123 +1,357 @@
 package dev.akkad.store;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.akkad.store.PowerCuts.promise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.SystemCalls;
-import dev.akkad.store.level.Directories;
+import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.level.LevelDriver;
-import dev.akkad.store.level.LevelSettings;
-import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.table.TableSettings;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The power fails at every sync of a process that founds a directory, writes several MiB, compacts, and reopens it.
- * What is on disk must then open, hold everything acknowledged, and accept more writes.
+ * The power fails at every sync of a process that writes a data directory, and of the start that follows. What is on
+ * disk must then open, hold everything acknowledged, and accept more writes.
  */
 @SharesTheMachine
 @Tier.Faults
+@Timeout(600)
 final class PowerCutIT {
-    private static final int WRITES = 24;
-    private static final String CALLS =
-            "/^(open|mkdir|unlink|rename)(at2?)?$,write,writev,ftruncate,mmap,msync,fsync,fdatasync";
+    private static final Identity ME = new Identity(1, 2, "m");
+    private static final StoreScript SCRIPT = new StoreScript(6_000, 300);
+    private static final int SNAPSHOT_INDEX = 22;
 
     @TempDir
     Path temp;
 
-    /** Logs of the journal grow beyond one MiB; the store makes a table every few writes. */
-    private static DataDir.Settings settings(LevelDriver driver) {
-        LevelSettings small = Fixtures.small(driver);
-        return new DataDir.Settings(
-                small.withGenerationBytes(1_500_000),
-                Fixtures.SMALL_TABLES,
-                new SpaceGuard.Marks(0, 0, 0),
-                null,
-                false);
+    private Path data;
+    private TracedProcess process;
+
+    @BeforeEach
+    void trace() throws IOException, InterruptedException {
+        assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
+        data = temp.toRealPath().resolve("disk/data");
+        process = new TracedProcess(Traced.class, temp.resolve("trace"));
     }
 
-    static final class Writing {
-        private Writing() {}
+    @AfterEach
+    void end() {
+        if (process != null) {
+            process.close();
+        }
+    }
+
+    /** The commands of the traced process: {name, data directory, argument…}. */
+    static final class Traced {
+        private Traced() {}
 
         public static void main(String[] arguments) throws IOException {
-            for (int writes : List.of(WRITES - 2, 2)) {
-                try (OpenDirectory open =
-                        new OpenDirectory(Path.of(arguments[0]), settings(LevelDriver.valueOf(arguments[1])))) {
-                    for (int i = 1; i <= writes; i++) {
-                        open.append(i % 3 == 0 ? 100 : 300_000, i % 10 == 0 ? i - 2 : 0);
-                        System.out.println("journal acknowledged");
-                        open.put(1, 25_000);
-                        System.out.println("store acknowledged");
-                    }
-                    open.store.defragmentAll();
+            TracedProcess.serve(words -> {
+                Path data = Path.of(words.get(1));
+                switch (words.get(0)) {
+                    case "journal" -> writeJournal(data, Journal.parse(words.get(2)), words.subList(3, words.size()));
+                    case "store" -> writeStore(data, Integer.parseInt(words.get(2)));
+                    case "install" -> install(data, Path.of(words.get(2)));
+                    case "migrate" -> appendOnce(data, Journal.parse(words.get(2)));
+                    case "forget" -> forget(data);
+                    default -> throw new AssertionError(words);
+                }
+            });
+        }
+    }
+
+    private List<String> command(String name, Object... arguments) {
+        return Stream.concat(Stream.of(name, data), Stream.of(arguments))
+                .map(Object::toString)
+                .toList();
+    }
+
+    private static DataDir open(Path data) throws IOException {
+        DataDir.Settings small = Fixtures.settings(LevelDriver.AUTO);
+        DataDir directory = DataDir.open(
+                data,
+                new DataDir.Settings(small.journal(), new TableSettings(16 * 1024, true), small.marks(), null, false));
+        directory.found(ME);
+        return directory;
+    }
+
+    private static void assertCalled(List<SystemCalls.Call> calls, String name, String file, int times) {
+        assertThat(calls.stream()
+                        .filter(call ->
+                                call.name().startsWith(name) && call.arguments().matches("(?s).*" + file + "\".*"))
+                        .count())
+                .as("%s of %s", name, file)
+                .isGreaterThanOrEqualTo(times);
+    }
+
+    /** A driver and the flags that concern the journal. */
+    private record Journal(LevelDriver driver, boolean keepsLog, boolean hasWalDir) {
+        static Journal parse(String words) {
+            LevelDriver driver = LevelDriver.valueOf(words.split(" ", -1)[0]);
+            return new Journal(driver, words.contains("--keep-log"), words.contains("--wal-dir"));
+        }
+
+        DataDir open(Path data) throws IOException {
+            DataDir directory = DataDir.open(
+                    data,
+                    hasWalDir ? data.resolveSibling("wal") : null,
+                    Fixtures.settings(driver).keepingLog(keepsLog));
+            directory.found(directory.identity().orElse(ME));
+            return directory;
+        }
+    }
+
+    /** Three starts; the second leaves a generation so small that the third carries it over. */
+    @ParameterizedTest
+    @ValueSource(strings = {"NATIVE", "JAVA", "NATIVE --keep-log", "JAVA --keep-log --wal-dir"})
+    void whileGenerationsRollAndAreDropped(String flags) throws IOException {
+        PowerCuts cuts = new PowerCuts(data.getParent(), process, kept -> checkJournal(Journal.parse(flags), kept));
+        List<SystemCalls.Call> calls = cuts.during(command("journal", flags, 14, 1, 3));
+        assertCalled(calls, "mkdir", "/journal/\\d+", 7);
+        assertCalled(calls, "rename", flags.contains("--keep-log") ? "/history/\\d+" : "/journal/\\d+\\.tmp", 2);
+        cuts.duringRecovery(command("journal", flags, 1));
+    }
+
+    /** One record is larger than the native driver's first mappings together. */
+    private static JournalLog.Record record(long sequence) {
+        int bytes = sequence == 4 ? 200_000 : sequence % 3 == 0 ? 100 : 30_000;
+        return new JournalLog.Record(sequence, sequence, OpenDirectory.payload(sequence, bytes));
+    }
+
+    private static long compactedBy(long sequence) {
+        return sequence % 6 == 0 ? sequence - 2 : 0;
+    }
+
+    private static void append(LevelJournal journal) throws IOException {
+        long next = journal.lastSequence() + 1;
+        journal.append(List.of(record(next)), compactedBy(next));
+    }
+
+    /** What a start has found counts as acknowledged: Raft tells the leader so. */
+    private static void writeJournal(Path data, Journal flags, List<String> writesPerStart) throws IOException {
+        for (String writes : writesPerStart) {
+            try (DataDir directory = flags.open(data);
+                    LevelJournal journal = directory.openJournal()) {
+                promise("journal", journal.lastSequence());
+                for (int i = 0; i < Integer.parseInt(writes); i++) {
+                    append(journal);
+                    promise("journal", journal.lastSequence());
                 }
             }
         }
     }
 
-    @BothDrivers
-    @Timeout(600)
-    void nothingAcknowledgedIsLostAndNothingHealthyRefused(LevelDriver driver) throws Exception {
-        assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
-        Path data = temp.toRealPath().resolve("data");
-        TracedDisk disk = new TracedDisk(data);
-        Random random = new Random(20);
-        int journaled = 0;
-        int stored = 0;
-        int cuts = 0;
-        for (SystemCalls.Call call : trace(data, driver)) {
-            journaled += call.data().startsWith("journal acknowledged") ? 1 : 0;
-            stored += call.data().startsWith("store acknowledged") ? 1 : 0;
-            disk.begin(call);
-            if (TracedDisk.isSync(call)) {
-                for (BooleanSupplier survives : List.<BooleanSupplier>of(() -> false, () -> random.nextInt(4) > 0)) {
-                    disk.cut(temp.resolve("cut"), survives);
-                    check(temp.resolve("cut"), driver, journaled, stored, call);
+    private void checkJournal(Journal flags, Map<String, Long> promises) throws IOException {
+        long last;
+        try (DataDir directory = flags.open(data);
+                LevelJournal journal = directory.openJournal()) {
+            last = journal.lastSequence();
+            assertThat(last).isGreaterThanOrEqualTo(promises.getOrDefault("journal", 0L));
+            assertRecords(JournalLogContract.replayAll(journal), Math.max(0, compactedBy(last - last % 6)) + 1, last);
+            append(journal);
+        }
+        List<JournalLog.Record> all = new ArrayList<>();
+        DataDirLayout layout = new DataDirLayout(data);
+        JournalHistory.replay(
+                layout.history(), JournalVerification.of(layout.journal(), layout.journalMark()), all::add);
+        assertRecords(all, flags.keepsLog ? 1 : all.get(0).sequence(), last + 1);
+    }
+
+    private static void assertRecords(List<JournalLog.Record> records, long first, long last) {
+        assertThat(records)
+                .extracting(JournalLog.Record::sequence)
+                .isEqualTo(LongStream.rangeClosed(first, last).boxed().toList());
+        assertThat(records).allMatch(found -> found.equals(record(found.sequence())));
+    }
+
+    @Test
+    void whileTablesAreAppendedSealedCopiedAndDeleted() throws IOException {
+        PowerCuts cuts = new PowerCuts(data.getParent(), process, this::checkStore);
+        List<SystemCalls.Call> calls = cuts.during(command("store", 18));
+        assertCalled(calls, "unlink", "\\.sst", 6);
+        assertCalled(calls, "rename", "/catalog", 4);
+        cuts.duringRecovery(command("store", 2));
+    }
+
+    /** What a start has found counts as acknowledged: the log may be trimmed up to it. */
+    private static void writeStore(Path data, int batches) throws IOException {
+        try (DataDir directory = open(data);
+                TableStore store = directory.openStore()) {
+            promise("store", store.durableIndex());
+            for (int i = 1; i <= batches; i++) {
+                SCRIPT.write(store, 1);
+                promise("store", store.durableIndex());
+                if (i % 9 == 0 || i == batches) {
+                    store.defragmentAll();
                 }
-                disk.finish(call);
-                cuts++;
             }
         }
-        assertThat(List.of(journaled, stored)).containsOnly(WRITES);
-        assertThat(cuts).isGreaterThan(4 * WRITES);
     }
 
-    private static void check(Path cut, LevelDriver driver, long journaled, long stored, SystemCalls.Call at)
-            throws IOException {
-        try (OpenDirectory open = new OpenDirectory(cut, settings(driver))) {
-            assertThat(open.journal.lastSequence()).isBetween(journaled, journaled + 1);
-            assertThat(JournalLogContract.replayAll(open.journal))
-                    .allMatch(record -> record.payload()
-                            .equals(OpenDirectory.payload(
-                                    record.sequence(), record.payload().length())));
-            assertThat(open.revisions()).isBetween(stored, stored + 1).isEqualTo(open.store.durableIndex());
-            open.append(1, 0);
-            open.put(1, 1);
-        } catch (IOException | AssertionError e) {
-            throw new AssertionError("after " + journaled + " writes, cut at " + at, e);
+    private void checkStore(Map<String, Long> promises) throws IOException {
+        long index;
+        try (DataDir directory = open(data)) {
+            try (TableStore former = directory.openStore()) {
+                assertThat(SCRIPT.check(former)).isGreaterThanOrEqualTo(promises.getOrDefault("store", 0L));
+                if (former.durableIndex() < promises.getOrDefault("received", 0L)) {
+                    directory.adopt(SNAPSHOT_INDEX);
+                }
+            }
+            try (TableStore store = directory.openStore()) {
+                index = SCRIPT.check(store);
+                assertThat(index).isGreaterThanOrEqualTo(promises.getOrDefault("received", 0L));
+                SCRIPT.write(store, 1);
+            }
         }
-        Directories.delete(cut);
+        try (DataDir directory = open(data);
+                TableStore store = directory.openStore()) {
+            assertThat(SCRIPT.check(store)).isEqualTo(index + 1);
+        }
     }
 
-    private List<SystemCalls.Call> trace(Path data, LevelDriver driver) throws IOException, InterruptedException {
-        Path trace = temp.resolve("trace");
-        List<String> command = new ArrayList<>(List.of(Judges.strace().toString(), "--output=" + trace));
-        command.addAll(List.of("-E LD_LIBRARY_PATH -f --seccomp-bpf -q -y -ttt -T -s 200".split(" ", -1)));
-        command.addAll(List.of("--trace=" + CALLS, "--inject=/^unlink:retval=0"));
-        command.addAll(Fixtures.java("-XX:-UsePerfData", Writing.class.getName(), data.toString(), driver.name()));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
-        return SystemCalls.read(trace);
+    /** With {@code --wal-dir}, the journal is either there already or moves there at the same start. */
+    @ParameterizedTest
+    @CsvSource({"killed, NATIVE, false", "stopped, JAVA --wal-dir, true", "stopped, NATIVE --wal-dir --keep-log, false"
+    })
+    void whileFormat1IsMigrated(String sample, String words, boolean isJournalOutside) throws IOException {
+        Released released = new Released("31d0aa7", sample);
+        Contents before;
+        try (DataDir directory =
+                DataDir.open(released.unpackTo(temp.resolve("undisturbed")), Fixtures.settings(LevelDriver.AUTO))) {
+            before = Contents.of(directory);
+        }
+        Files.delete(released.unpackTo(data).resolve("member/reserve"));
+        if (isJournalOutside) {
+            Path home = Files.createDirectories(data.resolveSibling("wal/akkad-1"));
+            Files.move(data.resolve("member/journal"), home.resolve("journal"));
+            Files.createSymbolicLink(data.resolve("member/wal-dir"), home);
+        }
+        PowerCuts cuts = new PowerCuts(data.getParent(), process, promises -> {
+            try (DataDir directory = Journal.parse(words).open(data)) {
+                Contents found = Contents.of(directory);
+                assertThat(found.store.equals(before.store))
+                        .as("the same store")
+                        .isTrue();
+                assertThat(found.journal.subList(0, before.journal.size()).equals(before.journal))
+                        .as("the same records")
+                        .isTrue();
+                assertThat(found.journal.get(found.journal.size() - 1).sequence())
+                        .isGreaterThanOrEqualTo(promises.getOrDefault("journal", 0L));
+            }
+            assertThat(data.resolve("member/store-0")).doesNotExist();
+        });
+        assertCalled(cuts.during(command("migrate", words)), "unlink", "/store-0/CURRENT", 1);
+        cuts.duringRecovery(command("migrate", words));
+    }
+
+    /** @param store as the stream of a snapshot */
+    private record Contents(List<Bytes> store, List<JournalLog.Record> journal) {
+        static Contents of(DataDir directory) throws IOException {
+            try (TableStore store = directory.openStore();
+                    LevelJournal journal = directory.openJournal()) {
+                return new Contents(chunks(store), JournalLogContract.replayAll(journal));
+            }
+        }
+    }
+
+    private static List<Bytes> chunks(TableStore store) {
+        List<Bytes> chunks = new ArrayList<>();
+        try (CheckpointStore.Snapshot snapshot = store.snapshot()) {
+            for (Bytes chunk = snapshot.next(1 << 16); chunk != null; chunk = snapshot.next(1 << 16)) {
+                chunks.add(chunk);
+            }
+        }
+        return chunks;
+    }
+
+    private static void appendOnce(Path data, Journal flags) throws IOException {
+        try (DataDir directory = flags.open(data);
+                LevelJournal journal = directory.openJournal()) {
+            journal.append(List.of(record(journal.lastSequence() + 1)), 0);
+            promise("journal", journal.lastSequence());
+        }
+    }
+
+    @Test
+    void whileAnUnusedDirectoryIsFoundedAgain() throws IOException {
+        PowerCuts cuts = new PowerCuts(data.getParent(), process, this::checkStore);
+        assertCalled(cuts.during(command("forget")), "unlink", "/identity", 1);
+    }
+
+    private static void forget(Path data) throws IOException {
+        try (DataDir directory = open(data)) {
+            directory.forget();
+            directory.found(ME);
+        }
+    }
+
+    @Test
+    void whileASnapshotIsReceivedAndAdopted() throws IOException {
+        Path file = temp.resolve("snapshot");
+        try (DataDir leader = open(temp.resolve("leader"));
+                TableStore store = leader.openStore();
+                OutputStream out = Files.newOutputStream(file)) {
+            SCRIPT.write(store, SNAPSHOT_INDEX);
+            for (Bytes chunk : chunks(store)) {
+                out.write(chunk.unsafeArray());
+            }
+        }
+        try (DataDir follower = open(data);
+                TableStore store = follower.openStore()) {
+            SCRIPT.write(store, 5);
+        }
+        PowerCuts cuts = new PowerCuts(data.getParent(), process, this::checkStore);
+        assertCalled(cuts.during(command("install", file)), "unlink", "/catalog", 1);
+        cuts.duringRecovery(command("install", file));
+    }
+
+    /** Once a snapshot is promised as received, the journal records it, and a start relies on finding it. */
+    private static void install(Path data, Path snapshot) throws IOException {
+        try (DataDir directory = open(data)) {
+            try (TableStore former = directory.openStore()) {
+                promise("store", former.durableIndex());
+                if (former.durableIndex() < SNAPSHOT_INDEX) {
+                    receive(directory, snapshot);
+                    promise("received", SNAPSHOT_INDEX);
+                    directory.adopt(SNAPSHOT_INDEX);
+                }
+            }
+            try (TableStore store = directory.openStore()) {
+                promise("store", store.durableIndex());
+                SCRIPT.write(store, 1);
+                promise("store", store.durableIndex());
+            }
+        }
+    }
+
+    private static void receive(DataDir directory, Path snapshot) throws IOException {
+        if (directory.received().isEmpty()) {
+            try (CheckpointStore.Incoming incoming = directory.incoming(SNAPSHOT_INDEX)) {
+                incoming.append(Bytes.wrap(Files.readAllBytes(snapshot)));
+                incoming.complete(SNAPSHOT_INDEX, SNAPSHOT_INDEX);
+            }
+        }
     }
 }

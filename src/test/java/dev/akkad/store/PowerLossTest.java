@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalLog.Record;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
+import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +38,9 @@ final class PowerLossTest {
     private static final int WRITES = 12;
     private static final int SUBSETS = 10;
     private static final int PAYLOAD_BYTES_MAX = 60_000;
+    private static final StoreScript SCRIPT = new StoreScript(50_000, 2_500);
+    /** The open table is not sealed, nor the catalog rewritten: {@code PowerCutIT} has those. */
+    private static final TableSettings TABLES = TableSettings.STANDARD.withoutSync();
 
     @TempDir
     Path temp;
@@ -50,18 +55,21 @@ final class PowerLossTest {
         List<Path> copies = new ArrayList<>();
         Path live = Files.createDirectory(temp.resolve("live"));
         try (LevelJournal journal = Journals.open(live, settings, Fixtures.endlessSpace(temp))) {
-            copies.add(copy(live, copies.size()));
-            for (int i = 1; i <= WRITES; i++) {
+            for (int i = 1; i <= WRITES + 1; i++) {
                 Record record = new Record(i, i, payload());
                 journal.append(List.of(record), 0);
                 records.add(record);
-                copies.add(copy(live, copies.size()));
+                // Not the next generation: another thread is creating it.
+                Path copy = temp.resolve("copy-" + i);
+                Fixtures.copy(live.resolve("journal/1"), copy.resolve("journal/1"));
+                Files.copy(live.resolve("journal.mark"), copy.resolve("journal.mark"));
+                copies.add(copy);
             }
         }
         for (int i = 0; i < WRITES; i++) {
             for (int subset = 0; subset < SUBSETS; subset++) {
-                Path survivor = survivor(copies.get(i), copies.get(i + 1));
-                checkJournal(survivor, settings, records, i);
+                Path survivor = survivor(copies.get(i), copies.get(i + 1), ".log");
+                checkJournal(survivor, settings, records, i + 1);
                 Directories.delete(survivor);
             }
         }
@@ -85,46 +93,51 @@ final class PowerLossTest {
         }
     }
 
+    /** The tables are synced before the catalog is written, and the catalog before its mark. */
     @Test
     void storeIsAnExactPrefix() throws IOException {
-        List<Bytes> values = new ArrayList<>();
         List<Path> copies = new ArrayList<>();
         Path live = temp.resolve("live");
-        try (Tables tables = Fixtures.tables(live);
+        Tables.create(live);
+        try (Tables tables = Tables.open(live, TABLES);
                 TableStore store = new TableStore(tables, Fixtures.endlessSpace(temp))) {
             copies.add(copy(live, copies.size()));
             for (int i = 1; i <= WRITES; i++) {
-                values.add(payload());
-                put(store, i, values.get(i - 1));
+                SCRIPT.write(store, 1);
                 copies.add(copy(live, copies.size()));
             }
         }
         for (int i = 0; i < WRITES; i++) {
-            for (int subset = 0; subset < SUBSETS; subset++) {
-                Path survivor = survivor(copies.get(i), copies.get(i + 1));
-                checkStore(survivor, values, i);
-                Directories.delete(survivor);
+            Path after = copies.get(i + 1);
+            for (int subset = 0; subset < SUBSETS / 2; subset++) {
+                checkStore(survivor(copies.get(i), after, ".sst"), i);
+
+                Path survivor = temp.resolve("survivor");
+                Fixtures.copy(after, survivor);
+                byte[] catalog = Files.readAllBytes(copies.get(i).resolve("catalog"));
+                Files.write(survivor.resolve("catalog"), catalog);
+                mix(after.resolve("catalog"), survivor.resolve("catalog"));
+                try (OutputStream out = Files.newOutputStream(survivor.resolve("catalog"), StandardOpenOption.WRITE)) {
+                    out.write(catalog);
+                }
+                checkStore(survivor, i);
             }
         }
     }
 
-    private void checkStore(Path survivor, List<Bytes> values, int durable) throws IOException {
-        try (Tables tables = Fixtures.tables(survivor);
+    private void checkStore(Path survivor, long durable) throws IOException {
+        long found;
+        try (Tables tables = Tables.open(survivor, TABLES);
                 TableStore store = new TableStore(tables, Fixtures.endlessSpace(temp))) {
-            int applied = (int) store.appliedIndex();
-            assertThat(applied).isBetween(durable, durable + 1);
-            List<Bytes> found = new ArrayList<>();
-            store.scanRevisions(0, Long.MAX_VALUE, (revision, tombstone, bytes) -> found.add(bytes));
-            assertThat(found).isEqualTo(values.subList(0, applied));
-            put(store, applied + 1, payload());
-            assertThat(store.durableIndex()).isEqualTo(applied + 1);
+            found = SCRIPT.check(store);
+            assertThat(found).isBetween(durable, durable + 1);
+            SCRIPT.write(store, 1);
         }
-    }
-
-    private static void put(TableStore store, long index, Bytes value) throws IOException {
-        store.putRevision(new Revision(index, 0), false, value);
-        store.applied(index, 1);
-        CheckpointStoreContract.writeAll(store);
+        try (Tables tables = Tables.open(survivor, TABLES);
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(temp))) {
+            assertThat(SCRIPT.check(store)).isEqualTo(found + 1);
+        }
+        Directories.delete(survivor);
     }
 
     private Bytes payload() {
@@ -140,13 +153,13 @@ final class PowerLossTest {
     }
 
     /** Keeps about half of the blocks that the write changed. The mark is written after the sync, so it is lost. */
-    private Path survivor(Path before, Path after) throws IOException {
+    private Path survivor(Path before, Path after, String suffix) throws IOException {
         Path survivor = temp.resolve("survivor");
         Fixtures.copy(before, survivor);
         int changed = 0;
         for (Path file : files(after)) {
             String name = file.getFileName().toString();
-            if (name.endsWith(".log")) {
+            if (name.endsWith(suffix)) {
                 changed += mix(file, survivor.resolve(after.relativize(file).toString()));
             }
         }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <p>Users other than root need a user namespace as well, if the machine supports them.
  */
-final class SmallVolume implements AutoCloseable {
+public final class SmallVolume implements AutoCloseable {
     /** A data directory that holds only dot files still counts as new. */
     private static final String FILLER = ".filler";
 
@@ -44,7 +44,7 @@ final class SmallVolume implements AutoCloseable {
     }
 
     /** Mounts it over {@code directory}, which is made. @throws IOException where the machine does not allow it */
-    static SmallVolume mount(Path directory, int mebibytes) throws IOException {
+    public static SmallVolume mount(Path directory, int mebibytes) throws IOException {
         Files.createDirectories(directory);
         boolean isRoot = "root".equals(System.getProperty("user.name"));
         List<String> command = new ArrayList<>(List.of("unshare", "--mount"));
@@ -80,11 +80,11 @@ final class SmallVolume implements AutoCloseable {
     }
 
     /** The directory as this process can reach it. */
-    private Path inside() {
+    public Path inside() {
         return Path.of("/proc/" + holder.pid() + "/root" + mountPoint);
     }
 
-    long usableBytes() {
+    public long usableBytes() {
         try {
             FileStore store = Files.getFileStore(inside());
             return store.getUsableSpace();
@@ -117,7 +117,7 @@ final class SmallVolume implements AutoCloseable {
     }
 
     /** Takes space until no more than {@code bytes} are usable. */
-    void leave(long bytes) {
+    public void leave(long bytes) {
         byte[] chunk = new byte[CHUNK_BYTES];
         try (OutputStream out =
                 Files.newOutputStream(inside().resolve(FILLER), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -131,7 +131,7 @@ final class SmallVolume implements AutoCloseable {
     }
 
     /** Gives back what {@link #leave} took. */
-    void free() {
+    public void free() {
         try {
             Files.delete(inside().resolve(FILLER));
         } catch (IOException e) {
