@@ -40,8 +40,8 @@ final class ArchitectureTest {
     /** The classes that create the real clock, random generator and threads, which all others get injected. */
     private static final String ADAPTERS = tree("member.system");
 
-    /** Part of the real disk, which the simulation replaces as a whole. */
-    private static final String DISK_THREAD = "dev.akkad.store.journal.GenerationKeeper";
+    /** The threads of the real disks, which the simulation replaces by those of {@code store.memory}. */
+    private static final String DISK_THREADS = "dev.akkad.store.(journal.GenerationKeeper|table.TablesBuilder)";
 
     /** Loaded only by a test that has gRPC itself. */
     private static final String GRPC_ADAPTERS = "dev.akkad.embed.sim.Simulated";
@@ -161,7 +161,7 @@ final class ArchitectureTest {
     static final ArchRule TIME_CHANCE_AND_THREADS_ARE_INJECTED = noClasses()
             .that(resideInAnyPackage(layersUpTo(LAST_INJECTED_LAYER)).and(notIn(ADAPTERS)))
             .and()
-            .doNotHaveFullyQualifiedName(DISK_THREAD)
+            .haveNameNotMatching(DISK_THREADS)
             .should()
             .accessTargetWhere(ForbiddenCalls.FORBIDDEN)
             .because("the simulation replays these layers from a seed");

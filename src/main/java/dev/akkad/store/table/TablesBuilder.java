@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a new store at the disk's speed: a second thread syncs some megabytes while the next are written. The catalog comes
- * last, as one record, so no part of the store can be taken for the whole.
+ * Makes a new store at the disk's speed: a second thread syncs some megabytes while the next are written. The catalog
+ * comes last, as one record, so no part of the store can be taken for the whole.
  */
 public final class TablesBuilder implements Closeable {
     /** With less, the cost of each sync keeps the disk from its speed. */
