@@ -56,7 +56,7 @@ public final class CompareCommand {
                     Flag.integer(
                             "rounds",
                             5,
-                            "measurements of each row and server; in storage rows, starts of reopen, and 3 unless given"),
+                            "measurements of each row and server; of reopen, starts, and 3 unless given"),
                     Flag.fraction(
                             "seconds",
                             "10",
