@@ -8,7 +8,10 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"net/http"
+	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -147,6 +150,23 @@ func TestTheEndOfTheRunEndsTheWaitForACall(t *testing.T) {
 
 	if _, ok := calls.next(running); ok {
 		t.Error("a call after the end")
+	}
+}
+
+func TestATaskLastsUntilItsMetricRisesNotUntilItsCallReturns(t *testing.T) {
+	var scrapes atomic.Int64
+	member := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprintf(w, "done_sum 9\ndone %d\n", 7+scrapes.Add(1)/3)
+	}))
+	defer member.Close()
+	l := load{options: options{endpoints: []string{member.URL}}}
+	returnAtOnce := func(*load, context.Context) error { return nil }
+
+	if err := l.perform(t.Context(), &task{returnAtOnce, "done"}); err != nil || scrapes.Load() != 3 {
+		t.Errorf("ended after %d scrapes: %v", scrapes.Load(), err)
+	}
+	if err := l.perform(t.Context(), &task{returnAtOnce, "other"}); fmt.Sprint(err) != member.URL+"/metrics lacks other" {
+		t.Errorf("without the metric: %v", err)
 	}
 }
 

@@ -4,26 +4,79 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"net/http"
+	"strings"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
 const maintenanceNames = "compaction or defragmentation"
 
-// maintenance holds what --during can name. Each returns when the first endpoint has finished the work.
-var maintenance = map[string]func(l *load, ctx context.Context) error{
-	"compaction":      (*load).compactPhysically,
-	"defragmentation": (*load).defragment,
+const metricsInterval = 250 * time.Millisecond
+
+// A task is background work of a member. Its call may return before the work has ended, so a metric tells when it has.
+type task struct {
+	begin    func(l *load, ctx context.Context) error
+	finished string
 }
 
-func (l *load) compactPhysically(ctx context.Context) error {
-	answer, err := l.conns[0].Get(ctx, l.keyAt(0), clientv3.WithCountOnly())
+// maintenance holds what --during can name.
+var maintenance = map[string]*task{
+	"compaction":      {(*load).compactAll, "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count"},
+	"defragmentation": {(*load).defragment, "etcd_disk_backend_defrag_duration_seconds_count"},
+}
+
+// perform returns when the first endpoint, which must serve plain HTTP, has finished the task.
+func (l *load) perform(ctx context.Context, t *task) error {
+	url := "http://" + strings.TrimPrefix(l.endpoints[0], "http://") + "/metrics"
+	before, err := metric(ctx, url, t.finished)
 	if err != nil {
 		return err
 	}
-	_, err = l.conns[0].Compact(ctx, answer.Header.Revision, clientv3.WithCompactPhysical())
+	if err := t.begin(l, ctx); err != nil {
+		return err
+	}
+	for {
+		if now, err := metric(ctx, url, t.finished); err != nil || now != before {
+			return err
+		}
+		time.Sleep(metricsInterval)
+	}
+}
+
+func metric(ctx context.Context, url, name string) (string, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return "", err
+	}
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return "", err
+	}
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	if err != nil {
+		return "", err
+	}
+	for line := range strings.Lines(string(text)) {
+		if value, ok := strings.CutPrefix(line, name+" "); ok {
+			return strings.TrimSpace(value), nil
+		}
+	}
+	return "", fmt.Errorf("%s lacks %s", url, name)
+}
+
+// compactAll first overwrites a key: a compaction that removes nothing is not counted.
+func (l *load) compactAll(ctx context.Context) (err error) {
+	var revision int64
+	for range 2 {
+		if revision, err = l.newClient(0).put(ctx, l.keyAt(0)); err != nil {
+			return err
+		}
+	}
+	_, err = l.conns[0].Compact(ctx, revision)
 	return err
 }
 

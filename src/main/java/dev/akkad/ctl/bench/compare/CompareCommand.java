@@ -54,9 +54,7 @@ public final class CompareCommand {
                             "with --load go, compact the store this often; 0 is never. In storage rows 5 unless given"),
                     Flag.text("members", "1,3", "sizes of the clusters"),
                     Flag.integer(
-                            "rounds",
-                            5,
-                            "measurements of each row and server; of reopen, starts, and 3 unless given"),
+                            "rounds", 5, "measurements of each row and server; of reopen, starts, and 3 unless given"),
                     Flag.fraction(
                             "seconds",
                             "10",

@@ -22,7 +22,7 @@ final class StorageLoad {
      */
     private static final int LAST_SINGLE_PUTS = 20_000;
 
-    private static final double MAINTENANCE_SECONDS_MAX = 3_600;
+    private static final double MAINTENANCE_SECONDS_MAX = 600;
 
     private final Path program;
     private final Cluster cluster;
