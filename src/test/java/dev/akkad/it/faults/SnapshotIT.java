@@ -333,7 +333,7 @@ final class SnapshotIT {
         Eventually.holds(
                 "one store",
                 CATCH_UP_LIMIT,
-                () -> entries(member, "(store|incoming)-.*").size() == 1
+                () -> entries(member, "(tables|received)-.*").size() == 1
                         && entries(member, "incoming.*").isEmpty());
     }
 
