@@ -89,6 +89,15 @@ final class Incoming extends ChannelInboundHandlerAdapter {
                 unread.remove().release();
             }
         }
+    }
+
+    /** One receipt for all that the socket held: each costs both members a system call. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        sendReceiptIfDue(context.channel());
+    }
+
+    private void sendReceiptIfDue(Channel channel) {
         if (stage == Stage.PAYLOADS && sinceReceipt >= BYTES_PER_RECEIPT) {
             sendReceipt(channel);
         }
@@ -142,6 +151,7 @@ final class Incoming extends ChannelInboundHandlerAdapter {
             channel.config().setAutoRead(true);
             try {
                 read(channel);
+                sendReceiptIfDue(channel);
             } catch (ProtocolException e) {
                 port.fail(channel, e);
             }
