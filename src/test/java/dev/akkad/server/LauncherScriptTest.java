@@ -134,6 +134,20 @@ class LauncherScriptTest {
     }
 
     @Test
+    void theYoungGenerationsLimitFollowsTheHeapAndTheJava() throws Exception {
+        Path script = echoingLauncher();
+
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx2g");
+        assertThat(run(script, 0)).contains("-XX:MaxNewSize=128m");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
+        assertThat(run(script, 0)).contains("-XX:MaxNewSize=256m");
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx2047m");
+        assertThat(run(script, 0)).contains("-XX:MaxNewSize=128m");
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx511m");
+        assertThat(run(script, 0)).doesNotContain("-XX:MaxNewSize");
+    }
+
+    @Test
     void aJavaHomeWithoutJavaIsRefusedInOneLine() throws Exception {
         assertThat(run(SCRIPT, 1, "--name", "n1"))
                 .isEqualTo("akkad: JAVA_HOME=" + directory + " is no JDK 17 or later\n");

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 class SmallHeapTest {
     private long used;
     private long alive;
-    private final SmallHeap heap = new SmallHeap(() -> used, () -> used = alive);
+    private long processorMillis;
+    private final SmallHeap heap = new SmallHeap(() -> used, () -> processorMillis, () -> used = alive);
 
     /** The MiB in use after a check. */
     private long check(long usedMebibytes, long aliveMebibytes) {
@@ -24,6 +25,14 @@ class SmallHeapTest {
         assertThat(check(60, 50)).isEqualTo(50);
         assertThat(check(74, 50)).isEqualTo(74);
         assertThat(check(75, 50)).isEqualTo(50);
+    }
+
+    @Test
+    void waitsUntilAHeavyLoadIsOver() {
+        processorMillis += 7_000;
+        assertThat(check(60, 12)).isEqualTo(60);
+        processorMillis += 6_000;
+        assertThat(check(60, 12)).isEqualTo(12);
     }
 
     @Test
