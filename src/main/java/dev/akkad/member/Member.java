@@ -94,6 +94,11 @@ public interface Member {
     /** The member's recent status; cheap, never blocks. */
     MemberStatus status();
 
+    /** Cheaper still: does not ask the store for its size. */
+    default BriefStatus briefStatus() {
+        return status().brief();
+    }
+
     /** The membership as applied here, sorted by id. */
     List<MemberInfo> members();
 }

@@ -22,6 +22,10 @@ public record MemberStatus(
         Store store,
         Version version,
         List<Response.AlarmMember> alarms) {
+    public BriefStatus brief() {
+        return new BriefStatus(clusterId, memberId, raft.term(), leaderId, learner);
+    }
+
     /**
      * @param leaderChanges leaders seen since start, @param pending proposals not answered yet
      * @param failed proposals that timed out or were refused by Raft

@@ -22,7 +22,7 @@ final class Admission {
         }
         loop.metrics()
                 .onClientRequest(method.isUnary() ? "unary" : "stream", version == null ? UNKNOWN_VERSION : version);
-        if (requiresLeader(request) && loop.member().status().leaderId() == 0) {
+        if (requiresLeader(request) && loop.member().briefStatus().leaderId() == 0) {
             return GrpcErrors.of(EtcdError.NO_LEADER);
         }
         return null;
@@ -30,7 +30,7 @@ final class Admission {
 
     /** Whether this member is a learner and the method is for voters only. */
     static boolean needsVoter(Loop loop, GrpcMethod method) {
-        return !isForLearners(method) && loop.member().status().learner();
+        return !isForLearners(method) && loop.member().briefStatus().learner();
     }
 
     static boolean requiresLeader(Transport request) {

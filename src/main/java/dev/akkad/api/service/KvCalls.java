@@ -22,7 +22,8 @@ public final class KvCalls {
         EtcdError refusal = Requests.refusal(range);
         if (refusal != null) {
             call.refuse(refusal);
-        } else if (!range.getSerializable() && call.loop().member().status().learner()) {
+        } else if (!range.getSerializable()
+                && call.loop().member().briefStatus().learner()) {
             call.ifPromoted(() -> read(call, range));
         } else {
             read(call, range);

@@ -1,6 +1,7 @@
 package dev.akkad.api.service;
 
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.member.BriefStatus;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.wire.Origin;
 
@@ -13,6 +14,7 @@ final class Origins {
     }
 
     static Origin of(GrpcCall call) {
-        return of(call.loop().member().status());
+        BriefStatus status = call.loop().member().briefStatus();
+        return new Origin(status.clusterId(), status.memberId(), status.term());
     }
 }

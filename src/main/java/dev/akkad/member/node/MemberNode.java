@@ -12,6 +12,7 @@ import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
@@ -431,6 +432,11 @@ public final class MemberNode implements Member {
     @Override
     public MemberStatus status() {
         return StatusReport.of(member);
+    }
+
+    @Override
+    public BriefStatus briefStatus() {
+        return StatusReport.brief(member);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
+import dev.akkad.member.BriefStatus;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.state.MachineState;
@@ -11,6 +12,12 @@ import java.util.List;
 /** Collects a member's status from what its actors have published. */
 final class StatusReport {
     private StatusReport() {}
+
+    static BriefStatus brief(MemberContext member) {
+        MemberSettings settings = member.env().settings();
+        RaftView view = member.raftState().view();
+        return new BriefStatus(settings.clusterId(), settings.memberId(), view.term(), view.leader(), view.learner());
+    }
 
     static MemberStatus of(MemberContext member) {
         MachineState machineState = member.machineState();

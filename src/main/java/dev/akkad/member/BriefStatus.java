@@ -1,0 +1,8 @@
+package dev.akkad.member;
+
+/**
+ * The part of a {@link MemberStatus} that every call needs, for its admission and its response's header.
+ *
+ * @param leaderId 0 = none known
+ */
+public record BriefStatus(long clusterId, long memberId, long term, long leaderId, boolean learner) {}
