@@ -3,6 +3,10 @@
  *
  * <p>Start with {@link dev.akkad.base.Bytes} (keys and values), {@link dev.akkad.base.Checks} (invariants that stay on
  * in production) and {@link dev.akkad.base.Dispatch} (exhaustive dispatch over sealed types).
+ *
+ * <p>A put's value gets a new array four times: from the socket, in its entry, in the journal's record and in its
+ * stored form. All other stages share one of these, by {@link dev.akkad.base.Bytes#slice} and
+ * {@link dev.akkad.base.CompositeBytes}.
  */
 @NullMarked
 package dev.akkad.base;

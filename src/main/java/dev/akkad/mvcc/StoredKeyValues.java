@@ -24,13 +24,15 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
     /** A longer element is a chunk of its own, which spares a copy and the unused end of a shared chunk. */
     private static final int COPIED_BYTES_MAX = 8 * 1024;
 
-    private final byte[][] chunks;
+    private static final byte[] NO_CHUNK = {};
+
+    private final Bytes[] chunks;
     /** Per element: its end offset in the upper 32 bits, its chunk number in the lower. */
     private final long[] ends;
 
     private final long encodedBytes;
 
-    private StoredKeyValues(byte[][] chunks, long[] ends, long encodedBytes) {
+    private StoredKeyValues(Bytes[] chunks, long[] ends, long encodedBytes) {
         this.chunks = chunks;
         this.ends = ends;
         this.encodedBytes = encodedBytes;
@@ -38,10 +40,9 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
 
     /** Takes encoded key-values in order. */
     public static final class Builder {
-        private final List<byte[]> chunks = new ArrayList<>();
-        private byte[] last = new byte[0];
+        private final List<Bytes> chunks = new ArrayList<>();
+        private byte[] last = NO_CHUNK;
         private int used;
-        private int nextChunkBytes = CHUNK_BYTES_MIN;
         private long[] ends = new long[CHUNK_BYTES_MIN / ENTRY_BYTES];
         private int size;
         private long encodedBytes;
@@ -50,12 +51,14 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
         public void add(Bytes encoded) {
             int length = encoded.length();
             if (length > COPIED_BYTES_MAX) {
-                begin(encoded.unsafeArray());
-                nextChunkBytes = CHUNK_BYTES_MIN;
+                chunks.add(encoded);
+                last = NO_CHUNK;
+                used = 0;
             } else {
-                if (chunks.isEmpty() || length > last.length - used) {
-                    begin(new byte[Math.max(length, nextChunkBytes)]);
-                    nextChunkBytes = Math.min(CHUNK_BYTES_MAX, 2 * last.length);
+                if (last == NO_CHUNK || length > last.length - used) {
+                    last = new byte[Math.max(length, nextChunkBytes())];
+                    chunks.add(Bytes.wrap(last));
+                    used = 0;
                 }
                 encoded.copyTo(last, used);
             }
@@ -67,14 +70,12 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
             ends[size++] = place(chunks.size() - 1, used);
         }
 
-        private void begin(byte[] chunk) {
-            chunks.add(chunk);
-            last = chunk;
-            used = 0;
+        private int nextChunkBytes() {
+            return Math.min(CHUNK_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, 2 * last.length));
         }
 
         public StoredKeyValues build() {
-            return new StoredKeyValues(chunks.toArray(new byte[0][]), Arrays.copyOf(ends, size), encodedBytes);
+            return new StoredKeyValues(chunks.toArray(new Bytes[0]), Arrays.copyOf(ends, size), encodedBytes);
         }
     }
 
@@ -87,8 +88,7 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
     @Override
     public KeyValue get(int index) {
         Objects.checkIndex(index, ends.length);
-        int begin = begin(index);
-        return KeyValueCodec.decode(Bytes.wrap(chunk(index)).copyOfRange(begin, end(index)));
+        return KeyValueCodec.decode(chunk(index).copyOfRange(begin(index), end(index)));
     }
 
     @Override
@@ -102,7 +102,8 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
 
     /** Writes one element, encoded as {@code mvccpb.KeyValue}. */
     public <E extends Exception> void write(int index, Sink<E> sink) throws E {
-        sink.write(chunk(index), begin(index), encodedLength(index));
+        Bytes chunk = chunk(index);
+        sink.write(chunk.unsafeBacking(), chunk.offset() + begin(index), encodedLength(index));
     }
 
     /** The approximate heap size of the list. */
@@ -110,7 +111,7 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
         return encodedBytes + (long) ENTRY_BYTES * ends.length;
     }
 
-    private byte[] chunk(int index) {
+    private Bytes chunk(int index) {
         return chunks[chunkNumber(index)];
     }
 

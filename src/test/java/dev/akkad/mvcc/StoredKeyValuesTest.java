@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.akkad.Allocations;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.CompositeBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +27,10 @@ class StoredKeyValuesTest {
             expected.add(kv);
             Bytes encoded = KeyValueCodec.encode(kv);
             bytes += encoded.length();
-            builder.add(encoded);
+            // As the store returns it: within its block.
+            builder.add(new CompositeBytes(List.of(Bytes.of(1, 2), encoded, Bytes.of(3)))
+                    .joined()
+                    .slice(2, 2 + encoded.length()));
         }
 
         StoredKeyValues stored = builder.build();

@@ -38,7 +38,7 @@ record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet
             entries = IndexEntries.NONE;
             byte[] blocks = file.read(0, listing.bytes(), new byte[listing.bytes()]);
             for (int at = 0; at < blocks.length; at = slots.begin(slots.count())) {
-                Row row = TableFormat.row(blocks, at, blocks.length);
+                Row row = TableFormat.row(blocks, at, blocks.length, false);
                 if (row == null) {
                     throw file.damaged("bad block at byte " + at);
                 }
@@ -112,12 +112,12 @@ record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet
 
     Row row(int slot) throws IOException {
         int length = slots.begin(slot + 1) - slots.begin(slot);
-        return row(slot, file.read(slots.begin(slot), length, new byte[length]), slots.begin(slot));
+        return row(slot, file.read(slots.begin(slot), length, new byte[length]), slots.begin(slot), true);
     }
 
     /** @param offset where {@code blocks} begin in the file */
-    private Row row(int slot, byte[] blocks, int offset) throws IOException {
-        Row row = TableFormat.row(blocks, slots.begin(slot) - offset, slots.begin(slot + 1) - offset);
+    private Row row(int slot, byte[] blocks, int offset, boolean shares) throws IOException {
+        Row row = TableFormat.row(blocks, slots.begin(slot) - offset, slots.begin(slot + 1) - offset, shares);
         if (row == null || slots.compare(slot, row.revision()) != 0) {
             throw file.damaged("bad block at byte " + slots.begin(slot) + ", revision "
                     + slots.revision(slot).main());
@@ -136,7 +136,7 @@ record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet
         int length = slots.begin(end) - offset;
         byte[] blocks = file.read(offset, length, buffer.ofAtLeast(length));
         for (int slot = from; slot < end; slot = removed.nextClearBit(slot + 1)) {
-            rows.add(row(slot, blocks, offset));
+            rows.add(row(slot, blocks, offset, false));
         }
         return next;
     }

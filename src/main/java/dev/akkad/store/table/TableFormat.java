@@ -69,8 +69,12 @@ final class TableFormat {
         return Integer.reverseBytes(ByteBuffer.wrap(bytes).getInt(end - Integer.BYTES)) == LogScan.masked(crc);
     }
 
-    /** The record whose block starts at {@code begin} and ends by {@code limit}; null if it is damaged. */
-    static @Nullable Row row(byte[] bytes, int begin, int limit) {
+    /**
+     * The record whose block starts at {@code begin} and ends by {@code limit}; null if it is damaged.
+     *
+     * @param shares whether the value may be a slice of {@code bytes}
+     */
+    static @Nullable Row row(byte[] bytes, int begin, int limit, boolean shares) {
         if (limit - begin < BLOCK_OVERHEAD_BYTES + KEY_BYTES) {
             return null;
         }
@@ -80,9 +84,12 @@ final class TableFormat {
         if (length < 0 || length > limit - valueAt - TRAILER_BYTES) {
             return null;
         }
-        return isIntact(bytes, begin, valueAt + length + TRAILER_BYTES)
-                ? new Row(revision(bytes, begin), tombstone, copy(bytes, valueAt, valueAt + length))
-                : null;
+        int end = valueAt + length;
+        if (!isIntact(bytes, begin, end + TRAILER_BYTES)) {
+            return null;
+        }
+        Bytes value = shares ? Bytes.wrap(bytes).slice(valueAt, end) : copy(bytes, valueAt, end);
+        return new Row(revision(bytes, begin), tombstone, value);
     }
 
     static int blockBytes(Row row) {
