@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
 
 /**
  * Routes reads to the readers. Reads of few keys have their own reader and thread, so that a large range never delays
- * them or a health check. Other ranges and watch history go round-robin to the list readers. Hashes read everything and
+ * them or a health check. Other ranges and watch history go round-robin to the list readers. Hashes may take long and
  * have their own reader, which runs them in order; so a client that saw a compaction complete finds its hash.
  *
  * <p>The list and hash readers share a thread pool with a single queue. A fork-join pool would be unfair, because its

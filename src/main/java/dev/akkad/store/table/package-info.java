@@ -9,7 +9,8 @@
  *   <li>A catalog record is the only commit point. Tables are synced before it, and deleted after it.
  *   <li>A table that is not listed, or the part of one beyond its listed length, is ignored and later deleted. A listed
  *       table that is missing or short is damage.
- *   <li>Opening verifies the catalog, the indexes and the open table. Other values are verified whenever they are read.
+ *   <li>Opening verifies the catalog, the indexes and the open table. Other values are verified whenever they are read;
+ *       {@code Damage} handles a failure.
  * </ul>
  */
 @NullMarked
