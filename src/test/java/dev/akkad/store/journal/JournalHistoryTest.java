@@ -3,6 +3,7 @@ package dev.akkad.store.journal;
 import static dev.akkad.store.JournalLogContract.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.store.Fixtures;
 import dev.akkad.store.Format1Journal;
@@ -72,6 +73,21 @@ final class JournalHistoryTest {
             assertThat(JournalLogContract.replayAll(journal))
                     .as("what a start reads")
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void aHistoryOnAnotherVolumeGetsCopies() throws IOException {
+        Path memory = Path.of("/dev/shm");
+        assumeTrue(Files.isWritable(memory), "a second volume");
+        history = Files.createTempDirectory(memory, "akkad-history");
+        try {
+            appendAndDrop(true);
+            assertThat(history.toFile().list()).containsExactlyInAnyOrder("1", "2");
+            assertThat(root.resolve("journal").toFile().list()).containsExactly("3");
+            assertThat(all()).isEqualTo(range(1, 3));
+        } finally {
+            Directories.delete(history);
         }
     }
 
