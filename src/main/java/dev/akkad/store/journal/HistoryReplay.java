@@ -8,9 +8,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -38,17 +39,17 @@ final class HistoryReplay {
     }
 
     void run(Path history) throws IOException {
-        List<Generation> generations = new ArrayList<>();
+        // After a crash a generation may be in both places.
+        SortedMap<Long, Generation> byNumber = new TreeMap<>();
         if (Files.isDirectory(history)) {
             for (Path file : files(history)) {
                 read(file);
             }
-            if (!JournalFiles.isFormat1(journal.directory())) { // else they are left of a newer state
-                generations.addAll(JournalFiles.generations(history));
-            }
-            generations.addAll(journal.dropped);
+            JournalFiles.generations(history).forEach(moved -> byNumber.put(moved.number(), moved));
+            journal.dropped.forEach(dropped -> byNumber.put(dropped.number(), dropped));
         }
-        journal.live.forEach(span -> generations.add(span.generation()));
+        journal.live.forEach(span -> byNumber.put(span.generation().number(), span.generation()));
+        List<Generation> generations = List.copyOf(byNumber.values());
         for (int i = 0; i < generations.size(); i++) {
             long end = end(generations.subList(i + 1, generations.size()));
             generations.get(i).scan(next, record -> record.sequence() < end && accept(record));

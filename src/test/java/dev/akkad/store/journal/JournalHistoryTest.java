@@ -95,6 +95,7 @@ final class JournalHistoryTest {
     void aCrashWhileAGenerationIsCopiedToAnotherVolumeLosesAndRepeatsNothing() throws IOException {
         appendAndDrop(true);
         Fixtures.copy(history.resolve("1"), root.resolve("journal/1"));
+        assertThat(all()).isEqualTo(range(1, 3));
         Files.move(history.resolve("2"), root.resolve("journal/2"));
         Files.writeString(Files.createDirectory(history.resolve("2.tmp")).resolve("000001.log"), "half");
         assertThat(all()).isEqualTo(range(1, 3));
