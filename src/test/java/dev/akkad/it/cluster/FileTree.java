@@ -62,7 +62,7 @@ public final class FileTree {
 
     /** The largest file directly in {@code directory} whose name matches. */
     public static Path largest(Path directory, String name) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.getFileName().toString().matches(name))
                     .max(Comparator.comparingLong(file -> file.toFile().length()))
                     .orElseThrow(() -> new AssertionError("no " + name + " in " + directory));

@@ -116,7 +116,7 @@ final class RefusedStartIT {
         try (TestCluster cluster = TestCluster.of(1)) {
             ClusterMember member = cluster.member(0);
             fillTables(cluster);
-            // Opening turns logs into tables; what is written next is in logs again.
+            // A start begins a new generation of the journal.
             assertThat(member.terminate(LIMIT)).isZero();
             cluster.start(0);
             fillLogs(cluster);
@@ -124,12 +124,11 @@ final class RefusedStartIT {
 
             Path sound = cluster.directory().resolve("sound");
             FileTree.copy(member.dataDirectory(), sound);
-            for (String database : List.of("journal", "tables-0")) {
-                for (String name : List.of("\\d+\\.log", "\\d+\\.(sst|ldb)", "MANIFEST-\\d+", "CURRENT")) {
+            for (String name : List.of("\\d+\\.log", "\\d+\\.sst", "catalog")) {
+                for (boolean isLost : List.of(false, true)) {
                     FileTree.replace(sound, member.dataDirectory());
-                    Path file = FileTree.largest(
-                            member.dataDirectory().resolve("member").resolve(database), name);
-                    if (name.equals("CURRENT")) {
+                    Path file = FileTree.largest(member.dataDirectory(), name);
+                    if (isLost) {
                         Files.delete(file);
                     } else {
                         FileTree.flipByteInTheMiddle(file);
@@ -138,7 +137,7 @@ final class RefusedStartIT {
 
                     assertRefused(cluster, ExitCode.DISK, member.dataDirectory().toString());
                     assertThat(FileTree.hashes(member.dataDirectory()))
-                            .as("%s of the %s", name, database)
+                            .as("%s, lost: %s", name, isLost)
                             .isEqualTo(before);
                 }
             }
@@ -152,7 +151,6 @@ final class RefusedStartIT {
         }
     }
 
-    /** More than LevelDB keeps in memory. */
     private static void fillTables(TestCluster cluster) {
         String large = "x".repeat(1_000_000);
         for (int i = 0; i < 10; i++) {
