@@ -74,7 +74,9 @@ public final class DataDir implements Closeable {
     private final DirectoryLock lock;
     private final SpaceGuard space;
 
-    private @Nullable DirectoryLock journalLock;
+    /** Null if the journal is inside the directory. */
+    private volatile @Nullable DirectoryLock journalLock;
+
     private @Nullable IdentityFile identity;
     /** Verified at startup and not yet opened. */
     private @Nullable JournalVerification verifiedJournal;
@@ -88,9 +90,16 @@ public final class DataDir implements Closeable {
         this.settings = settings;
         this.lock = lock;
         this.space = new SpaceGuard(
-                Objects.requireNonNullElse(settings.usableBytes(), layout::usableBytes),
+                Objects.requireNonNullElse(settings.usableBytes(), this::usableBytes),
                 settings.marks(),
                 layout.reserve());
+    }
+
+    private long usableBytes() {
+        long bytes = layout.member().toFile().getUsableSpace();
+        return journalLock == null
+                ? bytes
+                : Math.min(bytes, layout.journalHome().toFile().getUsableSpace());
     }
 
     /** Throws if the directory is not akkad's or has lost its journal. Writes nothing. */

@@ -99,14 +99,6 @@ final class DataDirLayout {
         return Files.isDirectory(member.resolve("snap")) || logs != null && logs.length > 0;
     }
 
-    /** Of the fuller volume, if the journal has one of its own. */
-    long usableBytes() {
-        long bytes = member.toFile().getUsableSpace();
-        return Files.exists(journalHome())
-                ? Math.min(bytes, journalHome().toFile().getUsableSpace())
-                : bytes;
-    }
-
     /** Whether the journal has never held a record. */
     boolean isJournalUnwritten() throws IOException {
         JournalMark.Content mark = JournalMark.read(journalMark());

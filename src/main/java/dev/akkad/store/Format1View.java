@@ -14,7 +14,11 @@ final class Format1View implements StoreView {
     private LevelCursor cursor;
 
     Format1View(Path directory) throws IOException {
-        files = LevelFiles.verify(directory);
+        this(directory, LevelFiles.verify(directory));
+    }
+
+    Format1View(Path directory, LevelFiles files) throws IOException {
+        this.files = files;
         try (LevelCursor first = files.cursor()) {
             boolean hasMeta = first.next() && Arrays.equals(first.key(), StoreFormat.META_KEY);
             StoreFormat.Meta found = hasMeta ? StoreFormat.decodeMeta(first.value()) : StoreFormat.Meta.EMPTY;

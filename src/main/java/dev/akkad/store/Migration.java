@@ -7,12 +7,14 @@ import dev.akkad.store.journal.JournalFiles;
 import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.LevelFiles;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +44,7 @@ final class Migration {
     private record Digest(long records, long hash, long tableBytes) {}
 
     /** A store or a received snapshot to convert. */
-    private record Copy(Path from, Digest digest, Path to) {
+    private record Copy(Path from, LevelFiles files, Digest digest, Path to) {
         /** The previous releases accept this name, and delete it. */
         Path partial() {
             return from.resolveSibling(from.getFileName() + ".part");
@@ -101,8 +103,9 @@ final class Migration {
     }
 
     private static Copy plan(Path from, Path to) throws IOException {
-        try (StoreView view = new Format1View(from)) {
-            return new Copy(from, digest(view, "read", from), to);
+        LevelFiles files = LevelFiles.verify(from);
+        try (StoreView view = new Format1View(from, files)) {
+            return new Copy(from, files, digest(view, "read", from), to);
         }
     }
 
@@ -119,8 +122,11 @@ final class Migration {
                 throw e; // only the identity's sync has failed
             }
             deleteFormat2();
-            String text = "cannot migrate " + layout.root() + " to format 2: " + e.getMessage();
-            throw new IOException(text + "; the previous release can still use it", e);
+            String reason = e.getMessage() + (e instanceof AccessDeniedException ? ": permission denied" : "");
+            throw new IOException(
+                    "cannot migrate " + layout.root() + " to format 2: " + reason
+                            + "; the previous release can still use it",
+                    e);
         }
     }
 
@@ -155,7 +161,7 @@ final class Migration {
         SpaceGuard space = new SpaceGuard(usableBytes, settings.marks(), layout.reserve());
         // Even with --unsafe-no-fsync: the old store is about to be deleted.
         TableSettings synced = new TableSettings(settings.store().tableBytes(), true);
-        try (StoreView view = new Format1View(copy.from);
+        try (StoreView view = new Format1View(copy.from, copy.files);
                 StoreBuilder builder = new StoreBuilder(copy.partial(), synced, space)) {
             walk(view, "copied", copy.from, builder::record);
             builder.finish();

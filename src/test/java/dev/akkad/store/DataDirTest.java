@@ -222,6 +222,26 @@ final class DataDirTest {
     }
 
     @Test
+    void newerTablesLeftUnderACopiedBackupAreNotUsed() throws IOException {
+        Path root = temp.resolve("data");
+        DataDir.Settings settings = Fixtures.settings(LevelDriver.AUTO);
+        try (OpenDirectory open = new OpenDirectory(root, settings)) {
+            open.put(5, 20_000);
+            Fixtures.copy(root, temp.resolve("backup"));
+            open.put(12, 21_000);
+        }
+
+        Fixtures.copy(temp.resolve("backup"), root);
+
+        for (int revisions : List.of(5, 15)) {
+            try (OpenDirectory open = new OpenDirectory(root, settings)) {
+                assertThat(open.revisions()).isEqualTo(revisions);
+                open.put(10, 19_000);
+            }
+        }
+    }
+
+    @Test
     void fileInPlaceOfTheDirectoryIsRefused() throws IOException {
         Path file = Files.writeString(temp.resolve("file"), "x");
         assertThatThrownBy(() -> open(file)).isInstanceOf(IOException.class).hasMessageContaining("not a directory");

@@ -3,6 +3,7 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.LoggedLines;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.store.journal.JournalDamagedException;
@@ -27,19 +28,23 @@ import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class MigrationTest {
-    static final Released SMALL = new Released("31d0aa7", "stopped");
+    private static final Released SMALL = new Released("31d0aa7", "stopped");
 
     private static final long PLENTY = Long.MAX_VALUE / 2;
     private static final long RECEIVED = 9_000;
 
     @TempDir
     Path temp;
+
+    @RegisterExtension
+    final LoggedLines logged = new LoggedLines(Migration.class);
 
     private Path data;
     private Path member;
@@ -51,7 +56,7 @@ final class MigrationTest {
     }
 
     /** Index and term of the store, a hash of each of its other records, and one of each record of the journal. */
-    record Contents(long index, long term, List<Integer> store, List<Integer> journal) {
+    private record Contents(long index, long term, List<Integer> store, List<Integer> journal) {
         static Contents of(Path directory) throws IOException {
             try (OfflineStore offline = new OfflineStore(directory)) {
                 List<Integer> journal = new ArrayList<>();
@@ -84,7 +89,7 @@ final class MigrationTest {
         }
     }
 
-    static DataDir.Settings settings(LongSupplier usableBytes) {
+    private static DataDir.Settings settings(LongSupplier usableBytes) {
         return new DataDir.Settings(
                 Fixtures.small(LevelDriver.AUTO),
                 new TableSettings(256 * 1024, true),
@@ -93,7 +98,7 @@ final class MigrationTest {
                 true);
     }
 
-    static void start(Path directory, Path walDir) throws IOException {
+    private static void start(Path directory, Path walDir) throws IOException {
         try (DataDir dir = DataDir.open(directory, walDir, settings(() -> PLENTY))) {
             dir.openJournal().close();
             dir.openStore().close();
@@ -101,7 +106,7 @@ final class MigrationTest {
     }
 
     /** As {@code --wal-dir} of format 1 left it. */
-    static void moveJournal(Path directory, Path walDir) throws IOException {
+    private static void moveJournal(Path directory, Path walDir) throws IOException {
         JournalHome.prepare(new DataDirLayout(directory), walDir).close();
     }
 
@@ -134,6 +139,11 @@ final class MigrationTest {
         assertThat(Contents.of(data)).isEqualTo(before);
         assertThat(before.store()).isNotEmpty().isEqualTo(stored);
         assertThat(before.journal()).isNotEmpty();
+        assertThat(logged.all())
+                .containsExactly(
+                        "migrating " + data + " to format 2; afterwards earlier releases cannot open it",
+                        "migration: copying " + stored.size() + " records of " + member.resolve("store-0"),
+                        "migrated " + data + " to format 2");
         assertThat(names(data)).containsExactly("member");
         assertThat(names(member))
                 .filteredOn(name -> !name.equals("reserve"))
@@ -222,15 +232,13 @@ final class MigrationTest {
     @Test
     void aCopyThatReadsBackDifferentlyIsNotCommitted() throws IOException {
         SMALL.unpackTo(data);
-        Path other = new Released("5741763", "stopped").unpackTo(temp.resolve("other"));
         Map<Path, String> before = FileTree.hashes(member.resolve("journal"));
-        // This file is deleted between hashing and copying; from then on the store is another one.
+        // This file is deleted between hashing and copying; from then on the old store lacks its last batch.
         Path partial = Files.createFile(member.resolve("identity.tmp"));
-        LongSupplier swapping = () -> {
+        LongSupplier losing = () -> {
             try {
-                if (Files.exists(other) && Files.notExists(partial)) {
-                    FileTree.replace(other.resolve("member/store-0"), member.resolve("store-0"));
-                    FileTree.delete(other);
+                if (Files.notExists(partial)) {
+                    Files.write(member.resolve("store-0/000006.log"), new byte[0]);
                 }
                 return PLENTY;
             } catch (IOException e) {
@@ -238,7 +246,7 @@ final class MigrationTest {
             }
         };
 
-        assertThatThrownBy(() -> DataDir.open(data, settings(swapping))).hasMessageContaining("reads back as");
+        assertThatThrownBy(() -> DataDir.open(data, settings(losing))).hasMessageContaining("reads back as");
 
         assertThat(DataDir.isFormat1(data)).isTrue();
         assertThat(names(member)).containsExactly("identity", "journal", "journal.mark", "lock", "reserve", "store-0");
@@ -260,7 +268,7 @@ final class MigrationTest {
     }
 
     /** Writes generations, some of them into the history, and replaces the store. */
-    static void goOn(Path directory) throws IOException {
+    private static void goOn(Path directory) throws IOException {
         try (DataDir dir = DataDir.open(directory, settings(() -> PLENTY));
                 LevelJournal journal = dir.openJournal()) {
             for (long index = RECEIVED; index < RECEIVED + 6; index++) {
@@ -283,6 +291,7 @@ final class MigrationTest {
         start(data, null);
 
         assertThat(Contents.of(data)).isEqualTo(backup);
+        assertThat(logged.all()).anyMatch(line -> line.matches("deleted .*/tables-9000.*/history/0.*"));
         assertThat(names(member)).filteredOn(name -> name.contains("-")).containsExactly("tables-0");
     }
 

@@ -16,6 +16,7 @@ import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.config.ExitCode;
+import dev.akkad.store.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +113,7 @@ final class RestoreIT {
         Path data = directory.resolve("data");
         Path second = directory.resolve("second.db");
         akkadutl("", "snapshot", "restore", first, "--data-dir", data).ok();
-        Files.writeString(data.resolve("member/journal/CURRENT"), "damaged");
+        Files.writeString(Fixtures.newestLog(data.resolve("member/journal")), "damaged");
         List<String> listing = List.of("ls", "-lR", "--full-time", data.toString());
         String before = Shell.run(LIMIT, Map.of(), listing).ok();
 
