@@ -152,9 +152,9 @@ final class SnapshotFiles {
         if (DataDir.isFormat1(directory)) {
             job.io()
                     .err()
-                    .println(
-                            "left " + directory
-                                    + " as it is: it is of format 1, and the migration at the member's next start defragments it");
+                    .println("left " + directory
+                            + " as it is: it is of format 1,"
+                            + " and the migration at the member's next start defragments it");
             return;
         }
         try (DataDir dir = job.whenUnlocked(() -> DataDir.open(directory));
