@@ -30,7 +30,7 @@ stop 0
 [ ! -e m0.etcd/member/journal ]
 "$utl" log dump --whole m0.etcd | sed -n 's/.*"data":"\([^"]*\)".*/\1/p' | base64 -d | grep -q 'in the journal'
 server=$etcd launch 0
-logs 0 'member/snap: not a directory'
+logs 0 'failed to create snapshot directory'
 [ -z "$(ls -A m0.etcd/member/wal)" ]
 mv elsewhere unmounted
 launch 0 --wal-dir elsewhere
