@@ -253,9 +253,15 @@ final class DataDirLayout {
                 throw foreign("it holds member/" + path.getFileName());
             }
         }
-        if (!Files.exists(identity()) && Files.exists(journal())) {
+        if (!Files.exists(identity()) && hasHadJournal()) {
             throw foreign("it has a journal but no identity");
         }
+    }
+
+    /** The mark counts too, because a start deletes the store of a directory that it takes for new. */
+    private boolean hasHadJournal() throws IOException {
+        JournalMark.Content mark = Files.exists(journalMark()) ? JournalMark.read(journalMark()) : null;
+        return Files.exists(journal()) || mark != null && mark.last() > 0;
     }
 
     private IOException foreign(String why) {

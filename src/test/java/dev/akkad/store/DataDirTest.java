@@ -307,6 +307,16 @@ final class DataDirTest {
     }
 
     @Test
+    void aStoreThatHasLostIdentityAndJournalIsNotDeleted() throws IOException {
+        Path root = used(temp.resolve("data"));
+        Files.delete(root.resolve("member/identity"));
+        Directories.delete(root.resolve("member/journal"));
+        List<String> before = tree(root);
+        assertThatThrownBy(() -> open(root).close()).hasMessageContaining("no identity");
+        assertThat(tree(root)).isEqualTo(before);
+    }
+
+    @Test
     void missingStoreUnderAnIdentityIsRefused() throws IOException {
         Path root = used(temp.resolve("data"));
         Directories.delete(root.resolve("member/tables-0"));

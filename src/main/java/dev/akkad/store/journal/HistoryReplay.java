@@ -45,7 +45,9 @@ final class HistoryReplay {
             for (Path file : files(history)) {
                 read(file);
             }
-            JournalFiles.generations(history).forEach(moved -> byNumber.put(moved.number(), moved));
+            if (!JournalFiles.isFormat1(journal.directory())) { // else they are left of a newer state
+                JournalFiles.generations(history).forEach(moved -> byNumber.put(moved.number(), moved));
+            }
             journal.dropped.forEach(dropped -> byNumber.put(dropped.number(), dropped));
         }
         journal.live.forEach(span -> byNumber.put(span.generation().number(), span.generation()));
