@@ -10,7 +10,7 @@ import dev.akkad.store.journal.JournalHistory;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalMark;
 import dev.akkad.store.journal.JournalVerification;
-import dev.akkad.store.journal.KeptRecords;
+import dev.akkad.store.journal.JournalVerification.Link;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 
 /**
@@ -31,7 +32,8 @@ public final class LevelJournal implements JournalLog {
     private final Generations generations;
     private final JournalMark markFile;
     private final SpaceGuard space;
-    private final KeptRecords kept;
+    /** The live records without their payloads, so that dropping a prefix needs no read. */
+    private final Deque<Link> kept;
 
     private volatile JournalFormat.Mark mark;
     private long generation;
@@ -48,7 +50,7 @@ public final class LevelJournal implements JournalLog {
         this.directory = verified.directory();
         this.markFile = markFile;
         this.space = space;
-        this.kept = verified.kept();
+        this.kept = verified.chain();
         this.mark = verified.mark();
         this.generation = Generations.sync(verified);
         writeMark(true);
@@ -96,16 +98,25 @@ public final class LevelJournal implements JournalLog {
             bytes += next.bytes();
         }
         space.checkAwaited(bytes);
-        long first = compactedTo > 0 ? kept.firstAbove(compactedTo, mark.last() + 1) : mark.first();
-        int before = first == mark.first() ? mark.before() : kept.checksum(first - 1);
+        Link first = firstKept(compactedTo, chained.get(0));
         hasFailed = true; // whatever is thrown, an Error too
         try {
-            write(chained, new JournalFormat.Mark(first, before, last, checksum));
+            write(chained, new JournalFormat.Mark(first.sequence(), first.before(), last, checksum));
             hasFailed = false;
         } catch (NoSpaceException e) {
             hasFailed = false;
             throw e;
         }
+    }
+
+    /** The first record that stays: at the latest, the first one that is being appended. */
+    private Link firstKept(long compactedTo, ChainedRecord appended) {
+        for (Link link : kept) {
+            if (compactedTo <= 0 || link.raftIndex() > compactedTo) {
+                return link;
+            }
+        }
+        return Link.of(appended);
     }
 
     private void write(List<ChainedRecord> records, JournalFormat.Mark next) throws IOException {
@@ -116,8 +127,10 @@ public final class LevelJournal implements JournalLog {
         generations.write(records, next);
         boolean isFirstEver = mark.last() == 0;
         boolean drops = next.first() > mark.first();
-        records.forEach(record -> kept.add(record.record().raftIndex(), record.checksum()));
-        kept.dropBefore(next.first());
+        records.forEach(record -> kept.add(Link.of(record)));
+        while (kept.element().sequence() < next.first()) {
+            kept.remove();
+        }
         mark = next;
         // Sync the first mark: from then on, an empty journal is known to have lost its records.
         writeMark(isFirstEver || drops);

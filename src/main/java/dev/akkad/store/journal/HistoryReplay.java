@@ -89,7 +89,7 @@ final class HistoryReplay {
                 int length = (high << 24) | (in.readUnsignedByte() << 16) | in.readUnsignedShort();
                 ChainedRecord record = length < 0 || length > LENGTH_MAX
                         ? null
-                        : JournalFormat.decode(JournalFormat.format1Key(in.readLong()), in.readNBytes(length));
+                        : JournalFormat.decodeFormat1(in.readLong(), in.readNBytes(length));
                 isOurs = record != null && accept(record);
             }
         } catch (EOFException e) {

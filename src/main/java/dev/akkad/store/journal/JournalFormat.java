@@ -52,13 +52,6 @@ public final class JournalFormat {
                 .array();
     }
 
-    static byte[] format1Key(long sequence) {
-        return ByteBuffer.allocate(FORMAT_1_KEY_BYTES)
-                .put(RECORD)
-                .putLong(sequence)
-                .array();
-    }
-
     /** The sequence in a record's key; 0 for any other key. */
     static long sequence(byte[] key) {
         boolean isRecord = (key.length == KEY_BYTES || key.length == FORMAT_1_KEY_BYTES) && key[0] == RECORD;
@@ -67,16 +60,20 @@ public final class JournalFormat {
 
     /** The record, or null if it is corrupt. */
     static @Nullable ChainedRecord decode(byte[] key, byte[] value) {
-        if (key.length == KEY_BYTES) {
-            ByteBuffer head = ByteBuffer.wrap(key);
-            return verified(sequence(key), head.getInt(9), head.getLong(13), value, head.getInt(21));
+        if (key.length != KEY_BYTES) {
+            return decodeFormat1(sequence(key), value);
         }
+        ByteBuffer head = ByteBuffer.wrap(key);
+        return verified(sequence(key), head.getInt(9), head.getLong(13), value, head.getInt(21));
+    }
+
+    static @Nullable ChainedRecord decodeFormat1(long sequence, byte[] value) {
         if (value.length < FORMAT_1_PAYLOAD_AT + Integer.BYTES) {
             return null;
         }
         ByteBuffer head = ByteBuffer.wrap(value);
         byte[] payload = Arrays.copyOfRange(value, FORMAT_1_PAYLOAD_AT, value.length - Integer.BYTES);
-        return verified(sequence(key), head.getInt(0), head.getLong(4), payload, checksumOf(value));
+        return verified(sequence, head.getInt(0), head.getLong(4), payload, checksumOf(value));
     }
 
     private static @Nullable ChainedRecord verified(

@@ -18,10 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalVerification {
     /** A record without its payload. */
-    private record Link(long sequence, int before, long raftIndex, int checksum) {}
+    public record Link(long sequence, int before, long raftIndex, int checksum) {
+        public static Link of(ChainedRecord chained) {
+            return new Link(
+                    chained.sequence(), chained.before(), chained.record().raftIndex(), chained.checksum());
+        }
+    }
 
     private final Path directory;
     private final Path markPath;
+    private final Deque<Link> chain = new ArrayDeque<>();
     /** The generations that hold live records, oldest first. */
     final Deque<Span> live = new ArrayDeque<>();
     /** The generations before those, oldest first; they were not read. */
@@ -30,7 +36,6 @@ public final class JournalVerification {
     final List<Generation> unused = new ArrayList<>();
 
     private JournalFormat.Mark mark = JournalFormat.Mark.EMPTY;
-    private KeptRecords kept = new KeptRecords(1);
 
     private JournalVerification(Path directory, Path markPath) {
         this.directory = directory;
@@ -45,7 +50,8 @@ public final class JournalVerification {
         if (file != null) {
             journal.requireNewest(generations, file);
         }
-        journal.verifyChain(journal.read(generations));
+        journal.read(generations);
+        journal.verifyChain();
         journal.compareWithFile(file);
         return journal;
     }
@@ -63,9 +69,9 @@ public final class JournalVerification {
         return mark;
     }
 
-    /** The live records. */
-    public KeptRecords kept() {
-        return kept;
+    /** The live records, in order. The journal that is opened on them takes this over. */
+    public Deque<Link> chain() {
+        return chain;
     }
 
     /**
@@ -93,9 +99,8 @@ public final class JournalVerification {
         }
     }
 
-    /** Sorts the generations into live, dropped and unused ones. Returns the links of the live records, in order. */
-    private Deque<Link> read(List<Generation> generations) throws IOException {
-        Deque<Link> chain = new ArrayDeque<>();
+    /** Sorts the generations into live, dropped and unused ones, and collects the links of the live records. */
+    private void read(List<Generation> generations) throws IOException {
         for (int i = generations.size() - 1; i >= 0; i--) {
             Generation generation = generations.get(i);
             long end = live.isEmpty() ? Long.MAX_VALUE : live.getFirst().first();
@@ -107,8 +112,7 @@ public final class JournalVerification {
             long[] bytes = {0};
             JournalFormat.Mark found = generation.scan(1, record -> {
                 if (record.sequence() < end) {
-                    links.add(new Link(
-                            record.sequence(), record.before(), record.record().raftIndex(), record.checksum()));
+                    links.add(Link.of(record));
                     bytes[0] += record.bytes();
                 }
                 return record.sequence() < end - 1;
@@ -125,29 +129,28 @@ public final class JournalVerification {
             }
         }
         chain.removeIf(link -> link.sequence() < mark.first());
-        return chain;
     }
 
-    private void verifyChain(Deque<Link> chain) throws JournalDamagedException {
-        kept = new KeptRecords(mark.first());
+    private void verifyChain() throws JournalDamagedException {
+        long last = mark.first() - 1;
         int checksum = mark.before();
         for (Link link : chain) {
-            if (link.sequence() != kept.last() + 1) {
-                throw damaged("record " + (kept.last() + 1) + " is missing");
+            if (link.sequence() != last + 1) {
+                throw damaged("record " + (last + 1) + " is missing");
             }
             if (link.before() != checksum) {
                 throw damaged("record " + link.sequence() + " is damaged");
             }
             checksum = link.checksum();
-            kept.add(link.raftIndex(), checksum);
+            last++;
         }
-        if (kept.last() != mark.last() || checksum != mark.checksum()) {
-            throw damaged("it ends at record " + kept.last() + ", its mark record says " + mark.last());
+        if (last != mark.last() || checksum != mark.checksum()) {
+            throw damaged("it ends at record " + last + ", its mark record says " + mark.last());
         }
     }
 
     private void compareWithFile(JournalMark.@Nullable Content file) throws JournalDamagedException {
-        long last = kept.last();
+        long last = mark.last();
         if (!Files.exists(markPath)) {
             if (last > 0) {
                 throw damaged("its mark file " + markPath.getFileName() + " is missing");
@@ -165,13 +168,17 @@ public final class JournalVerification {
         if (last < file.last()) {
             throw damaged("it ends at record " + last + ", but record " + file.last() + " was acknowledged");
         }
-        if (file.last() >= kept.first() - 1 && checksumAt(file.last()) != file.checksum()) {
+        if (file.last() >= mark.first() - 1 && checksumAt(file.last()) != file.checksum()) {
             throw damaged("record " + file.last() + " is not the one that was acknowledged");
         }
     }
 
     private int checksumAt(long sequence) {
-        return sequence < kept.first() ? mark.before() : kept.checksum(sequence);
+        return chain.stream()
+                .filter(link -> link.sequence() == sequence)
+                .findFirst()
+                .map(Link::checksum)
+                .orElse(mark.before());
     }
 
     private JournalDamagedException damaged(String what) {

@@ -101,9 +101,4 @@ public final class LevelFiles {
     public LevelCursor cursor() throws IOException {
         return new LevelCursor(tables, logs);
     }
-
-    /** Bytes of the live tables. */
-    public long tableBytes() {
-        return tables.stream().mapToLong(LevelCursor.Table::bytes).sum();
-    }
 }

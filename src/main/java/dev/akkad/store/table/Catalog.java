@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The file begins with a mark, {synced length 4, checksum 4}, which is written after each sync. It tells a commit
  * that a power cut tore from one that was damaged or cut off later. A mark that is older or torn is harmless.
  *
- * <p>A record is {length 4, CRC32C of its offset and length 4, edit, CRC32C of the edit 4}. An edit consists of varints and of byte strings after their length: {format 2, index, term,
- * count, that many {table, first revision, length, sealed, {slots kept, slots removed}…, 0, 0}, count, that many {key, present,
- * value}}.
+ * <p>A record is {length 4, CRC32C of its offset and length 4, edit, CRC32C of the edit 4}. An edit consists of varints
+ * and of byte strings after their length: {format 2, index, term, count, that many {table, first revision, length,
+ * sealed, {slots kept, slots removed}…, 0, 0}, count, that many {key, present, value}}.
  */
 final class Catalog {
     /**
