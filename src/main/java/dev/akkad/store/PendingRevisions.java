@@ -28,25 +28,26 @@ final class PendingRevisions {
     /** What a scan visits: whole records, or their heads. */
     record Form<T>(Durable<T> durable, Function<T, Revision> revision, Function<Row, T> ofPending) {}
 
-    private final ConcurrentNavigableMap<Revision, Staged> pending = new ConcurrentSkipListMap<>();
+    /** A row that is put, or null for a removal. */
+    record Change(@Nullable Row row) {
+        static final Change REMOVAL = new Change(null);
+    }
 
-    void stage(Revision revision, Staged record) {
-        pending.put(revision, record);
+    private final ConcurrentNavigableMap<Revision, Change> pending = new ConcurrentSkipListMap<>();
+
+    void stage(Revision revision, Change change) {
+        pending.put(revision, change);
     }
 
     @Nullable
-    Staged find(Revision revision) {
+    Change find(Revision revision) {
         return pending.get(revision);
     }
 
-    /** Forgets the records of a batch that is durable now, except those staged again since. */
-    void forget(List<Staged> durable) {
-        for (Staged record : durable) {
-            Revision revision = record.revision();
-            if (revision != null) {
-                pending.remove(revision, record);
-            }
-        }
+    /** Forgets the changes of a batch that is durable now. A removal that was staged since then stays. */
+    void forget(StagedBatch durable) {
+        durable.rows.forEach(row -> pending.remove(row.revision(), new Change(row)));
+        durable.removed.forEach(revision -> pending.remove(revision, Change.REMOVAL));
     }
 
     /** Visits {@code fromMain} ≤ main &lt; {@code toMain}, pending and durable merged, in ascending order. */
@@ -57,11 +58,11 @@ final class PendingRevisions {
             return;
         }
         // Copy the pending records before opening the cursor: a record being written is then in at least one of them.
-        List<Map.Entry<Revision, Staged>> staged =
+        List<Map.Entry<Revision, Change>> staged =
                 List.copyOf(pending.subMap(from, to).entrySet());
         try (TableCursor<T> cursor = form.durable.between(from, to)) {
             T disk = cursor.next();
-            for (Map.Entry<Revision, Staged> memory : staged) {
+            for (Map.Entry<Revision, Change> memory : staged) {
                 for (int order;
                         disk != null && (order = form.revision.apply(disk).compareTo(memory.getKey())) <= 0; ) {
                     if (order < 0 && !visitor.test(disk)) {

@@ -3,39 +3,46 @@ package dev.akkad.store;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.table.Row;
-import dev.akkad.store.table.Tables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Records between two applied indexes, in the order in which they were staged.
- *
- * @param number sequence number, to detect a batch written out of order
- * @param bytes memory that the batch holds until it is durable
- * @param liveBytes change of the live bytes, without those of removed revisions
- */
-record StagedBatch(long number, long index, long term, List<Staged> records, long bytes, long liveBytes) {
-    /** A table adds about as much to a record as memory does; a removal takes a few bytes of the catalog. */
-    long diskBytes() {
-        return records.stream()
-                .mapToLong(record -> record.value() == null ? 4 : record.heldBytes())
-                .sum();
+/** Changes that wait to be written, and what they weigh. Not changed once it is sealed. */
+final class StagedBatch {
+    /** Approximate heap overhead of one staged record. A table adds about as much. */
+    static final long OVERHEAD_BYTES = 96;
+    /** What a removal takes in the catalog. */
+    private static final long REMOVAL_DISK_BYTES = 4;
+
+    final List<Row> rows = new ArrayList<>();
+    final List<Revision> removed = new ArrayList<>();
+    /** By their keys in {@link StoreFormat}; null = deleted. */
+    final Map<Bytes, @Nullable Bytes> buckets = new HashMap<>();
+
+    /** Memory that the batch holds until it is durable. */
+    long heldBytes;
+    /** Change of the live bytes, without those of removed revisions. */
+    long liveBytes;
+
+    long diskBytes;
+
+    /** Counts a record, or a removal if it has no value. Returns the memory that it holds. */
+    long count(int keyBytes, @Nullable Bytes value, long liveBytesDelta) {
+        long held = OVERHEAD_BYTES + keyBytes + (value == null ? 0 : value.length());
+        heldBytes += held;
+        diskBytes += value == null ? REMOVAL_DISK_BYTES : held;
+        liveBytes += liveBytesDelta;
+        return held;
     }
 
-    Tables.Batch forTables() {
-        Tables.Batch batch = new Tables.Batch(index, term, new ArrayList<>(), new ArrayList<>(), new HashMap<>());
-        for (Staged record : records) {
-            Row row = record.row();
-            Revision revision = record.revision();
-            if (row != null) {
-                batch.rows().add(row);
-            } else if (revision != null) {
-                batch.removed().add(revision);
-            } else {
-                batch.buckets().put(Bytes.wrap(record.key()), record.value());
-            }
-        }
-        return batch;
+    void addAll(StagedBatch later) {
+        rows.addAll(later.rows);
+        removed.addAll(later.removed);
+        buckets.putAll(later.buckets);
+        heldBytes += later.heldBytes;
+        diskBytes += later.diskBytes;
+        liveBytes += later.liveBytes;
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,85 +10,56 @@ final class StagingArea {
     /** A backlog is split at this size: each part frees its memory, and needs its own disk space only. */
     private static final long BATCH_BYTES = 4L << 20;
 
-    /** The batches sealed by one call. */
-    record Run(List<StagedBatch> batches) implements CheckpointStore.Sealed {
+    /** @param number counts the parts, to detect one that is written out of order */
+    record Part(long number, long index, long term, StagedBatch batch) {}
+
+    /** The parts sealed by one call. */
+    record Run(List<Part> all) implements CheckpointStore.Sealed {
         @Override
         public long appliedIndex() {
-            return batches.get(batches.size() - 1).index();
+            return all.get(all.size() - 1).index();
         }
 
         @Override
         public long bytes() {
-            return batches.stream().mapToLong(StagedBatch::bytes).sum();
+            return all.stream().mapToLong(part -> part.batch().heldBytes).sum();
         }
 
         @Override
         public List<CheckpointStore.Sealed> parts() {
-            return batches.stream()
-                    .<CheckpointStore.Sealed>map(batch -> new Run(List.of(batch)))
+            return all.stream()
+                    .<CheckpointStore.Sealed>map(part -> new Run(List.of(part)))
                     .toList();
         }
     }
 
-    private final List<StagedBatch> batches = new ArrayList<>();
-    private List<Staged> records = new ArrayList<>();
-    private long index;
-    private long term;
-    private long bytes;
-    private long liveBytes;
+    /** Only the last one may still grow. */
+    private final Deque<Part> parts = new ArrayDeque<>();
 
-    private int appliedCount;
-    private long appliedBytes;
-    private long appliedLiveBytes;
-    private boolean hasApplied;
-    private long number;
+    private StagedBatch unapplied = new StagedBatch();
+    private long nextNumber;
 
-    /** @param liveBytesDelta change of the live bytes as far as it is known */
-    void add(Staged record, long liveBytesDelta) {
-        records.add(record);
-        bytes += record.heldBytes();
-        liveBytes += liveBytesDelta;
+    /** Takes the changes of the entry that is being applied. */
+    StagedBatch unapplied() {
+        return unapplied;
     }
 
-    /** Everything added so far belongs to the next batch. */
-    void applied(long appliedIndex, long appliedTerm) {
-        index = appliedIndex;
-        term = appliedTerm;
-        appliedCount = records.size();
-        appliedBytes = bytes;
-        appliedLiveBytes = liveBytes;
-        hasApplied = true;
-        if (appliedBytes >= BATCH_BYTES) {
-            endBatch();
+    /** Everything staged so far belongs to the next seal. */
+    void applied(long index, long term) {
+        if (parts.isEmpty() || parts.getLast().batch().heldBytes >= BATCH_BYTES) {
+            parts.add(new Part(nextNumber++, index, term, unapplied));
+        } else {
+            Part last = parts.removeLast();
+            last.batch().addAll(unapplied);
+            parts.add(new Part(last.number(), index, term, last.batch()));
         }
+        unapplied = new StagedBatch();
     }
 
     @Nullable
     Run seal() {
-        if (hasApplied) {
-            endBatch();
-        }
-        Run run = batches.isEmpty() ? null : new Run(List.copyOf(batches));
-        batches.clear();
+        Run run = parts.isEmpty() ? null : new Run(List.copyOf(parts));
+        parts.clear();
         return run;
-    }
-
-    private void endBatch() {
-        List<Staged> sealed = records;
-        records = new ArrayList<>();
-        if (appliedCount < sealed.size()) {
-            List<Staged> later = sealed.subList(appliedCount, sealed.size());
-            records.addAll(later);
-            later.clear();
-        }
-        StagedBatch batch = new StagedBatch(number, index, term, sealed, appliedBytes, appliedLiveBytes);
-        number++;
-        bytes -= appliedBytes;
-        liveBytes -= appliedLiveBytes;
-        appliedCount = 0;
-        appliedBytes = 0;
-        appliedLiveBytes = 0;
-        hasApplied = false;
-        batches.add(batch);
     }
 }

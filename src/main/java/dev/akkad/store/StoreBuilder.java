@@ -49,7 +49,7 @@ final class StoreBuilder implements Closeable {
             return;
         }
         liveBytes += key.length + value.length;
-        uncheckedBytes += Staged.OVERHEAD_BYTES + key.length + value.length;
+        uncheckedBytes += StagedBatch.OVERHEAD_BYTES + key.length + value.length;
         if (uncheckedBytes >= CHECK_BYTES) {
             space.check(uncheckedBytes);
             uncheckedBytes = 0;

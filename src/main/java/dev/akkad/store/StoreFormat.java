@@ -40,8 +40,12 @@ public final class StoreFormat {
 
     private StoreFormat() {}
 
+    static int revisionKeyBytes(boolean tombstone) {
+        return tombstone ? PUT_BYTES + 1 : PUT_BYTES;
+    }
+
     static byte[] revisionKey(Revision revision, boolean tombstone) {
-        byte[] key = new byte[tombstone ? PUT_BYTES + 1 : PUT_BYTES];
+        byte[] key = new byte[revisionKeyBytes(tombstone)];
         key[0] = REVISION;
         ByteBuffer.wrap(key).putLong(1, revision.main()).putLong(9, revision.sub());
         if (tombstone) {

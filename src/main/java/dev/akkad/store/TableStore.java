@@ -5,6 +5,8 @@ import static dev.akkad.base.Checks.check;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.store.PendingRevisions.Change;
+import dev.akkad.store.StagingArea.Part;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
 import dev.akkad.store.table.Row;
@@ -79,41 +81,45 @@ public final class TableStore implements CheckpointStore {
 
     @Override
     public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
-        Staged record = Staged.revision(revision, tombstone, encodedKeyValue);
-        revisions.stage(revision, record);
-        stage(record, record.liveBytes());
+        Row row = new Row(revision, tombstone, encodedKeyValue);
+        int keyBytes = StoreFormat.revisionKeyBytes(tombstone);
+        revisions.stage(revision, new Change(row));
+        staging.unapplied().rows.add(row);
+        countStaged(keyBytes, encodedKeyValue, (long) keyBytes + encodedKeyValue.length());
     }
 
     @Override
     public void deleteRevision(Revision revision, boolean tombstone) {
-        Staged record = Staged.revision(revision, tombstone, null);
-        revisions.stage(revision, record);
-        stage(record, 0);
+        revisions.stage(revision, Change.REMOVAL);
+        staging.unapplied().removed.add(revision);
+        countStaged(StoreFormat.revisionKeyBytes(tombstone), null, 0);
     }
 
     @Override
     public void put(Bucket bucket, Bytes key, Bytes value) {
-        Staged record = Staged.record(StoreFormat.bucketKey(bucket, key.unsafeArray()), value);
-        Bytes before = buckets.put(bucket, key, value);
-        stage(record, record.liveBytes() - liveBytes(key, before));
+        stage(bucket, key, buckets.put(bucket, key, value), value);
     }
 
     @Override
     public void delete(Bucket bucket, Bytes key) {
         Bytes before = buckets.remove(bucket, key);
         if (before != null) {
-            Staged record = Staged.record(StoreFormat.bucketKey(bucket, key.unsafeArray()), null);
-            stage(record, -liveBytes(key, before));
+            stage(bucket, key, before, null);
         }
     }
 
-    private static long liveBytes(Bytes key, @Nullable Bytes value) {
-        return value == null ? 0 : 1L + key.length() + value.length();
+    private void stage(Bucket bucket, Bytes name, @Nullable Bytes before, @Nullable Bytes value) {
+        Bytes key = Bytes.wrap(StoreFormat.bucketKey(bucket, name.unsafeArray()));
+        staging.unapplied().buckets.put(key, value);
+        countStaged(key.length(), value, liveBytes(key, value) - liveBytes(key, before));
     }
 
-    private void stage(Staged record, long liveBytesDelta) {
-        staging.add(record, liveBytesDelta);
-        pendingBytes.addAndGet(record.heldBytes());
+    private static long liveBytes(Bytes key, @Nullable Bytes value) {
+        return value == null ? 0 : (long) key.length() + value.length();
+    }
+
+    private void countStaged(int keyBytes, @Nullable Bytes value, long liveBytesDelta) {
+        pendingBytes.addAndGet(staging.unapplied().count(keyBytes, value, liveBytesDelta));
         pendingLiveBytes.addAndGet(liveBytesDelta);
     }
 
@@ -130,13 +136,10 @@ public final class TableStore implements CheckpointStore {
     /** Throws instead of returning null if a successor of this store may have removed the revision. */
     @Override
     public @Nullable Bytes revision(Revision revision) {
-        Staged pending = revisions.find(revision);
-        if (pending != null) {
-            return pending.isTombstone() ? null : pending.value();
-        }
+        Change pending = revisions.find(revision);
         try {
-            Row row = tables.row(revision);
-            if (row == null) {
+            Row row = pending != null ? pending.row() : tables.row(revision);
+            if (pending == null && row == null) {
                 tables.requireWhole(this);
             }
             return row == null || row.tombstone() ? null : row.value();
@@ -193,24 +196,22 @@ public final class TableStore implements CheckpointStore {
 
     @Override
     public synchronized void write(Sealed sealed) throws IOException {
-        List<StagedBatch> batches = ((StagingArea.Run) sealed).batches();
-        long done = nextBatch - batches.get(0).number(); // written by an attempt that ran out of space
-        check(
-                done >= 0 && done < batches.size(),
-                "batch %d (expected: %d)",
-                batches.get(0).number(),
-                nextBatch);
-        for (StagedBatch batch : batches.subList((int) done, batches.size())) {
-            space.checkAwaited(batch.diskBytes());
+        List<Part> parts = ((StagingArea.Run) sealed).all();
+        long first = parts.get(0).number();
+        long done = nextBatch - first; // written by an attempt that ran out of space
+        check(done >= 0 && done < parts.size(), "batch %d (expected: %d)", first, nextBatch);
+        for (Part part : parts.subList((int) done, parts.size())) {
+            StagedBatch batch = part.batch();
+            space.checkAwaited(batch.diskBytes);
             try {
-                tables.write(this, batch.forTables());
+                tables.write(this, new Tables.Batch(part.index(), part.term(), batch.rows, batch.removed, batch.buckets));
             } catch (IOException e) {
                 throw NoSpaceException.ifFull(e);
             }
-            count(batch.liveBytes());
+            count(batch.liveBytes);
             nextBatch++;
-            revisions.forget(batch.records());
-            pendingBytes.addAndGet(-batch.bytes());
+            revisions.forget(batch);
+            pendingBytes.addAndGet(-batch.heldBytes);
         }
     }
 
