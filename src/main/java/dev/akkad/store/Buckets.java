@@ -5,6 +5,7 @@ import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MachineStore.Visitor;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,12 @@ final class Buckets {
         for (Bucket bucket : Bucket.values()) {
             maps.put(bucket, new ConcurrentSkipListMap<>());
         }
-        records.forEach((key, value) -> put(
-                StoreFormat.bucket(key.unsafeArray()), Bytes.wrap(StoreFormat.bucketName(key.unsafeArray())), value));
+        records.forEach(this::load);
+    }
+
+    /** @param key in {@link StoreFormat} */
+    void load(Bytes key, Bytes value) {
+        put(StoreFormat.bucket(key.unsafeArray()), Bytes.wrap(StoreFormat.bucketName(key.unsafeArray())), value);
     }
 
     @Nullable
@@ -48,10 +53,6 @@ final class Buckets {
     }
 
     private ConcurrentNavigableMap<Bytes, Bytes> map(Bucket bucket) {
-        ConcurrentNavigableMap<Bytes, Bytes> map = maps.get(bucket);
-        if (map == null) {
-            throw new AssertionError(bucket);
-        }
-        return map;
+        return Objects.requireNonNull(maps.get(bucket));
     }
 }

@@ -29,7 +29,7 @@ public final class CopiedRecords {
     /** Call once, after the last record. */
     public CheckpointStore.EtcdFile etcdFile() {
         copies.sort(Comparator.comparing(Copy::key));
-        return new StoreEtcdFile(new View());
+        return new StoreEtcdFile(new View(), "");
     }
 
     private final class View implements StoreView {

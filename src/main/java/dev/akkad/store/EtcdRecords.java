@@ -35,14 +35,18 @@ final class EtcdRecords {
     private final BoltWriter writer;
     private final StoreFormat.Meta state;
     private final Map<Bytes, byte[]> meta = new TreeMap<>();
+    private final Map<Bytes, byte[]> cluster = new TreeMap<>();
     private final List<MemberRecord> members = new ArrayList<>();
-    private final Set<Bucket> missing = EnumSet.allOf(Bucket.class);
+    private final Set<Bucket> missing = EnumSet.complementOf(EnumSet.of(Bucket.META, Bucket.CLUSTER));
     private @Nullable Bucket open;
-    private String storageVersion = SCHEMA_VERSION;
 
-    EtcdRecords(BoltWriter writer, StoreFormat.Meta state) {
+    /** @param clusterVersion replaces the stored one, unless it is empty */
+    EtcdRecords(BoltWriter writer, StoreFormat.Meta state, String clusterVersion) {
         this.writer = writer;
         this.state = state;
+        if (!clusterVersion.isEmpty()) {
+            cluster.put(CLUSTER_VERSION, Bytes.utf8(clusterVersion).unsafeArray());
+        }
         writer.beginBucket(Bucket.REVISIONS_NAME);
     }
 
@@ -62,10 +66,16 @@ final class EtcdRecords {
             }
             return;
         }
+        if (bucket == Bucket.CLUSTER) {
+            cluster.putIfAbsent(Bytes.wrap(name), value);
+            return;
+        }
         if (bucket != open) {
             begin(bucket);
         }
-        notice(bucket, Bytes.wrap(name), Bytes.wrap(value));
+        if (bucket == Bucket.MEMBERS) {
+            members.add(MemberRecord.decode(Bytes.wrap(value)));
+        }
         writer.put(name, value);
     }
 
@@ -86,18 +96,9 @@ final class EtcdRecords {
         open = bucket;
     }
 
-    private void notice(Bucket bucket, Bytes name, Bytes value) {
-        if (bucket == Bucket.MEMBERS) {
-            members.add(MemberRecord.decode(value));
-        } else if (bucket == Bucket.CLUSTER && name.equals(CLUSTER_VERSION) && !value.equals(UNDECIDED)) {
-            storageVersion = value.utf8();
-        }
-    }
-
-    /** Call after the last record: writes the empty buckets and the {@code meta} bucket. */
+    /** Call after the last record: writes the empty buckets, {@code cluster} and {@code meta}. */
     BoltLayout finish() {
         writer.endBucket();
-        missing.remove(Bucket.META);
         for (Bucket empty : missing) {
             writer.beginBucket(empty.etcdName());
             writer.endBucket();
@@ -105,16 +106,22 @@ final class EtcdRecords {
         meta.put(Bytes.utf8("consistent_index"), BoltWriter.bigEndian(state.index()));
         meta.put(Bytes.utf8("term"), BoltWriter.bigEndian(state.term()));
         meta.put(Bytes.utf8("confState"), Bytes.utf8(confState()).unsafeArray());
-        meta.put(STORAGE_VERSION, Bytes.utf8(storageVersion).unsafeArray());
-        writer.beginBucket(Bucket.META.etcdName());
-        meta.forEach((key, value) -> writer.put(key.unsafeArray(), value));
-        writer.endBucket();
+        meta.put(STORAGE_VERSION, Bytes.utf8(storageVersion()).unsafeArray());
+        write(Bucket.CLUSTER, cluster);
+        write(Bucket.META, meta);
         return writer.finish();
+    }
+
+    private void write(Bucket bucket, Map<Bytes, byte[]> records) {
+        writer.beginBucket(bucket.etcdName());
+        records.forEach((key, value) -> writer.put(key.unsafeArray(), value));
+        writer.endBucket();
     }
 
     /** For example {@code 3.7.0}; follows the cluster version. */
     String storageVersion() {
-        return storageVersion;
+        Bytes version = Bytes.wrap(cluster.getOrDefault(CLUSTER_VERSION, UNDECIDED.unsafeArray()));
+        return version.equals(UNDECIDED) ? SCHEMA_VERSION : version.utf8();
     }
 
     /** The JSON of Raft's configuration, as Go writes it. */

@@ -1,6 +1,5 @@
 package dev.akkad.store;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
 import dev.akkad.store.journal.JournalHistory;
 import dev.akkad.store.journal.JournalLog;
@@ -75,11 +74,7 @@ public final class OfflineStore implements Closeable {
      */
     public CheckpointStore.EtcdFile etcdFile(String clusterVersion) throws IOException {
         view.rewind();
-        byte[] key = StoreFormat.bucketKey(MachineStore.Bucket.CLUSTER, EtcdRecords.CLUSTER_VERSION.unsafeArray());
-        return new StoreEtcdFile(
-                clusterVersion.isEmpty()
-                        ? view
-                        : new AmendedView(view, key, Bytes.utf8(clusterVersion).unsafeArray()));
+        return new StoreEtcdFile(view, clusterVersion);
     }
 
     /** Visits every record of the journal that is on disk, those kept with {@code --keep-log} first. */

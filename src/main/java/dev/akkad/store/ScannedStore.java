@@ -8,10 +8,7 @@ import dev.akkad.store.bolt.BoltFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only store on records that can only be read in order: a snapshot file, or a stopped member's store. */
@@ -24,7 +21,7 @@ final class ScannedStore implements MachineStore {
 
     private final StoreFormat.Meta meta;
     private final Revisions revisions;
-    private final Map<Bucket, SortedMap<Bytes, Bytes>> buckets = new EnumMap<>(Bucket.class);
+    private final Buckets buckets = new Buckets(Map.of());
 
     private ScannedStore(StoreFormat.Meta meta, Revisions revisions) {
         this.meta = meta;
@@ -39,7 +36,7 @@ final class ScannedStore implements MachineStore {
         for (Bucket bucket : Bucket.values()) {
             database.scan(bucket.etcdName(), (key, value) -> {
                 if (SnapshotImport.keeps(bucket, Bytes.wrap(key))) {
-                    store.records(bucket).put(Bytes.wrap(key), Bytes.wrap(value));
+                    store.buckets.put(bucket, Bytes.wrap(key), Bytes.wrap(value));
                 }
             });
         }
@@ -51,8 +48,7 @@ final class ScannedStore implements MachineStore {
         for (view.rewind(); view.next(); ) {
             byte[] key = view.key();
             if (!StoreFormat.isRevisionKey(key) && !Arrays.equals(key, StoreFormat.META_KEY)) {
-                store.records(StoreFormat.bucket(key))
-                        .put(Bytes.wrap(StoreFormat.bucketName(key)), Bytes.wrap(view.value()));
+                store.buckets.load(Bytes.wrap(key), Bytes.wrap(view.value()));
             }
         }
         return store;
@@ -76,22 +72,14 @@ final class ScannedStore implements MachineStore {
         }
     }
 
-    private SortedMap<Bytes, Bytes> records(Bucket bucket) {
-        return buckets.computeIfAbsent(bucket, empty -> new TreeMap<>());
-    }
-
     @Override
     public @Nullable Bytes get(Bucket bucket, Bytes key) {
-        return records(bucket).get(key);
+        return buckets.get(bucket, key);
     }
 
     @Override
     public void scan(Bucket bucket, Visitor visitor) {
-        for (Map.Entry<Bytes, Bytes> record : records(bucket).entrySet()) {
-            if (!visitor.visit(record.getKey(), record.getValue())) {
-                return;
-            }
-        }
+        buckets.scan(bucket, visitor);
     }
 
     @Override

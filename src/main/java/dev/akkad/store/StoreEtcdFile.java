@@ -16,15 +16,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoreEtcdFile implements CheckpointStore.EtcdFile {
     private final StoreView view;
+    private final String clusterVersion;
     private final ByteQueue finished = new ByteQueue();
     private EtcdRecords records;
     private @Nullable BoltLayout layout;
     private String version = "";
     private boolean ended;
 
-    StoreEtcdFile(StoreView view) {
+    /** @param clusterVersion that the file carries; empty = the stored one */
+    StoreEtcdFile(StoreView view, String clusterVersion) {
         this.view = view;
-        this.records = new EtcdRecords(BoltWriter.measuring(), view.meta());
+        this.clusterVersion = clusterVersion;
+        this.records = new EtcdRecords(BoltWriter.measuring(), view.meta(), clusterVersion);
     }
 
     @Override
@@ -46,8 +49,8 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
             version = records.storageVersion();
             view.rewind();
             // Readers ignore the transaction id, but it must be at least 1 in both meta pages.
-            records =
-                    new EtcdRecords(BoltWriter.writing(measured, view.meta().index() + 2, finished::add), view.meta());
+            BoltWriter writer = BoltWriter.writing(measured, view.meta().index() + 2, finished::add);
+            records = new EtcdRecords(writer, view.meta(), clusterVersion);
             layout = measured;
             return true;
         } catch (IOException e) {

@@ -255,7 +255,7 @@ public final class TableStore implements CheckpointStore {
 
     @Override
     public EtcdFile etcdFile() {
-        return new StoreEtcdFile(view());
+        return new StoreEtcdFile(view(), "");
     }
 
     StoreView view() {
