@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * also gets what etcd needs: {@code consistent_index}, {@code term}, {@code confState} and {@code storageVersion}.
  */
 final class EtcdRecords {
-    static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
+    private static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
     static final Bytes STORAGE_VERSION = Bytes.utf8("storageVersion");
     /** The storage version to write while the members have not agreed on a cluster version. */
     private static final String SCHEMA_VERSION = EtcdVersion.MINOR + ".0";

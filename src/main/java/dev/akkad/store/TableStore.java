@@ -204,7 +204,8 @@ public final class TableStore implements CheckpointStore {
             StagedBatch batch = part.batch();
             space.checkAwaited(batch.diskBytes);
             try {
-                tables.write(this, new Tables.Batch(part.index(), part.term(), batch.rows, batch.removed, batch.buckets));
+                tables.write(
+                        this, new Tables.Batch(part.index(), part.term(), batch.rows, batch.removed, batch.buckets));
             } catch (IOException e) {
                 throw NoSpaceException.ifFull(e);
             }

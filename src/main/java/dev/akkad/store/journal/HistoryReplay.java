@@ -69,7 +69,8 @@ final class HistoryReplay {
         return Long.MAX_VALUE;
     }
 
-    private static List<Path> files(Path history) throws IOException {
+    /** The files of format 1, oldest first. */
+    static List<Path> files(Path history) throws IOException {
         return Directories.list(history).stream()
                 .filter(file -> FILE.matcher(file.getFileName().toString()).matches())
                 .sorted(Comparator.comparing(

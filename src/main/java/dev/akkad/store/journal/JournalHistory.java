@@ -32,6 +32,13 @@ public record JournalHistory(Path directory, boolean isKept) {
         if (!isKept && Files.isDirectory(directory)) {
             LoggerFactory.getLogger(JournalHistory.class)
                     .info("deleting the log history because --keep-log is not set");
+            // Oldest first, so that a crash leaves no gap between the rest and the journal.
+            for (Path file : HistoryReplay.files(directory)) {
+                Files.delete(file);
+            }
+            for (Generation generation : JournalFiles.generations(directory)) {
+                generation.delete();
+            }
             Directories.delete(directory);
         }
     }
