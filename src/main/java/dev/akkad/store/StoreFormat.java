@@ -1,10 +1,11 @@
 package dev.akkad.store;
 
+import static dev.akkad.store.level.Checksums.crc32c;
+
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +119,7 @@ public final class StoreFormat {
         byte[] value = new byte[META_BYTES];
         ByteBuffer buffer = ByteBuffer.wrap(value);
         buffer.put(FORMAT).putLong(meta.index()).putLong(meta.term()).putLong(meta.liveBytes());
-        buffer.putInt(checksum(value));
+        buffer.putInt(crc32c(value, 0, META_BYTES - 4));
         return value;
     }
 
@@ -128,15 +129,9 @@ public final class StoreFormat {
             return null;
         }
         ByteBuffer buffer = ByteBuffer.wrap(value);
-        if (buffer.getInt(META_BYTES - 4) != checksum(value)) {
+        if (buffer.getInt(META_BYTES - 4) != crc32c(value, 0, META_BYTES - 4)) {
             return null;
         }
         return new Meta(buffer.getLong(1), buffer.getLong(9), buffer.getLong(17));
-    }
-
-    private static int checksum(byte[] value) {
-        CRC32C crc = new CRC32C();
-        crc.update(value, 0, META_BYTES - 4);
-        return (int) crc.getValue();
     }
 }

@@ -1,9 +1,10 @@
 package dev.akkad.store.journal;
 
+import static dev.akkad.store.level.Checksums.crc32c;
+
 import dev.akkad.base.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,16 +96,12 @@ public final class JournalFormat {
                 .putInt(mark.before())
                 .putLong(mark.last())
                 .putInt(mark.checksum());
-        CRC32C crc = new CRC32C();
-        crc.update(value, 0, MARK_BYTES - 4);
-        buffer.putInt((int) crc.getValue());
+        buffer.putInt(crc32c(value, 0, MARK_BYTES - 4));
         return value;
     }
 
     static @Nullable Mark decodeMark(byte[] value) {
-        CRC32C crc = new CRC32C();
-        crc.update(value, 0, Math.max(0, value.length - 4));
-        if (value.length != MARK_BYTES || value[0] != FORMAT || checksumOf(value) != (int) crc.getValue()) {
+        if (value.length != MARK_BYTES || value[0] != FORMAT || checksumOf(value) != crc32c(value, 0, MARK_BYTES - 4)) {
             return null;
         }
         ByteBuffer buffer = ByteBuffer.wrap(value);

@@ -1,5 +1,7 @@
 package dev.akkad.store.journal;
 
+import static dev.akkad.store.level.Checksums.crc32c;
+
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
 import java.io.IOException;
@@ -7,7 +9,6 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,6 @@ public final class JournalMark implements Closeable {
     private final RandomAccessFile file;
     private final byte[] bytes = new byte[BYTES];
     private final ByteBuffer buffer = ByteBuffer.wrap(bytes);
-    private final CRC32C crc = new CRC32C();
 
     private JournalMark(RandomAccessFile file) {
         this.file = file;
@@ -68,9 +68,7 @@ public final class JournalMark implements Closeable {
             return null;
         }
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, BYTES - 4);
-        if (buffer.getInt(0) != MAGIC || buffer.getInt(BYTES - 4) != (int) crc.getValue()) {
+        if (buffer.getInt(0) != MAGIC || buffer.getInt(BYTES - 4) != crc32c(bytes, 0, BYTES - 4)) {
             return null;
         }
         return new Content(
@@ -83,9 +81,7 @@ public final class JournalMark implements Closeable {
                 .putLong(12, content.last())
                 .putInt(20, content.checksum())
                 .putInt(24, (int) content.generation());
-        crc.reset();
-        crc.update(bytes, 0, BYTES - 4);
-        buffer.putInt(BYTES - 4, (int) crc.getValue());
+        buffer.putInt(BYTES - 4, crc32c(bytes, 0, BYTES - 4));
         file.seek(0);
         file.write(bytes);
     }

@@ -1,5 +1,7 @@
 package dev.akkad.store.table;
 
+import static dev.akkad.store.level.Checksums.crc32c;
+
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import dev.akkad.base.Bytes;
@@ -15,7 +17,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +103,7 @@ final class Catalog {
         boolean isIntact = length > 0
                 && length <= room
                 && in.getInt(at + Integer.BYTES) == headerChecksum(at, length)
-                && in.getInt(at + HEADER_BYTES + length) == checksum(file, at + HEADER_BYTES, length);
+                && in.getInt(at + HEADER_BYTES + length) == crc32c(file, at + HEADER_BYTES, length);
         return isIntact ? length : -1;
     }
 
@@ -151,7 +152,7 @@ final class Catalog {
                 .putInt(encoded.length)
                 .putInt(headerChecksum(at, encoded.length))
                 .put(encoded)
-                .putInt(checksum(encoded, 0, encoded.length))
+                .putInt(crc32c(encoded, 0, encoded.length))
                 .array();
     }
 
@@ -216,12 +217,6 @@ final class Catalog {
     }
 
     private static int headerChecksum(long at, int length) {
-        return checksum(ByteBuffer.allocate(12).putLong(at).putInt(length).array(), 0, 12);
-    }
-
-    private static int checksum(byte[] bytes, int at, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, at, length);
-        return (int) crc.getValue();
+        return crc32c(ByteBuffer.allocate(12).putLong(at).putInt(length).array(), 0, 12);
     }
 }
