@@ -158,6 +158,8 @@ public final class DataDir implements Closeable {
 
     /** Verifies before it deletes what a crash left, so that damaged files stay intact for analysis. */
     private void start(@Nullable Path walDir) throws IOException {
+        // A killed process may not have synced the identity or the journal's link, which decide what is deleted below.
+        Directories.sync(layout.member());
         identity = IdentityFile.read(layout);
         if (identity != null && identity.isFormat1()) {
             identity = new Migration(layout, settings).run(identity, walDir);
@@ -172,8 +174,6 @@ public final class DataDir implements Closeable {
         }
         long current = identity.store();
         tables = Tables.open(layout.existingStore(current), settings.store());
-        // A killed process may not have synced the identity, which decides what is deleted below.
-        Directories.sync(layout.member());
         Migration.deleteFormat1(layout);
         verifiedJournal = JournalVerification.of(layout.journal(), layout.journalMark());
         layout.deletePartialFiles();
@@ -221,7 +221,7 @@ public final class DataDir implements Closeable {
             }
             return;
         }
-        Directories.syncName(layout.root()); // a start that was killed may have made them
+        Directories.syncName(layout.root());
         Directories.syncName(layout.member());
         // Write the identity last: if it exists, so does the rest; if not, the next start begins again.
         JournalMark.create(layout.journalMark());

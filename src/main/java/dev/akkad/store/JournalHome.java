@@ -48,6 +48,7 @@ final class JournalHome {
             return null;
         }
         claim(layout);
+        Directories.sync(link); // a killed process may have made the journal's directory
         // Format 1 inside and format 2 outside is no interrupted move, but a backup copied over the directory.
         if (JournalFiles.exists(layout.journal())
                 && (JournalFiles.isFormat1(layout.journal()) || !JournalFiles.isFormat1(inside))) {
@@ -99,6 +100,7 @@ final class JournalHome {
         DirectoryLock lock = former == null ? null : DirectoryLock.take(former);
         try (lock) {
             Directories.createPrivate(walDir);
+            Directories.syncName(walDir);
             point(link, copy(layout.journal(), walDir));
         }
         if (former != null) {

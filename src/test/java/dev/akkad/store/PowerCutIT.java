@@ -26,7 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,11 +46,22 @@ final class PowerCutIT {
     private static final StoreScript SCRIPT = new StoreScript(6_000, 300);
     private static final int SNAPSHOT_INDEX = 22;
 
-    @TempDir
+    @TempDir(factory = InMemory.class)
     Path temp;
 
     private Path data;
     private TracedProcess process;
+
+    /** The trace decides what is durable, so real syncs would only cost time. */
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            Path memory = Path.of("/dev/shm");
+            boolean hasRoom = Files.isWritable(memory) && memory.toFile().getUsableSpace() > 1L << 30;
+            return hasRoom ? Files.createTempDirectory(memory, "akkad") : Files.createTempDirectory("akkad");
+        }
+    }
 
     @BeforeEach
     void trace() throws IOException, InterruptedException {
@@ -114,10 +128,12 @@ final class PowerCutIT {
         }
 
         DataDir open(Path data) throws IOException {
+            DataDir.Settings small = Fixtures.settings(driver);
             DataDir directory = DataDir.open(
                     data,
                     hasWalDir ? data.resolveSibling("wal") : null,
-                    Fixtures.settings(driver).keepingLog(keepsLog));
+                    new DataDir.Settings(
+                            small.journal(), new TableSettings(256 * 1024, true), small.marks(), null, keepsLog));
             directory.found(directory.identity().orElse(ME));
             return directory;
         }

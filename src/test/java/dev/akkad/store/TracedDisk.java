@@ -89,7 +89,9 @@ final class TracedDisk {
     /** Begins with what is below {@code root} now, all of it durable. */
     static TracedDisk of(Path root, TracedProcess process) throws IOException {
         TracedDisk disk = new TracedDisk(root, process, new TracedNames(root));
-        read(root).forEach((path, entry) -> {
+        SortedMap<Path, Entry> image = read(root);
+        restore(root, image); // without the files that images leave out
+        image.forEach((path, entry) -> {
             Inode inode = disk.names.create(path, entry.bytes == null && entry.target == null, entry.target);
             if (entry.bytes != null) {
                 disk.contents.put(inode, new Content(entry.bytes.unsafeArray(), entry.bytes.unsafeArray()));
@@ -261,7 +263,7 @@ final class TracedDisk {
             Content file = contents.get(inode);
             if (file == null) {
                 image.put(path, new Entry(null, inode.target()));
-            } else if (!isDriverDiary(path)) {
+            } else if (!isInfoLog(path)) {
                 boolean isSynced = Arrays.equals(file.written, file.synced);
                 image.put(path, new Entry(Bytes.wrap(isSynced ? file.synced : left(file, tails.get(), random)), null));
             }
@@ -299,14 +301,14 @@ final class TracedDisk {
     }
 
     /** Nobody reads these, and they would make equal images differ. */
-    private static boolean isDriverDiary(Path path) {
+    private static boolean isInfoLog(Path path) {
         return path.endsWith("LOG") || path.endsWith("LOG.old");
     }
 
     static SortedMap<Path, Entry> read(Path root) throws IOException {
         SortedMap<Path, Entry> image = new TreeMap<>();
         try (Stream<Path> walk = Files.walk(root)) {
-            for (Path path : walk.skip(1).filter(path -> !isDriverDiary(path)).toList()) {
+            for (Path path : walk.skip(1).filter(path -> !isInfoLog(path)).toList()) {
                 boolean isFile = Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
                 image.put(
                         path,

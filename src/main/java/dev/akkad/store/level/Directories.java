@@ -49,10 +49,10 @@ public final class Directories {
         }
     }
 
-    /** Forces the entry that names {@code path}, if this user may read the directory that holds it. */
+    /** Forces the entry that names {@code path}, in case a process that was killed has created it. */
     public static void syncName(Path path) throws IOException {
         Path parent = path.toAbsolutePath().getParent();
-        if (parent != null && Files.isReadable(parent)) {
+        if (parent != null && Files.isWritable(parent) && Files.isReadable(parent)) {
             sync(parent);
         }
     }

@@ -75,7 +75,8 @@ public final class SpaceGuard {
     /** Like {@link #start}, for a member with data. It may start while space is low, so that data can be deleted. */
     public synchronized void restart() throws IOException {
         read();
-        requireUsable(marks.stopBytes / 4);
+        // With no more than the deleted reserve, it could write nothing and would never be ready.
+        requireUsable(marks.reserveBytes + marks.stopBytes / 4);
         createReserve();
     }
 

@@ -44,7 +44,7 @@ final class CapacityIT {
     private static final int VALUE_BYTES = 256;
     private static final Duration RESTART_LIMIT = Duration.ofSeconds(15);
 
-    /** The store and the journal may each keep 64 MiB of garbage; the rest is for the log and the live keys. */
+    /** The store may keep 64 MiB of garbage and the journal a generation; the rest is for the log and the live keys. */
     private static final long DISK_BYTES_MAX = 192L << 20;
 
     private static final int HISTORY_MEBIBYTES = FULL ? 4096 : 384;

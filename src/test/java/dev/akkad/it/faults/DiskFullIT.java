@@ -44,6 +44,7 @@ final class DiskFullIT {
                 SmallVolume volume = FullDisk.volume(cluster, cluster.member(0))) {
             ClusterMember member = start(cluster, volume, driver);
             List<String> acknowledged = new ArrayList<>();
+            cluster.client(0).execute(Action.Write.put("k0000", "garbage for the defragmentation"), LIMIT);
             volume.leave(FullDisk.NEARLY_FULL_BYTES);
 
             FullDisk.putUntilRefused(cluster.client(0), acknowledged);
@@ -61,7 +62,7 @@ final class DiskFullIT {
                     .ok();
             FullDisk.assertAllThere(cluster.client(0), acknowledged);
 
-            // Taking the last byte while a table is being written would end the process.
+            // Taking the last byte between the guard's check and the native driver's write would end the process.
             volume.awaitRest(LIMIT);
             volume.leave(0);
             assertNotDefragmented(cluster);

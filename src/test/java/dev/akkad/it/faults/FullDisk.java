@@ -61,7 +61,7 @@ final class FullDisk {
         Random random = new Random(1);
         byte[] value = new byte[VALUE.length()];
         try (Bulk bulk = new Bulk(endpoint)) {
-            for (int i = 0; i < 1_300; i++) {
+            for (int i = 0; i < 1_750; i++) {
                 random.nextBytes(value);
                 bulk.put("f%04d".formatted(i), ByteString.copyFrom(value));
                 if (i % FILLING_AT_ONCE == 0) {

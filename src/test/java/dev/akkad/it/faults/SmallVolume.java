@@ -30,7 +30,7 @@ public final class SmallVolume implements AutoCloseable {
     private static final String FILLER = ".filler";
 
     private static final int CHUNK_BYTES = 1024 * 1024;
-    /** Longer than a member waits between two looks for garbage, at which it may rewrite its journal. */
+    /** Longer than a member waits between two looks for garbage, at which it may copy a table. */
     private static final Duration REST = Duration.ofSeconds(6);
 
     private final Process holder;
