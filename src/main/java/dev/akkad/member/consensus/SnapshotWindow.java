@@ -10,7 +10,8 @@ import java.util.zip.CRC32C;
  * The unacknowledged pieces of one snapshot transfer, and how many bytes of them there may be.
  *
  * <p>Each acknowledgement moves the limit one piece towards twice the product of the measured bandwidth and the
- * shortest round trip. So the link is full, and a broken connection loses little.
+ * shortest round trip. So the link is full, and a broken connection loses little. On a fast link the receiver's longest
+ * pause takes the place of the round trip, so that the sender reads on while the receiver syncs.
  */
 final class SnapshotWindow {
     static final int PIECE_BYTES_MAX = 256 * 1024;
@@ -18,6 +19,9 @@ final class SnapshotWindow {
 
     /** Enough for 100 MB/s at 150 ms, and within what Artery queues for a peer. */
     static final int BYTES_MAX = 64 * PIECE_BYTES_MAX;
+
+    /** About one sync of the receiver. A window for longer pauses would queue ahead of Raft's messages. */
+    private static final long PAUSE_NANOS_MAX = 10_000_000;
 
     /**
      * @param checksum CRC-32C of all pieces up to this one
@@ -32,6 +36,8 @@ final class SnapshotWindow {
     private long acknowledgedBytes;
     private long limitBytes = BYTES_MIN;
     private long roundTripNanosMin = Long.MAX_VALUE;
+    private long pauseNanos;
+    private long acknowledgedNanos = Long.MIN_VALUE;
     /** The acknowledgement of an earlier piece may be for either copy, and so measures no round trip. */
     private long resentBefore;
 
@@ -80,14 +86,17 @@ final class SnapshotWindow {
             bytes -= piece.data().length();
             acknowledgedBytes += piece.data().length();
             if (piece.offset() >= resentBefore && !piece.data().isEmpty()) {
+                long silentNanos = nowNanos - Math.max(acknowledgedNanos, piece.sentNanos());
+                pauseNanos = Math.min(PAUSE_NANOS_MAX, Math.max(pauseNanos, silentNanos));
                 adjust(piece.flightBytes(), Math.max(1, nowNanos - piece.sentNanos()));
             }
+            acknowledgedNanos = nowNanos;
         }
     }
 
     private void adjust(long flightBytes, long roundTripNanos) {
         roundTripNanosMin = Math.min(roundTripNanosMin, roundTripNanos);
-        double wanted = 2.0 * flightBytes * roundTripNanosMin / roundTripNanos;
+        double wanted = 2.0 * flightBytes * Math.max(roundTripNanosMin, pauseNanos) / roundTripNanos;
         boolean grows = limitBytes < wanted;
         limit(limitBytes + (grows ? PIECE_BYTES_MAX : -PIECE_BYTES_MAX));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,5 +37,30 @@ final class SnapshotWindowTest {
         }
 
         assertThat(100 * PIECES * pieceNanos / now).isGreaterThanOrEqualTo(percentUsed);
+    }
+
+    /** On a fast link: the sender reads a piece in 1 ms; the receiver takes half of that, and 8 ms for each sync. */
+    @Test
+    void theSenderGoesOnWhileTheReceiverSyncs() {
+        long readNanos = 1_000_000;
+        SnapshotWindow window = new SnapshotWindow();
+        Deque<Long> acknowledgements = new ArrayDeque<>();
+        long now = 0;
+        long readAt = 0;
+        long writtenAt = 0;
+
+        for (int offset = 1; offset <= PIECES; offset++) {
+            while (window.hasRoom()) {
+                readAt = Math.max(readAt, now) + readNanos;
+                boolean syncs = window.add(PIECE, false, now).offset() % 16 == 15;
+                writtenAt = Math.max(writtenAt, readAt) + readNanos / 2 + (syncs ? 8 * readNanos : 0);
+                acknowledgements.add(writtenAt);
+            }
+            assertThat(acknowledgements).hasSizeLessThanOrEqualTo(24);
+            now = acknowledgements.remove();
+            window.acknowledge(offset, now);
+        }
+
+        assertThat(100 * PIECES * readNanos / now).isGreaterThanOrEqualTo(97);
     }
 }
