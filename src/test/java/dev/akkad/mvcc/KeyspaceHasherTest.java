@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemoryStore;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
@@ -21,6 +24,8 @@ class KeyspaceHasherTest {
     private static final int KEYS = 4 * REVISIONS_PER_SEGMENT;
 
     private record Written(Revision revision, boolean tombstone, Bytes key, Bytes encoded) {}
+
+    private record Compact(long previous, long revision) {}
 
     private final List<Written> written = new ArrayList<>();
     private final HeadsOnly store = new HeadsOnly();
@@ -63,14 +68,15 @@ class KeyspaceHasherTest {
 
     /** etcd's definition, over everything that was ever written. */
     private KeyspaceHash expected(long compacted, long revision) {
-        Map<Bytes, Revision> newest = new HashMap<>();
-        List<Written> upToRevision = written.stream()
-                .filter(one -> one.revision().main() <= revision)
-                .toList();
-        upToRevision.forEach(one -> newest.put(one.key(), one.revision()));
+        return expected(compacted, revision, revision);
+    }
+
+    /** @param seenAt of the compacted puts, those count that are visible at this revision */
+    private KeyspaceHash expected(long compacted, long revision, long seenAt) {
+        Map<Bytes, Revision> newest = newestAt(seenAt);
         CRC32C crc = new CRC32C();
         crc.update(Bytes.utf8("key").unsafeArray());
-        for (Written one : upToRevision) {
+        for (Written one : upTo(revision)) {
             if (one.revision().main() > compacted
                     || (!one.tombstone() && one.revision().equals(newest.get(one.key())))) {
                 crc.update(RevisionCodec.encode(one.revision(), one.tombstone()).unsafeArray());
@@ -78,6 +84,16 @@ class KeyspaceHasherTest {
             }
         }
         return new KeyspaceHash((int) crc.getValue(), compacted, revision);
+    }
+
+    private List<Written> upTo(long revision) {
+        return written.stream().filter(one -> one.revision().main() <= revision).toList();
+    }
+
+    private Map<Bytes, Revision> newestAt(long revision) {
+        Map<Bytes, Revision> newest = new HashMap<>();
+        upTo(revision).forEach(one -> newest.put(one.key(), one.revision()));
+        return newest;
     }
 
     /** Puts or deletes {@code count} consecutive keys in one revision. */
@@ -133,6 +149,88 @@ class KeyspaceHasherTest {
                 keyspace = Keyspace.open(store, state, (key, lease) -> {});
             }
         }
+    }
+
+    /** So few keys that often none is left, or one is deleted and put again in the compacted revision. */
+    @Test
+    void fewKeysHashAndCompactAsDefinedWhileHashesAndDeletionsLag() {
+        for (long seed = 0; seed < 300; seed++) {
+            new KeyspaceHasherTest().runWithFewKeys(new Random(seed));
+        }
+    }
+
+    private void runWithFewKeys(Random random) {
+        Deque<Compact> hashing = new ArrayDeque<>();
+        for (int step = 0; step < 80; step++) {
+            long compacted = keyspace.compactRevision();
+            long revision = Math.max(1, Math.max(compacted, keyspace.revision() - random.nextInt(3)));
+            switch (random.nextInt(8)) {
+                case 0, 1, 2 -> changeFewKeys(random);
+                case 3 -> {
+                    if (revision > compacted) {
+                        keyspace.compact(revision);
+                        if (random.nextInt(5) > 0) {
+                            hashing.add(new Compact(compacted, revision));
+                        }
+                    }
+                }
+                case 4 -> Optional.ofNullable(hashing.poll()).ifPresent(this::compareHashOf);
+                case 5, 6 ->
+                    keyspace.compactSome(
+                            1 + random.nextInt(3),
+                            hashing.isEmpty() ? compacted : hashing.element().previous());
+                default -> {
+                    if (random.nextInt(4) == 0) {
+                        hashing.clear();
+                        Keyspace.Compacted state =
+                                new Keyspace.Compacted(compacted, keyspace.finishedCompactRevision());
+                        keyspace = Keyspace.open(store, state, (key, lease) -> {});
+                    }
+                    long seenAt = keyspace.anySurvives(revision) ? revision : compacted;
+                    assertThat(keyspace.hash(revision)).isEqualTo(expected(compacted, revision, seenAt));
+                }
+            }
+        }
+        for (boolean more = true; more; ) {
+            more = keyspace.compactSome(1, keyspace.compactRevision());
+        }
+        assertOnlyKeptRevisionsAreStored();
+    }
+
+    private void changeFewKeys(Random random) {
+        keyspace.begin();
+        for (int i = random.nextInt(3); i >= 0; i--) {
+            Bytes key = Bytes.utf8("k" + random.nextInt(3));
+            if (random.nextBoolean()) {
+                keyspace.delete(key);
+            } else {
+                keyspace.put(key, key, 0);
+            }
+        }
+        keyspace.end();
+    }
+
+    private void compareHashOf(Compact compact) {
+        long revision = compact.revision();
+        boolean isAnyKept = keyspace.anySurvives(revision)
+                || written.stream()
+                        .anyMatch(one -> one.tombstone() && one.revision().main() == revision);
+        assertThat(keyspace.hashOfCompaction(compact.previous(), revision))
+                .isEqualTo(expected(compact.previous(), revision, isAnyKept ? revision : compact.previous()));
+    }
+
+    private void assertOnlyKeptRevisionsAreStored() {
+        long compacted = keyspace.compactRevision();
+        Map<Bytes, Revision> newest = newestAt(compacted);
+        List<Revision> kept = written.stream()
+                .filter(one -> one.revision().main() > compacted
+                        || (one.revision().equals(newest.get(one.key()))
+                                && (!one.tombstone() || one.revision().main() == compacted)))
+                .map(Written::revision)
+                .toList();
+        List<Revision> stored = new ArrayList<>();
+        keyspace.heads(head -> stored.add(head.revision()));
+        assertThat(stored).isEqualTo(kept);
     }
 
     @Test
