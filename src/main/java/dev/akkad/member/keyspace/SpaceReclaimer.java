@@ -50,6 +50,9 @@ public final class SpaceReclaimer {
     private final QuotaWarning quota = new QuotaWarning();
     private boolean isPausing;
     private TableStore.@Nullable Steps defragmentation;
+    /** The store on which {@link #defragmentation} began. */
+    private @Nullable CheckpointStore defragmentedStore;
+
     private long defragmentingSinceNanos;
 
     private SpaceReclaimer(
@@ -153,6 +156,12 @@ public final class SpaceReclaimer {
     }
 
     private TableStore.Steps running() throws IOException {
+        CheckpointStore store = machineState.store();
+        if (store != defragmentedStore) {
+            // The keyspace has restarted. The old steps would not change the size that its new store reports.
+            endDefragmentation();
+            defragmentedStore = store;
+        }
         if (defragmentation == null) {
             LOG.info("starting to defragment the store: {}", sizes());
             defragmentingSinceNanos = env.clock().monotonicNanos();
@@ -167,6 +176,7 @@ public final class SpaceReclaimer {
             defragmentation.close();
             defragmentation = null;
         }
+        defragmentedStore = null;
         if (env.meters().store().isDefragmenting()) {
             env.meters().store().defragmentationEnded();
             env.meters().store().defragmentations.add(env.clock().monotonicNanos() - defragmentingSinceNanos);

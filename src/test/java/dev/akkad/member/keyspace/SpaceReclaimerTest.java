@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.Effect;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.PreRestart;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.member.ManualClock;
@@ -16,14 +17,19 @@ import dev.akkad.member.protocol.ReclaimCommand;
 import dev.akkad.member.protocol.ReclaimCommand.Reclaim;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.PendingRequests;
+import dev.akkad.mvcc.Revision;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.Identity;
 import dev.akkad.store.TableStore;
 import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SpaceReclaimerTest {
     private static final Duration STEP = Duration.ofMillis(80);
@@ -69,8 +75,12 @@ final class SpaceReclaimerTest {
     }
 
     private BehaviorTestKit<ReclaimCommand> started() {
+        return started(disk);
+    }
+
+    private BehaviorTestKit<ReclaimCommand> started(MemberPorts.Upkeep upkeep) {
         BehaviorTestKit<ReclaimCommand> kit = BehaviorTestKit.create(SpaceReclaimer.create(
-                member.env(), member.machineState(), member.inFlight(), member.maintenance(), disk));
+                member.env(), member.machineState(), member.inFlight(), member.maintenance(), upkeep));
         kit.getAllEffects();
         return kit;
     }
@@ -147,6 +157,44 @@ final class SpaceReclaimerTest {
         assertThat(disk.tables).isZero();
         assertThat(disk.defragmentations).isZero();
         assertThat(told).hasSize(2).allMatch(Outcome.Done.class::isInstance);
+    }
+
+    /** The store's size is what the quota counts and what the caller asks for next. */
+    @Test
+    void aDefragmentationShrinksTheStoreThatARestartedKeyspaceHasOpened(@TempDir Path directory) throws IOException {
+        try (DataDir data = DataDir.open(directory)) {
+            data.found(new Identity(1, 1, "m"));
+            member.machineState().storeOpened(withGarbage(data.openStore()));
+            BehaviorTestKit<ReclaimCommand> kit = started(new MemberPorts.Upkeep() {
+                @Override
+                public TableStore.Steps defragment() {
+                    return ((TableStore) member.machineState().store()).defragment();
+                }
+            });
+            member.maintenance().defragmentations.add(new Defragmentation(List.of(), keyspace.getRef()));
+            kit.run(Reclaim.INSTANCE);
+
+            member.machineState().closeStore();
+            try (TableStore next = data.openStore()) {
+                member.machineState().storeOpened(next);
+                assertThat(next.sizeBytes()).isGreaterThan(next.sizeInUseBytes());
+                finish(kit);
+
+                assertThat(keyspace.getAllReceived()).containsExactly(KeyspaceCommand.Defragmented.INSTANCE);
+                assertThat(next.sizeBytes()).isEqualTo(next.sizeInUseBytes());
+            }
+        }
+    }
+
+    private static TableStore withGarbage(TableStore store) throws IOException {
+        store.putRevision(new Revision(2, 0), false, Bytes.utf8("compacted"));
+        store.putRevision(new Revision(3, 0), false, Bytes.utf8("kept"));
+        store.applied(1, 1);
+        store.write(store.seal());
+        store.deleteRevision(new Revision(2, 0), false);
+        store.applied(2, 1);
+        store.write(store.seal());
+        return store;
     }
 
     @Test
