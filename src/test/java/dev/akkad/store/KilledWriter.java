@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
 
 /** A separate process that writes journal and store until it is killed, and prints what was acknowledged. */
 final class KilledWriter {
@@ -22,7 +23,8 @@ final class KilledWriter {
         dir.found(ME);
         LevelJournal journal = dir.openJournal();
         TableStore store = dir.openStore();
-        Thread reclaimer = new Thread(() -> defragmentForEver(store));
+        Semaphore written = new Semaphore(0);
+        Thread reclaimer = new Thread(() -> defragmentForEver(store, written));
         reclaimer.setDaemon(true);
         reclaimer.start();
         Random random = new Random(journal.lastSequence());
@@ -33,17 +35,18 @@ final class KilledWriter {
             long compactedTo = sequence % 50 == 0 ? sequence - 20 : 0;
             journal.append(List.of(new JournalLog.Record(sequence, sequence, Bytes.wrap(payload))), compactedTo);
             SCRIPT.write(store, 1);
+            written.release();
             long index = store.durableIndex();
             System.out.write((sequence + " " + index + "\n").getBytes(StandardCharsets.US_ASCII));
             System.out.flush();
         }
     }
 
-    private static void defragmentForEver(TableStore store) {
+    private static void defragmentForEver(TableStore store, Semaphore written) {
         try {
             while (true) {
+                written.acquireUninterruptibly();
                 store.defragmentAll();
-                Thread.onSpinWait();
             }
         } catch (IOException | RuntimeException e) {
             System.err.println(e);

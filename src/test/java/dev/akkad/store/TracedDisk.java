@@ -52,6 +52,7 @@ final class TracedDisk {
     record Entry(@Nullable Bytes bytes, @Nullable Path target) {}
 
     /** The arrays never change. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Content(byte[] written, byte[] synced) {}
 
     private static final class Descriptor {
@@ -71,6 +72,7 @@ final class TracedDisk {
      *
      * @param ends where the writes end that are not yet synced
      */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Mapping(Inode inode, byte[] finished, Deque<Integer> ends) {}
 
     private final Path root;
