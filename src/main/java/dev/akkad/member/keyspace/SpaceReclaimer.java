@@ -49,6 +49,9 @@ public final class SpaceReclaimer {
     private final MemberPorts.Upkeep disk;
     private final QuotaWarning quota = new QuotaWarning();
     private boolean isPausing;
+    /** Since the last check: a compaction asks for a step with each of its store writes. */
+    private boolean hasWarned;
+
     private TableStore.@Nullable Steps defragmentation;
     /** The store on which {@link #defragmentation} began. */
     private @Nullable CheckpointStore defragmentedStore;
@@ -93,6 +96,7 @@ public final class SpaceReclaimer {
     }
 
     private Behavior<ReclaimCommand> onCheck() {
+        hasWarned = false;
         CheckpointStore store = machineState.store();
         if (store != null) {
             quota.look(
@@ -125,7 +129,10 @@ public final class SpaceReclaimer {
         try {
             return disk.reclaim();
         } catch (IOException e) {
-            LOG.warn("cannot reclaim disk space: {}", e.getMessage());
+            if (!hasWarned) {
+                LOG.warn("cannot reclaim disk space: {}", e.getMessage());
+            }
+            hasWarned = true;
             return false;
         }
     }

@@ -118,8 +118,11 @@ final class StoreMaintenance {
         keyspace.tell(CompactSome.INSTANCE);
     }
 
+    /** As in etcd, the request's time-out does not cover the deletions, which take as long as there are revisions. */
     void answerWhenCompacted(PendingCompaction compaction) {
-        queues.compactions.add(compaction);
+        if (pending.begin(compaction.requestId())) {
+            queues.compactions.add(compaction);
+        }
     }
 
     void hashed(Machine of) {

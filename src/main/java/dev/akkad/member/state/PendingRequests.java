@@ -217,7 +217,7 @@ public final class PendingRequests {
     }
 
     /**
-     * Marks a read as started.
+     * Marks a read, or the deletions of a physical compaction, as started.
      *
      * @return false if the client is no longer waiting: skip the read
      */

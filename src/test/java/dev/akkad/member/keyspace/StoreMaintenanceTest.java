@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
@@ -125,6 +126,14 @@ final class StoreMaintenanceTest {
 
         assertThat(first).singleElement().isInstanceOf(Outcome.Done.class);
         assertThat(second).isEmpty();
+    }
+
+    @Test
+    void anAppliedPhysicalCompactionDoesNotTimeOut() {
+        List<Outcome> answers = overwriteAndCompact();
+        member.inFlight().pending.expire(Long.MAX_VALUE, waiting -> EtcdError.TIMEOUT);
+        hashOne();
+        assertThat(answers).singleElement().isInstanceOf(Outcome.Done.class);
     }
 
     @Test
