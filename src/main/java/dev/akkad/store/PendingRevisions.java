@@ -1,22 +1,27 @@
 package dev.akkad.store;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.table.Row;
 import dev.akkad.store.table.TableCursor;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revisions that are not yet durable, as an overlay on those on disk.
+ * The puts and removals of revisions that are not yet durable, as an overlay on those on disk.
  *
- * <p>A record leaves this map only after it is durable, so a reader that looks here first and on disk second misses
- * nothing. If a revision is in both, the record here wins.
+ * <p>A change is forgotten only after it is durable, and a row before its removal. So a reader misses nothing if it
+ * looks at the removals first, then at the rows, then on disk.
  */
 final class PendingRevisions {
     /** Opens a cursor on the durable revisions. */
@@ -28,55 +33,67 @@ final class PendingRevisions {
     /** What a scan visits: whole records, or their heads. */
     record Form<T>(Durable<T> durable, Function<T, Revision> revision, Function<Row, T> ofPending) {}
 
-    /** A row that is put, or null for a removal. */
-    record Change(@Nullable Row row) {
-        static final Change REMOVAL = new Change(null);
+    private static final Comparator<Row> BY_REVISION = Comparator.comparing(Row::revision);
+
+    /** Ascending. Not linked: one dead node in the old generation would keep all later ones alive. */
+    private final List<Row> rows = new ArrayList<>();
+
+    private final NavigableSet<Revision> removed = new ConcurrentSkipListSet<>();
+
+    synchronized void put(Row row) {
+        rows.add(row);
     }
 
-    private final ConcurrentNavigableMap<Revision, Change> pending = new ConcurrentSkipListMap<>();
-
-    void stage(Revision revision, Change change) {
-        pending.put(revision, change);
+    void remove(Revision revision) {
+        removed.add(revision);
     }
 
-    @Nullable
-    Change find(Revision revision) {
-        return pending.get(revision);
+    boolean isRemoved(Revision revision) {
+        return removed.contains(revision);
     }
 
-    /** Forgets the changes of a batch that is durable now. A removal that was staged since then stays. */
+    synchronized @Nullable Row find(Revision revision) {
+        int at = ceiling(revision);
+        return at < rows.size() && rows.get(at).revision().equals(revision) ? rows.get(at) : null;
+    }
+
+    private synchronized List<Row> between(Revision from, Revision to) {
+        return new ArrayList<>(rows.subList(ceiling(from), ceiling(to)));
+    }
+
+    private int ceiling(Revision revision) {
+        int at = Collections.binarySearch(rows, new Row(revision, false, Bytes.EMPTY), BY_REVISION);
+        return at < 0 ? -at - 1 : at;
+    }
+
+    /** Forgets the changes of the oldest batch, which is durable now. */
     void forget(StagedBatch durable) {
-        durable.rows.forEach(row -> pending.remove(row.revision(), new Change(row)));
-        durable.removed.forEach(revision -> pending.remove(revision, Change.REMOVAL));
+        synchronized (this) {
+            rows.subList(0, durable.rows.size()).clear();
+        }
+        durable.removed.forEach(removed::remove);
     }
 
-    /** Visits {@code fromMain} ≤ main &lt; {@code toMain}, pending and durable merged, in ascending order. */
+    /** Visits {@code fromMain} ≤ main &lt; {@code toMain}, durable and then pending, in ascending order. */
     <T> void scan(Form<T> form, long fromMain, long toMain, Predicate<T> visitor) throws IOException {
         Revision from = new Revision(Math.max(fromMain, 0), 0);
         Revision to = new Revision(toMain, 0);
         if (toMain <= from.main()) {
             return;
         }
-        // Copy the pending records before opening the cursor: a record being written is then in at least one of them.
-        List<Map.Entry<Revision, Change>> staged =
-                List.copyOf(pending.subMap(from, to).entrySet());
-        try (TableCursor<T> cursor = form.durable.between(from, to)) {
-            T disk = cursor.next();
-            for (Map.Entry<Revision, Change> memory : staged) {
-                for (int order;
-                        disk != null && (order = form.revision.apply(disk).compareTo(memory.getKey())) <= 0; ) {
-                    if (order < 0 && !visitor.test(disk)) {
-                        return;
-                    }
-                    disk = cursor.next();
-                }
-                Row row = memory.getValue().row();
-                if (row != null && !visitor.test(form.ofPending.apply(row))) {
+        Set<Revision> hidden = new HashSet<>(removed.subSet(from, to));
+        List<Row> pending = between(from, to);
+        Revision firstPending = pending.isEmpty() ? to : pending.get(0).revision();
+        try (TableCursor<T> cursor = form.durable.between(from, firstPending)) {
+            for (T record = cursor.next(); record != null; record = cursor.next()) {
+                if (!hidden.contains(form.revision.apply(record)) && !visitor.test(record)) {
                     return;
                 }
             }
-            while (disk != null && visitor.test(disk)) {
-                disk = cursor.next();
+        }
+        for (Row row : pending) {
+            if (!hidden.contains(row.revision()) && !visitor.test(form.ofPending.apply(row))) {
+                return;
             }
         }
     }

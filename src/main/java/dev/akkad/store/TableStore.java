@@ -5,7 +5,6 @@ import static dev.akkad.base.Checks.check;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
-import dev.akkad.store.PendingRevisions.Change;
 import dev.akkad.store.StagingArea.Part;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state machine's store: {@link Tables} with write-behind.
  *
- * <p>One thread stages and seals, one writes sealed batches, and any number read. Readers look first in a map of the
+ * <p>One thread stages and seals, one writes sealed batches, and any number read. Readers look first at the
  * revisions that are not yet durable; the other buckets are entirely in memory. Each batch is one commit that includes
  * the applied index, so the disk always reflects an exact prefix of the log.
  *
@@ -83,14 +82,14 @@ public final class TableStore implements CheckpointStore {
     public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
         Row row = new Row(revision, tombstone, encodedKeyValue);
         int keyBytes = StoreFormat.revisionKeyBytes(tombstone);
-        revisions.stage(revision, new Change(row));
+        revisions.put(row);
         staging.unapplied().rows.add(row);
         countStaged(keyBytes, encodedKeyValue, (long) keyBytes + encodedKeyValue.length());
     }
 
     @Override
     public void deleteRevision(Revision revision, boolean tombstone) {
-        revisions.stage(revision, Change.REMOVAL);
+        revisions.remove(revision);
         staging.unapplied().removed.add(revision);
         countStaged(StoreFormat.revisionKeyBytes(tombstone), null, 0);
     }
@@ -136,10 +135,13 @@ public final class TableStore implements CheckpointStore {
     /** Throws instead of returning null if a successor of this store may have removed the revision. */
     @Override
     public @Nullable Bytes revision(Revision revision) {
-        Change pending = revisions.find(revision);
+        if (revisions.isRemoved(revision)) {
+            return null;
+        }
+        Row pending = revisions.find(revision);
         try {
-            Row row = pending != null ? pending.row() : tables.row(revision);
-            if (pending == null && row == null) {
+            Row row = pending != null ? pending : tables.row(revision);
+            if (row == null) {
                 tables.requireWhole(this);
             }
             return row == null || row.tombstone() ? null : row.value();
