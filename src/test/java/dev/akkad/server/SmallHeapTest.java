@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 class SmallHeapTest {
     private long used;
     private long alive;
-    private long processorMillis;
-    private final SmallHeap heap = new SmallHeap(() -> used, () -> processorMillis, () -> used = alive);
+    private final SmallHeap heap = new SmallHeap(() -> used, () -> used = alive);
 
     /** The MiB in use after a check. */
     private long check(long usedMebibytes, long aliveMebibytes) {
@@ -28,15 +27,15 @@ class SmallHeapTest {
     }
 
     @Test
-    void waitsUntilAHeavyLoadIsOver() {
-        processorMillis += 7_000;
-        assertThat(check(60, 12)).isEqualTo(60);
-        processorMillis += 6_000;
-        assertThat(check(60, 12)).isEqualTo(12);
+    void waitsWhileTheHeapGrowsFast() {
+        assertThat(check(70, 12)).isEqualTo(70);
+        assertThat(check(80, 12)).isEqualTo(12);
+        assertThat(check(61, 12)).isEqualTo(61);
     }
 
     @Test
     void leavesALargeHeapToTheCollector() {
+        assertThat(check(70, 12)).isEqualTo(70);
         assertThat(check(97, 12)).isEqualTo(97);
     }
 }
