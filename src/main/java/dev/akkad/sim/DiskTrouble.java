@@ -63,8 +63,13 @@ final class DiskTrouble implements DiskFaults {
     void fill(boolean isFull) {
         full.clear();
         if (isFull) {
-            full.addAll(EnumSet.of(File.JOURNAL, File.STORE, File.SNAPSHOT));
+            full.addAll(EnumSet.allOf(File.class));
         }
+    }
+
+    /** The disk is full whenever this file is written. */
+    void fill(File file) {
+        full.add(file);
     }
 
     /** The store refuses writes, although no lack of space is reported. */

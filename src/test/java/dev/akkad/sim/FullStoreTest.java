@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.store.memory.DiskFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,27 +36,58 @@ final class FullStoreTest {
         }
     }
 
+    /** Of 130,000 obsolete revisions, a compaction may delete 100,000 between two store writes. */
     @Test
-    void aCompactionWaitsForTheStore() {
+    void aCompactionWaitsForTheStoreButItsCallerNotForEver() {
         play(stage -> {
             SimMember member = stage.leader();
             List<Request.Op> puts = IntStream.range(0, 100)
                     .mapToObj(i -> (Request.Op) Stage.put("k" + i, 1, 0))
                     .toList();
-            for (int i = 0; i < 400; i++) {
+            for (int i = 0; i < 1300; i++) {
                 stage.ask(member, new Request.Txn(List.of(), puts, List.of()));
             }
             stage.pass(Duration.ofSeconds(1));
             member.trouble().stickStore(true);
 
-            List<Outcome> compacted = stage.send(member, new Question.Submit(new Request.Compact(400, true)));
-            stage.pass(Duration.ofSeconds(2));
-
+            List<Outcome> first = stage.send(member, new Question.Submit(new Request.Compact(1299, true)));
+            stage.await("the compaction is answered", () -> !first.isEmpty());
+            assertThat(first).containsExactly(new Outcome.Refused(EtcdError.TIMEOUT));
             assertThat(member.process().hosted().backlog().unstoredBytes())
                     .as("one for each removal")
-                    .isBetween(1000L, 12_000L);
+                    .isBetween(100_000L, 102_000L);
+
+            List<Outcome> second = stage.send(member, new Question.Submit(new Request.Compact(1300, true)));
+            stage.pass(Duration.ofSeconds(2));
+            assertThat(second).isEmpty();
             member.trouble().stickStore(false);
-            stage.response(compacted);
+            stage.response(second);
+        });
+    }
+
+    @Test
+    void theAdoptionOfASnapshotWaitsForSpace() {
+        Options shortLog =
+                Scenario.GUARDS.options(1).with(Setting.SNAPSHOT_ENTRIES, 10).with(Setting.CATCH_UP_ENTRIES, 5);
+        play(shortLog, stage -> {
+            SimMember leader = stage.leader();
+            SimMember behind = stage.followers().get(0);
+            // The second snapshot arrives while the first one waits.
+            for (int snapshot = 0; snapshot < 2; snapshot++) {
+                stage.isolate(behind);
+                for (int i = 0; i < 50; i++) {
+                    stage.ask(leader, new Request.DeleteRange(KeyRange.single(Bytes.utf8("k")), false));
+                }
+                stage.pass(Duration.ofSeconds(70));
+                behind.trouble().fill(DiskFaults.File.ADOPTION);
+                stage.world.network().mend();
+                stage.pass(Duration.ofSeconds(10));
+            }
+            long applied = leader.node().status().raft().applied();
+            assertThat(behind.node().status().raft().applied()).isLessThan(applied - 50);
+
+            behind.trouble().fill(false);
+            stage.await("it has caught up", () -> behind.node().status().raft().applied() >= applied);
         });
     }
 

@@ -7,6 +7,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.Clock;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReadWork;
@@ -46,6 +47,8 @@ final class StoreMaintenance {
     record Storing(WriteBehind batches, StoreSchedule schedule, StoreWrites writes) {}
 
     private final MemberSettings.Maintenance settings;
+    private final Duration requestTimeout;
+    private final Clock clock;
     private final MachineState machineState;
     private final PendingRequests pending;
     private final MaintenanceQueues queues;
@@ -61,6 +64,7 @@ final class StoreMaintenance {
     /** For each compaction that is being hashed, oldest first, the compact revision before it. */
     private final Queue<Long> hashing = new ArrayDeque<>();
 
+    private long deletedMillis;
     private long removedAtWrite;
     private long removedAtPreviousWrite;
     private List<Long> defragments = new ArrayList<>();
@@ -80,6 +84,8 @@ final class StoreMaintenance {
             ActorRef<KeyspaceCommand> keyspace,
             TimerScheduler<KeyspaceCommand> timers) {
         this.settings = shared.env().settings().upkeep();
+        this.requestTimeout = shared.env().settings().timing().requestTimeout();
+        this.clock = shared.env().clock();
         this.machineState = shared.machineState();
         this.pending = shared.inFlight().pending;
         this.queues = shared.maintenance();
@@ -140,10 +146,10 @@ final class StoreMaintenance {
             return; // hashed() resumes the compaction
         }
         if (machine.removedRevisions() - removedAtWrite >= REMOVALS_AHEAD_MAX) {
-            schedule.hurry();
-            timers.startSingleTimer(CompactSome.INSTANCE, Duration.ofMillis(StoreSchedule.HURRIED_MILLIS));
+            awaitStore();
             return;
         }
+        deletedMillis = clock.monotonicMillis();
         if (more && deleteBatch(upTo)) {
             timers.startSingleTimer(CompactSome.INSTANCE, settings.compactionPause());
         }
@@ -151,6 +157,15 @@ final class StoreMaintenance {
         schedule.hurry(); // the database shrinks only once the deletions are written
         answerCompactions();
         advanceDefragment();
+    }
+
+    /** If the store is stuck, as on a full disk, the callers of physical compactions time out after all. */
+    private void awaitStore() {
+        if (clock.monotonicMillis() - deletedMillis >= requestTimeout.toMillis()) {
+            queues.compactions.forEach(compaction -> pending.putBack(compaction.requestId()));
+        }
+        schedule.hurry();
+        timers.startSingleTimer(CompactSome.INSTANCE, Duration.ofMillis(StoreSchedule.HURRIED_MILLIS));
     }
 
     /** @return whether there is more to delete */

@@ -6,6 +6,7 @@ import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
 import dev.akkad.store.TableStore;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.level.NoSpaceException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
@@ -49,7 +50,11 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
 
     @Override
     public void adopt(long index) throws IOException {
-        directory.adopt(index);
+        try {
+            directory.adopt(index);
+        } catch (IOException e) {
+            throw NoSpaceException.ifFull(e);
+        }
     }
 
     @Override

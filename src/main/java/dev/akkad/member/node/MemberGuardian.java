@@ -60,6 +60,7 @@ import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.WatchSessions;
 import dev.akkad.member.watch.WatchSettings;
+import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +91,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private static final Props DEFAULT = Props.empty();
     private static final int EXIT_DELAYS_MAX = 9;
     private static final Duration EXIT_DELAY_MIN = Duration.ofSeconds(1);
+    private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
 
     /** The first message; carries what the guardian is built from. */
     record Start(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision)
@@ -97,6 +99,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
 
     /** Timer of a removed member: exit now, or wait up to {@code left} more times. */
     private record Leave(int left) implements GuardianCommand.Internal {}
+
+    private record RetryAdoption(long index) implements GuardianCommand.Internal {}
 
     private final MemberContext member;
     private final MemberEnvironment env;
@@ -256,6 +260,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessage(LeadershipChanged.class, this::onLeadershipChanged)
                 .onMessageEquals(MembersChanged.INSTANCE, this::onMembersChanged)
                 .onMessage(AdoptSnapshot.class, this::onAdoptSnapshot)
+                .onMessage(RetryAdoption.class, retry -> adopt(retry.index()))
                 .onMessage(DiscardSnapshots.class, this::onDiscardSnapshots)
                 .onMessage(Fatal.class, this::onFatal)
                 .onMessage(FromPeer.class, this::onFromPeer)
@@ -377,25 +382,33 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
 
     private Behavior<GuardianCommand> onTerminated(Terminated child) {
         if (child.getRef().path().equals(keyspace.path()) && adopting.isPresent()) {
-            long index = adopting.get();
-            adopting = Optional.empty();
-            try {
-                ports.stores().adopt(index);
-                machineState.storeReplaced(); // or a repeated request would be accepted before the new store is open
-                // The leader's data needs no initial check, which could wait for a dead peer until the next snapshot.
-                machineState.initialCorruptionCheck.skip();
-                machineState.bootstrapDefragmentation.skip(); // the store is newly written
-                env.meters().raft().adopting.decrement();
-                Milestones.appliedSnapshot(index);
-            } catch (IOException e) {
-                return onFatal(
-                        new Fatal(ExitReason.DISK, "cannot adopt the snapshot at " + index + ": " + e.getMessage(), e));
-            }
-            keyspace = spawnKeyspace();
-            return this;
+            return adopt(adopting.get());
         }
         return onFatal(
                 new Fatal(ExitReason.INVARIANT, "actor " + child.getRef().path().name() + " stopped", null));
+    }
+
+    /** Call while no keyspace runs. */
+    private Behavior<GuardianCommand> adopt(long index) {
+        try {
+            ports.stores().adopt(index);
+        } catch (NoSpaceException e) {
+            getContext().getLog().warn("the snapshot at {} waits for space: {}", index, e.getMessage());
+            getContext().scheduleOnce(SPACE_RETRY, getContext().getSelf(), new RetryAdoption(index));
+            return this;
+        } catch (IOException e) {
+            return onFatal(
+                    new Fatal(ExitReason.DISK, "cannot adopt the snapshot at " + index + ": " + e.getMessage(), e));
+        }
+        adopting = Optional.empty();
+        machineState.storeReplaced(); // or a repeated request would be accepted before the new store is open
+        // The leader's data needs no initial check, which could wait for a dead peer until the next snapshot.
+        machineState.initialCorruptionCheck.skip();
+        machineState.bootstrapDefragmentation.skip(); // the store is newly written
+        env.meters().raft().adopting.decrement();
+        Milestones.appliedSnapshot(index);
+        keyspace = spawnKeyspace();
+        return this;
     }
 
     private Behavior<GuardianCommand> onFatal(Fatal fatal) {

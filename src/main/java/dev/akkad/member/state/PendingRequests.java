@@ -234,7 +234,7 @@ public final class PendingRequests {
         return true;
     }
 
-    /** Lets a read that ended without a response expire again, at the latest together with newer requests. */
+    /** Reverts {@link #begin}: the request expires again, at the latest together with newer requests. */
     public void putBack(long id) {
         Waiting waiting = byId.get(id);
         if (waiting == null) {

@@ -11,7 +11,7 @@ public interface DiskFaults {
         JOURNAL,
         STORE,
         SNAPSHOT,
-        /** A received snapshot replaces the store; that needs no free space. */
+        /** A received snapshot replaces the store. */
         ADOPTION
     }
 
