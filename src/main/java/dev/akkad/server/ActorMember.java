@@ -83,6 +83,9 @@ public final class ActorMember implements RunningMember {
         Metrics metrics = MemberWiring.metrics(settings);
         CompletableFuture<Integer> termination = new CompletableFuture<>();
         try {
+            if (DataDir.isFormat1(settings.dataDir())) {
+                Certificates.open(settings.security()); // a refusal must come while the previous release can return
+            }
             DataDir directory = DataDir.open(settings.dataDir(), settings.walDir(), MemberWiring.directory(settings));
             try {
                 Certificates certificates = Certificates.open(settings.security());

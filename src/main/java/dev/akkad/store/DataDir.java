@@ -167,15 +167,17 @@ public final class DataDir implements Closeable {
         journalLock = JournalHome.prepare(layout, walDir);
         if (identity == null) {
             layout.deletePartialFiles();
-            Migration.deleteFormat1(layout);
+            Migration.deleteFormat1Stores(layout);
             discard(index -> true);
             space.start();
             return;
         }
         long current = identity.store();
         tables = Tables.open(layout.existingStore(current), settings.store());
-        Migration.deleteFormat1(layout);
+        Migration.deleteFormat1Journal(layout);
         verifiedJournal = JournalVerification.of(layout.journal(), layout.journalMark());
+        Migration.deleteFormat1Stores(layout);
+        JournalHome.deleteMoved(layout);
         layout.deletePartialFiles();
         discard(index -> index <= current); // only the journal knows whether a newer one must still be adopted
         if (space.low()) {

@@ -34,10 +34,9 @@ final class JournalHome {
             }
         }
         requirePresent(layout);
-        Path inside = layout.member().resolve("journal");
         if (!Files.isSymbolicLink(link) && Files.isDirectory(link)) { // a copy that followed the link
             if (Files.exists(layout.journal())) {
-                Directories.rename(layout.journal(), inside);
+                Directories.rename(layout.journal(), layout.member().resolve("journal"));
             }
             Directories.delete(link);
         }
@@ -49,12 +48,14 @@ final class JournalHome {
         }
         claim(layout);
         Directories.sync(link); // a killed process may have made the journal's directory
-        // Format 1 inside and format 2 outside is no interrupted move, but a backup copied over the directory.
-        if (JournalFiles.exists(layout.journal())
-                && (JournalFiles.isFormat1(layout.journal()) || !JournalFiles.isFormat1(inside))) {
-            Directories.delete(inside);
-        }
         return DirectoryLock.take(link);
+    }
+
+    /** Deletes the journal that a move left inside. Verify the one outside first: a copied backup looks the same. */
+    static void deleteMoved(DataDirLayout layout) throws IOException {
+        if (Files.exists(layout.journalHome()) && JournalFiles.exists(layout.journal())) {
+            Directories.delete(layout.member().resolve("journal"));
+        }
     }
 
     /** Records which data directory owns the journal: a copy has the same link, and must not write to it. */

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Migration {
     private static final Logger LOG = LoggerFactory.getLogger(Migration.class);
-    private static final long PROGRESS_BYTES = 256L << 20;
+    private static final long TABLES_PER_PROGRESS_LINE = 8;
     /** At most what a table adds to a record, beside a second copy of the key-value without its value. */
     private static final int RECORD_OVERHEAD_BYTES = 80;
 
@@ -73,7 +73,8 @@ final class Migration {
             List<Copy> copies = plan();
             IdentityFile identity = former.withStore(DataDirLayout.index(copies.get(0).from));
             commit(copies, identity);
-            deleteFormat1(layout);
+            deleteFormat1Journal(layout);
+            deleteFormat1Stores(layout);
             LOG.info("migrated {} to format 2", layout.root());
             return identity;
         }
@@ -102,7 +103,7 @@ final class Migration {
         return copies;
     }
 
-    private static Copy plan(Path from, Path to) throws IOException {
+    private Copy plan(Path from, Path to) throws IOException {
         LevelFiles files = LevelFiles.verify(from);
         try (StoreView view = new Format1View(from, files)) {
             return new Copy(from, files, digest(view, "read", from), to);
@@ -169,7 +170,7 @@ final class Migration {
     }
 
     /** The meta record counts with its index and term only: each format measures its size in its own way. */
-    private static Digest digest(StoreView view, String verb, Path directory) throws IOException {
+    private Digest digest(StoreView view, String verb, Path directory) throws IOException {
         CRC32C crc = new CRC32C();
         crc.update(numbers(view.meta().index(), view.meta().term()));
         long[] records = {0};
@@ -196,13 +197,14 @@ final class Migration {
                 .flip();
     }
 
-    private static void walk(StoreView view, String verb, Path directory, SnapshotFormat.Sink sink) throws IOException {
+    private void walk(StoreView view, String verb, Path directory, SnapshotFormat.Sink sink) throws IOException {
+        long step = TABLES_PER_PROGRESS_LINE * settings.store().tableBytes();
         long bytes = 0;
         while (view.next()) {
             sink.record(view.key(), view.value());
             long before = bytes;
             bytes += view.key().length + view.value().length;
-            if (bytes / PROGRESS_BYTES > before / PROGRESS_BYTES) {
+            if (bytes / step > before / step) {
                 LOG.info(
                         "migration: {} {} of {} MiB of {}",
                         verb,
@@ -243,8 +245,8 @@ final class Migration {
         return paths;
     }
 
-    /** For a directory that is not founded, or whose identity of format 2 is durable and whose store is verified. */
-    static void deleteFormat1(DataDirLayout layout) throws IOException {
+    /** Call once the identity of format 2 is durable. */
+    static void deleteFormat1Journal(DataDirLayout layout) throws IOException {
         // Without generations, these files are all that there is of the journal.
         if (!entries(layout.journal(), Files::isDirectory).isEmpty()) {
             if (Files.deleteIfExists(layout.journal().resolve("CURRENT"))) {
@@ -252,6 +254,10 @@ final class Migration {
             }
             delete(entries(layout.journal(), Files::isRegularFile));
         }
+    }
+
+    /** For a directory that is not founded, or whose store and journal of format 2 are verified. */
+    static void deleteFormat1Stores(DataDirLayout layout) throws IOException {
         delete(layout.named("(store|incoming)-\\d+"));
     }
 

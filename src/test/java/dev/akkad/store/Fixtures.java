@@ -26,7 +26,7 @@ public final class Fixtures {
 
     /** Small generations, so that they end early. */
     public static LevelSettings small(LevelDriver driver) {
-        return LevelSettings.journal().withDriver(driver).withGenerationBytes(64 * 1024);
+        return new LevelSettings(driver, 64 * 1024, true);
     }
 
     static DataDir.Settings settings(LevelDriver driver) {

@@ -39,6 +39,7 @@ final class MigrationTest {
 
     private static final long PLENTY = Long.MAX_VALUE / 2;
     private static final long RECEIVED = 9_000;
+    private static final String PROGRESS = " \\d+ of \\d+ MiB of .*";
 
     @TempDir
     Path temp;
@@ -108,6 +109,7 @@ final class MigrationTest {
     /** As {@code --wal-dir} of format 1 left it. */
     private static void moveJournal(Path directory, Path walDir) throws IOException {
         JournalHome.prepare(new DataDirLayout(directory), walDir).close();
+        Directories.delete(directory.resolve("member/journal"));
     }
 
     private static List<String> names(Path directory) throws IOException {
@@ -140,6 +142,7 @@ final class MigrationTest {
         assertThat(before.store()).isNotEmpty().isEqualTo(stored);
         assertThat(before.journal()).isNotEmpty();
         assertThat(logged.all())
+                .filteredOn(line -> !line.matches(".*" + PROGRESS))
                 .containsExactly(
                         "migrating " + data + " to format 2; afterwards earlier releases cannot open it",
                         "migration: copying " + stored.size() + " records of " + member.resolve("store-0"),
@@ -307,6 +310,35 @@ final class MigrationTest {
                 .hasMessageContaining("is of format 1, but the journal in");
 
         assertThat(FileTree.hashes(temp)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupOfFormat2ThatDoesNotFitTheWalDirIsRefusedWithNothingDeleted(boolean isMigrated) throws IOException {
+        Path backup = SMALL.unpackTo(temp.resolve("backup"));
+        goOn(backup);
+        moveJournal(SMALL.unpackTo(data), temp.resolve("wal"));
+        if (isMigrated) {
+            start(data, null);
+        }
+        Fixtures.copy(backup, data);
+        Map<Path, String> before = FileTree.hashes(temp);
+
+        assertThatThrownBy(() -> start(data, null)).isInstanceOf(JournalDamagedException.class);
+
+        assertThat(FileTree.hashes(temp)).isEqualTo(before);
+    }
+
+    @Test
+    void eachPassLogsItsProgress() throws IOException {
+        TableSettings tiny = new TableSettings(16 * 1024, true);
+        DataDir.Settings usual = settings(() -> PLENTY);
+        DataDir.open(SMALL.unpackTo(data), new DataDir.Settings(usual.journal(), tiny, usual.marks(), null, false))
+                .close();
+
+        for (String pass : List.of("read", "copied", "verified")) {
+            assertThat(logged.all()).anyMatch(line -> line.matches("migration: " + pass + PROGRESS));
+        }
     }
 
     @Test

@@ -249,16 +249,21 @@ final class PowerCutIT {
 
     /** With {@code --wal-dir}, the journal is either there already or moves there at the same start. */
     @ParameterizedTest
-    @CsvSource({"killed, NATIVE, false", "stopped, JAVA --wal-dir, true", "stopped, NATIVE --wal-dir --keep-log, false"
+    @CsvSource({
+        "31d0aa7, killed, NATIVE, false",
+        "31d0aa7, stopped, JAVA --wal-dir, true",
+        "92202e4, stopped, NATIVE --wal-dir --keep-log, false"
     })
-    void whileFormat1IsMigrated(String sample, String words, boolean isJournalOutside) throws IOException {
-        Released released = new Released("31d0aa7", sample);
+    void whileFormat1IsMigrated(String release, String sample, String words, boolean isJournalOutside)
+            throws IOException {
+        Released released = new Released(release, sample);
+        Path undisturbed = released.unpackTo(temp.resolve("undisturbed"));
+        Integer[] log = log(undisturbed).toArray(Integer[]::new);
         Contents before;
-        try (DataDir directory =
-                DataDir.open(released.unpackTo(temp.resolve("undisturbed")), Fixtures.settings(LevelDriver.AUTO))) {
+        try (DataDir directory = DataDir.open(undisturbed, Fixtures.settings(LevelDriver.AUTO))) {
             before = Contents.of(directory);
         }
-        Files.delete(released.unpackTo(data).resolve("member/reserve"));
+        Files.deleteIfExists(released.unpackTo(data).resolve("member/reserve"));
         if (isJournalOutside) {
             Path home = Files.createDirectories(data.resolveSibling("wal/akkad-1"));
             Files.move(data.resolve("member/journal"), home.resolve("journal"));
@@ -277,9 +282,19 @@ final class PowerCutIT {
                         .isGreaterThanOrEqualTo(promises.getOrDefault("journal", 0L));
             }
             assertThat(data.resolve("member/store-0")).doesNotExist();
+            assertThat(log(data)).startsWith(log);
         });
         assertCalled(cuts.during(command("migrate", words)), "unlink", "/store-0/CURRENT", 1);
         cuts.duringRecovery(command("migrate", words));
+    }
+
+    /** A hash of each record of the history and the journal. */
+    private static List<Integer> log(Path data) throws IOException {
+        List<Integer> hashes = new ArrayList<>();
+        try (OfflineStore offline = new OfflineStore(data)) {
+            offline.replay(record -> hashes.add(record.hashCode()));
+        }
+        return hashes;
     }
 
     /** @param store as the stream of a snapshot */

@@ -26,10 +26,6 @@ public record LevelSettings(LevelDriver driver, int generationBytes, boolean syn
         return new LevelSettings(other, generationBytes, sync);
     }
 
-    public LevelSettings withGenerationBytes(int bytes) {
-        return new LevelSettings(driver, bytes, sync);
-    }
-
     public LevelSettings withoutSync() {
         return new LevelSettings(driver, generationBytes, false);
     }

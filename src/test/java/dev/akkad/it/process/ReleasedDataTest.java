@@ -1,16 +1,20 @@
 package dev.akkad.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Ports;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
+import dev.akkad.store.DataDir;
 import dev.akkad.store.Released;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +34,25 @@ final class ReleasedDataTest {
 
         assertThat(contents(dataDirectory)).isEqualTo(released.expected());
         assertThat(contents(dataDirectory)).as("after a restart").isEqualTo(released.expected());
+    }
+
+    @Test
+    void aStartThatIsRefusedForItsCertificateDoesNotMigrate() throws Exception {
+        Path data = new Released("31d0aa7", "stopped").unpackTo(root.resolve("data"));
+        Path unusable = Files.writeString(root.resolve("server.pem"), "no certificate");
+        String client = "https://127.0.0.1:" + Ports.free(1).get(0);
+        ServerSettings settings = ServerSettings.of(
+                List.of(
+                        "--data-dir=" + data,
+                        "--listen-client-urls=" + client,
+                        "--advertise-client-urls=" + client,
+                        "--cert-file=" + unusable,
+                        "--key-file=" + unusable),
+                Map.of());
+
+        assertThatThrownBy(() -> ActorMember.start(settings)).hasMessageContaining("PEM");
+
+        assertThat(DataDir.isFormat1(data)).isTrue();
     }
 
     /** Starts the member, asks it for all it holds, and stops it. */
