@@ -27,6 +27,7 @@ import dev.akkad.member.state.RaftState;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,23 +59,28 @@ public final class Reader {
     private final Identities identities;
     private final Queue<ReadWork> work;
     private final ReadMeter meter;
+    private final LongConsumer nanosPerRead;
 
-    private Reader(ActorContext<Command> context, Shared shared, Queue<ReadWork> work) {
+    private Reader(ActorContext<Command> context, Shared shared, Queue<ReadWork> work, LongConsumer nanosPerRead) {
         this.context = context;
         this.env = shared.env();
         this.machineState = shared.machineState();
         this.inFlight = shared.inFlight();
         this.identities = shared.identities();
         this.work = work;
+        this.nanosPerRead = nanosPerRead;
         this.meter = new ReadMeter(env, shared.raftState());
     }
 
-    /** @param work the queue, which survives restarts; one {@link Next} is sent per item */
-    static Behavior<Command> create(Shared shared, Queue<ReadWork> work) {
+    /**
+     * @param work the queue, which survives restarts; one {@link Next} is sent per item
+     * @param nanosPerRead gets the mean of each batch
+     */
+    static Behavior<Command> create(Shared shared, Queue<ReadWork> work, LongConsumer nanosPerRead) {
         return Behaviors.setup(context -> {
             // The signals for queued work may have been lost with the previous incarnation.
             work.forEach(left -> context.getSelf().tell(Next.INSTANCE));
-            Reader reader = new Reader(context, shared, work);
+            Reader reader = new Reader(context, shared, work, nanosPerRead);
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Next.INSTANCE, reader::onNext)
                     .build();
@@ -105,6 +111,7 @@ public final class Reader {
     }
 
     private Behavior<Command> onReads(Reads batch) {
+        long began = env.clock().monotonicNanos();
         meter.begin();
         for (PendingRead read : batch.reads()) {
             if (!inFlight.pending.begin(read.id())) {
@@ -126,6 +133,8 @@ public final class Reader {
             }
         }
         meter.end();
+        nanosPerRead.accept(
+                (env.clock().monotonicNanos() - began) / batch.reads().size());
         return Behaviors.same();
     }
 

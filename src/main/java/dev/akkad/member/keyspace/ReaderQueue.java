@@ -14,9 +14,15 @@ import org.jspecify.annotations.Nullable;
 public final class ReaderQueue {
     private final Queue<ReadWork> work = new ConcurrentLinkedQueue<>();
     private volatile @Nullable ActorRef<Reader.Command> reader;
+    private volatile long nanosPerRead;
 
     Behavior<Reader.Command> reader(Reader.Shared shared) {
-        return Reader.create(shared, work);
+        return Reader.create(shared, work, nanos -> nanosPerRead = nanos);
+    }
+
+    /** The mean of the reader's last batch. */
+    long nanosPerRead() {
+        return nanosPerRead;
     }
 
     /** Switches to a new reader and signals each queued item. One signal too few would delay every later read. */

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 /**
- * Routes reads to the readers. Reads of few keys have their own reader and thread, so that a large range never delays
- * them or a health check. Other ranges and watch history go round-robin to the list readers. Hashes may take long and
- * have their own reader, which runs them in order; so a client that saw a compaction complete finds its hash.
+ * Routes reads to the readers. Reads of few keys have their own {@link PointReaders}, so that a large range never
+ * delays them or a health check. Other ranges and watch history go round-robin to the list readers. Hashes may take
+ * long and have their own reader, which runs them in order; so a client that saw a compaction complete finds its hash.
  *
  * <p>The list and hash readers share a thread pool with a single queue. A fork-join pool would be unfair, because its
  * workers stay with their own actors for as long as those have messages.
@@ -27,17 +27,19 @@ public final class Readers {
     private static final int FEW_KEYS = 16;
 
     private static final int LISTS = 2;
+    private static final int POINTS = 8;
     private static final DispatcherSelector POINT = DispatcherSelector.fromConfig("akkad.point-dispatcher");
+    private static final DispatcherSelector DISK = DispatcherSelector.fromConfig("akkad.disk-read-dispatcher");
     private static final DispatcherSelector READ = DispatcherSelector.fromConfig("akkad.read-dispatcher");
 
-    private final ReaderQueue points;
+    private final PointReaders points;
     private final List<ReaderQueue> lists;
     private final ReaderQueue hashes;
     private final PendingRequests pending;
     private final AtomicInteger turn = new AtomicInteger();
 
-    Readers(ReaderQueue points, List<ReaderQueue> lists, ReaderQueue hashes, PendingRequests pending) {
-        this.points = points;
+    Readers(List<ReaderQueue> points, List<ReaderQueue> lists, ReaderQueue hashes, PendingRequests pending) {
+        this.points = new PointReaders(points);
         this.lists = List.copyOf(lists);
         this.hashes = hashes;
         this.pending = pending;
@@ -56,7 +58,12 @@ public final class Readers {
             lists.add(start.apply("reader-" + i, READ));
         }
         ReaderQueue hashes = start.apply("reader-hashes", READ);
-        ReaderQueue points = start.apply("reader-points", POINT);
+        List<ReaderQueue> points = new ArrayList<>(List.of(start.apply("reader-points", POINT)));
+        for (int i = 1; i < POINTS; i++) {
+            ReaderQueue lane = lanes.computeIfAbsent("reader-points-" + i, unused -> new ReaderQueue());
+            lane.servedBy(supervision.spawnAnother(context, "reader-points", i, lane.reader(shared), DISK));
+            points.add(lane);
+        }
         return new Readers(points, lists, hashes, shared.inFlight().pending);
     }
 
@@ -71,7 +78,7 @@ public final class Readers {
             }
         }
         if (!small.isEmpty()) {
-            points.add(new ReadWork.Reads(small));
+            points.read(small);
         }
     }
 

@@ -52,6 +52,12 @@ public final class Supervision {
                 context, name, behaviorDecorator.around(kind, permanent(name, behavior, Children.STOP)), props);
     }
 
+    /** Spawns a further permanent actor of this name, with {@code number} added in its path. */
+    public <T> ActorRef<T> spawnAnother(
+            ActorContext<?> context, String name, int number, Behavior<T> behavior, Props props) {
+        return spawnWatched(context, name + "-" + number, permanent(name, behavior, Children.STOP), props);
+    }
+
     private static <T> ActorRef<T> spawnWatched(
             ActorContext<?> context, String name, Behavior<T> behavior, Props props) {
         ActorRef<T> spawned = context.spawn(behavior, name, props);

@@ -20,6 +20,7 @@ public final class Systems {
             "akkad.remote-dispatcher",
             "akkad.keyspace-dispatcher",
             "akkad.point-dispatcher",
+            "akkad.disk-read-dispatcher",
             "akkad.read-dispatcher",
             "akkad.password-dispatcher",
             "akkad.blocking-dispatcher",

@@ -17,7 +17,7 @@ final class ReaderTest {
     private int read;
 
     private BehaviorTestKit<Reader.Command> started() {
-        return BehaviorTestKit.create(Reader.create(member.forReaders(), work));
+        return BehaviorTestKit.create(Reader.create(member.forReaders(), work, nanos -> {}));
     }
 
     /** A caller waits for it, and would wait for ever. */
