@@ -224,9 +224,10 @@ final class LargeStore {
     private void catchUp() throws IOException, InterruptedException {
         StorageRow row = StorageRow.LARGE_CATCH_UP;
         long bytes = filledBytes();
+        // As many bytes as the learner writes, and first: a short run just after a deletion can be three times as fast.
+        double disk = Disk.syncedWriteSpeed(directory, bytes);
         double seconds = cluster.catchUpLearner(START_SECONDS_MAX + bytes / CATCH_UP_BYTES_PER_SECOND_MIN);
         line(row, "a second member's start to caught up, s", seconds, NONE);
-        double disk = Disk.syncedWriteSpeed(directory, bytes / 6);
         line(row, "MB/s; synced sequential writes", bytes / seconds / 1e6, disk / 1e6);
     }
 
