@@ -21,7 +21,7 @@ public final class PortFixture implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 20;
 
     public final FakeMember member = new FakeMember();
-    final Metrics metrics;
+    public final Metrics metrics;
     public final Vertx vertx = ClientPort.vertx(2);
     public final ClientPort port;
 

@@ -7,13 +7,9 @@ import dev.akkad.api.metrics.HealthCheckNames;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.tls.TlsContext;
 import io.vertx.core.Handler;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -21,8 +17,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,16 +27,16 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String NAME_IGNORED =
             "CommonName of client sending a request against gateway will be ignored and not used as expected\n";
-    private static final Pattern GZIP = Pattern.compile("\\bgzip\\b(?! ?; ?q=0(\\.0*)?(,|$))");
     private static final int OK = 200;
     private static final int TEMPORARY_REDIRECT = 307;
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
-    private static final int SERVICE_UNAVAILABLE = 503;
+    static final int SERVICE_UNAVAILABLE = 503;
 
     private final Loop loop;
     private final HealthChecks checks;
+    private final MetricsPage metrics;
     private final HttpAccess access;
     private final @Nullable Gateway gateway;
     private final boolean isMetricsOnly;
@@ -50,6 +44,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     private HttpPages(Loop loop, @Nullable Gateway gateway, boolean isMetricsOnly) {
         this.loop = loop;
         this.checks = new HealthChecks(loop);
+        this.metrics = new MetricsPage(loop.metrics());
         this.access = new HttpAccess(loop.settings().http());
         this.gateway = gateway;
         this.isMetricsOnly = isMetricsOnly;
@@ -104,7 +99,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         } else if (path.equals("/health")) {
             onGet(request, this::health);
         } else if (path.equals("/metrics")) {
-            metrics(request); // whatever the method, as in etcd
+            metrics.serve(request); // whatever the method, as in etcd
         } else if (!routeChecks(request, path, "/livez", HealthCheckNames.LIVEZ)
                 && !routeChecks(request, path, "/readyz", HealthCheckNames.READYZ)) {
             notFound(request);
@@ -207,33 +202,11 @@ public final class HttpPages implements Handler<HttpServerRequest> {
                 DebugVars.page(loop.member().status()));
     }
 
-    private void metrics(HttpServerRequest request) {
-        Buffer page = Buffer.buffer(loop.metrics().scrape());
-        if (GZIP.matcher(String.join(",", request.headers().getAll("Accept-Encoding")))
-                .find()) {
-            request.response().putHeader("Content-Encoding", "gzip");
-            page = gzip(page);
-        }
-        request.response()
-                .putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-                .end(page);
-    }
-
-    private static Buffer gzip(Buffer page) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
-            out.write(page.getBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException("an array has no I/O", e);
-        }
-        return Buffer.buffer(bytes.toByteArray());
-    }
-
     private static void json(HttpServerRequest request, int status, String body) {
         send(request, status, "application/json", body);
     }
 
-    private static void text(HttpServerRequest request, int status, String body) {
+    static void text(HttpServerRequest request, int status, String body) {
         request.response().putHeader("X-Content-Type-Options", "nosniff");
         send(request, status, TEXT, body);
     }

@@ -12,9 +12,15 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.PeerMeters;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +57,30 @@ final class HttpPagesTest {
         PortFixture.Page page = fixture.page(HttpMethod.GET, "/version", fixture.http2());
 
         assertThat(page.text()).startsWith("{\"etcdserver\":");
+    }
+
+    @Test
+    void slowScrapesDelayNoOtherRequestAndTheirNumberIsBounded() {
+        CompletableFuture<Map<String, Long>> slow = new CompletableFuture<>();
+        fixture.metrics.bindMailboxes(slow::join);
+        HttpClient connection = fixture.http2();
+        fixture.page(HttpMethod.GET, "/version", connection);
+        List<Future<Integer>> scrapes = Stream.generate(() -> connection
+                        .request(HttpMethod.GET, fixture.number(), "127.0.0.1", "/metrics")
+                        .compose(request -> request.send().map(HttpClientResponse::statusCode)))
+                .limit(MetricsPage.PENDING_MAX + 1)
+                .toList();
+        try {
+            PortFixture.await(Future.any(scrapes));
+            assertThat(fixture.page(HttpMethod.GET, "/version", connection).status())
+                    .isEqualTo(200);
+        } finally {
+            slow.complete(Map.of());
+        }
+
+        assertThat(scrapes).map(PortFixture::await).containsOnly(200, 503).containsOnlyOnce(503);
+        assertThat(fixture.page(HttpMethod.GET, "/metrics", connection).status())
+                .isEqualTo(200);
     }
 
     @Test
