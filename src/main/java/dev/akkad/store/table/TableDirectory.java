@@ -5,6 +5,7 @@ import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -55,6 +56,15 @@ final class TableDirectory {
 
     boolean hasUnlisted() {
         return !unlisted.isEmpty();
+    }
+
+    void deleteUnlistedExcept(List<TableFile> kept) throws IOException {
+        for (Path file : unlisted) {
+            if (kept.stream().noneMatch(table -> table.path.equals(file))) {
+                Files.deleteIfExists(file);
+                unlisted.remove(file);
+            }
+        }
     }
 
     /** Deletes at most {@code count} unlisted tables: each takes milliseconds, and a compaction may free hundreds. */

@@ -62,6 +62,9 @@ public final class Tables implements Closeable {
     /** The last writer that removed anything. */
     private volatile @Nullable Object remover;
 
+    /** By the last append to the catalog. If that failed, the file may list them all the same. */
+    private List<TableFile> lastCreated = List.of();
+
     private volatile boolean isClosed;
     /** The owner and the writers that have not left. */
     private int holders = 1;
@@ -187,6 +190,7 @@ public final class Tables implements Closeable {
             if (!commit.created.isEmpty() && settings.sync()) {
                 Directories.sync(directory.path);
             }
+            lastCreated = commit.created;
             catalog.append(new Catalog.Edit(index, term, commit.listings, changed));
         } catch (IOException | RuntimeException e) {
             commit.created.forEach(directory::unlist);
@@ -198,10 +202,11 @@ public final class Tables implements Closeable {
         commit.retired.forEach(directory::unlist);
     }
 
-    /** First makes sure that the catalog on disk is {@link #current}: a failed commit may have reached it. */
+    /** Also makes sure that the catalog on disk is {@link #current}: a failed commit may have reached it. */
     synchronized void deleteUnlisted(int count) throws IOException {
         requireOpen();
         if (catalog.isInDoubt()) {
+            directory.deleteUnlistedExcept(lastCreated); // on a full disk this makes room for the new catalog
             rewriteCatalog();
         }
         directory.deleteUnlisted(count);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,6 +156,34 @@ final class TablesTest {
         tables.write(tables, next);
         reopen();
         assertThat(tables.current().index()).isEqualTo(next.index());
+    }
+
+    /** The failed append may have reached the disk, so the tables that it lists stay until the catalog is rewritten. */
+    @Test
+    void emptyTablesAreDeletedWhileTheCatalogIsInDoubt() throws IOException {
+        commit(400, 0);
+        commit(0, 400);
+        Files.write(root.resolve(Catalog.NAME), new byte[1], StandardOpenOption.APPEND);
+        List<Path> former = files();
+        List<Row> rows = LongStream.rangeClosed(main + 1, main + 100)
+                .mapToObj(at -> row(new Revision(at, 0)))
+                .toList();
+        Tables.Batch next = new Tables.Batch(main + 100, 1, rows, List.of(), Map.of());
+        assertThatThrownBy(() -> tables.write(tables, next)).hasMessageContaining("changed or deleted");
+        List<Path> created =
+                files().stream().filter(file -> !former.contains(file)).toList();
+        Path obstacle = Files.createDirectory(root.resolve("catalog.tmp"));
+
+        assertThatThrownBy(() -> tables.write(tables, next)).hasMessageContaining("catalog.tmp");
+
+        assertThat(created).isNotEmpty();
+        assertThat(files())
+                .containsAll(created)
+                .hasSize(created.size() + tables.current().tables.size());
+        Files.delete(obstacle);
+        tables.write(tables, next);
+        freeAll();
+        assertThat(files()).doesNotContainAnyElementsOf(created);
     }
 
     /** Its directory is being deleted, or belongs to the next process. */
