@@ -322,7 +322,11 @@ public final class DataDir implements Closeable {
         Path former = layout.store(current);
         identity = founded().withStore(index).write(layout);
         closeTables();
-        Directories.delete(former);
+        try {
+            Directories.delete(former);
+        } catch (IOException e) { // the adoption is committed, and must not be repeated
+            LOG.warn("cannot delete {}; the next start tries again: {}", former, e.toString());
+        }
     }
 
     private void closeTables() {

@@ -1,5 +1,6 @@
 package dev.akkad.member.keyspace;
 
+import dev.akkad.member.state.PendingRequests;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -13,4 +14,14 @@ public final class MaintenanceQueues {
 
     /** Defragmentations that {@link SpaceReclaimer} has not finished, oldest first. */
     final Queue<Defragmentation> defragmentations = new ConcurrentLinkedQueue<>();
+
+    /** The store is stuck, as on a full disk: lets the clients of physical compactions time out. */
+    public void compactionsStall(PendingRequests pending) {
+        compactions.forEach(compaction -> pending.putBack(compaction.requestId()));
+    }
+
+    /** As in etcd, a request's time-out does not cover the deletions, which take as long as there are revisions. */
+    void compactionsProceed(PendingRequests pending) {
+        compactions.removeIf(compaction -> !pending.begin(compaction.requestId()));
+    }
 }

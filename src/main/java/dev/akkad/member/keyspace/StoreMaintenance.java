@@ -124,11 +124,9 @@ final class StoreMaintenance {
         keyspace.tell(CompactSome.INSTANCE);
     }
 
-    /** As in etcd, the request's time-out does not cover the deletions, which take as long as there are revisions. */
     void answerWhenCompacted(PendingCompaction compaction) {
-        if (pending.begin(compaction.requestId())) {
-            queues.compactions.add(compaction);
-        }
+        queues.compactions.add(compaction);
+        queues.compactionsProceed(pending);
     }
 
     void hashed(Machine of) {
@@ -150,6 +148,7 @@ final class StoreMaintenance {
             return;
         }
         deletedMillis = clock.monotonicMillis();
+        queues.compactionsProceed(pending);
         if (more && deleteBatch(upTo)) {
             timers.startSingleTimer(CompactSome.INSTANCE, settings.compactionPause());
         }
@@ -159,10 +158,9 @@ final class StoreMaintenance {
         advanceDefragment();
     }
 
-    /** If the store is stuck, as on a full disk, the callers of physical compactions time out after all. */
     private void awaitStore() {
         if (clock.monotonicMillis() - deletedMillis >= requestTimeout.toMillis()) {
-            queues.compactions.forEach(compaction -> pending.putBack(compaction.requestId()));
+            queues.compactionsStall(pending);
         }
         schedule.hurry();
         timers.startSingleTimer(CompactSome.INSTANCE, Duration.ofMillis(StoreSchedule.HURRIED_MILLIS));

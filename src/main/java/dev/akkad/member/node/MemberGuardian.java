@@ -394,6 +394,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             ports.stores().adopt(index);
         } catch (NoSpaceException e) {
             getContext().getLog().warn("the snapshot at {} waits for space: {}", index, e.getMessage());
+            member.maintenance().compactionsStall(inFlight.pending);
             getContext().scheduleOnce(SPACE_RETRY, getContext().getSelf(), new RetryAdoption(index));
             return this;
         } catch (IOException e) {
