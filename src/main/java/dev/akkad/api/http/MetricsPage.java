@@ -34,7 +34,7 @@ final class MetricsPage {
 
     void serve(HttpServerRequest request) {
         if (pending == PENDING_MAX) {
-            HttpPages.text(request, HttpPages.SERVICE_UNAVAILABLE, "too many scrapes at once\n");
+            fail(request, HttpPages.SERVICE_UNAVAILABLE, "too many scrapes at once\n");
             return;
         }
         pending++;
@@ -47,11 +47,16 @@ final class MetricsPage {
                     pending--;
                     if (page.failed()) {
                         LOG.warn("cannot write the metrics", page.cause());
-                        HttpPages.text(request, INTERNAL_ERROR, "cannot write the metrics\n");
+                        fail(request, INTERNAL_ERROR, "cannot write the metrics\n");
                     } else if (!request.response().closed()) {
                         send(request.response(), page.result(), gzips);
                     }
                 });
+    }
+
+    private void fail(HttpServerRequest request, int status, String text) {
+        metrics.onFailedScrape(status);
+        HttpPages.text(request, status, text);
     }
 
     private static void send(HttpServerResponse response, byte[] page, boolean isGzipped) {

@@ -152,6 +152,10 @@ public final class Metrics {
         (healthy ? healthSuccesses : healthFailures).increment();
     }
 
+    public void onFailedScrape(int status) {
+        scrapes.of(Integer.toString(status)).increment();
+    }
+
     public long slowRequestNanos() {
         return options.slowRequest().toNanos();
     }

@@ -37,7 +37,7 @@ public final class TextFormat {
             return value > 0 ? "+Inf" : "-Inf";
         }
         if (Math.abs(value) < PLAIN_END && value == Math.rint(value)) {
-            return Long.toString((long) value); // most of a page, which is written on an event loop
+            return Long.toString((long) value); // most of a page
         }
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         String digits = exact.unscaledValue().abs().toString();

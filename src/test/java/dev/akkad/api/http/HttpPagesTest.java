@@ -79,8 +79,8 @@ final class HttpPagesTest {
         }
 
         assertThat(scrapes).map(PortFixture::await).containsOnly(200, 503).containsOnlyOnce(503);
-        assertThat(fixture.page(HttpMethod.GET, "/metrics", connection).status())
-                .isEqualTo(200);
+        assertThat(fixture.page(HttpMethod.GET, "/metrics", connection).text())
+                .contains("promhttp_metric_handler_requests_total{code=\"503\"} 1\n");
     }
 
     @Test
