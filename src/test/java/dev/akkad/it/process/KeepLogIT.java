@@ -32,11 +32,11 @@ import org.junit.jupiter.api.Timeout;
 @Tier.Faults
 final class KeepLogIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** Together more than what is moved out of the journal at a time. */
+    /** Together more than a generation of the journal, which is moved whole. */
     private static final int PUTS = 400;
 
     private static final int TOGETHER = 20;
-    private static final ByteString VALUE = ByteString.copyFrom(new byte[20_000]);
+    private static final ByteString VALUE = ByteString.copyFrom(new byte[150_000]);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
