@@ -29,13 +29,15 @@ final class KeyHistory {
     private static final long TOMBSTONE = 1L << 31;
     private static final int DISTANCE_MAX = Integer.MAX_VALUE;
 
-    private final Bytes key;
+    /** Without its wrapper, which would take 24 bytes more. */
+    private final byte[] key;
+
     private volatile long[] cells;
     /** Slots in use; writer thread only. */
     private int size;
 
     private KeyHistory(Bytes key, long create, long version, Revision first, boolean tombstone) {
-        this.key = key;
+        this.key = key.unsafeArray();
         int distance = tombstone ? 0 : (int) Math.min(version - 1, DISTANCE_MAX);
         this.cells = new long[] {create, version, first.main(), detail(first.sub(), tombstone, distance)};
         this.size = 1;
@@ -52,7 +54,7 @@ final class KeyHistory {
     }
 
     Bytes key() {
-        return key;
+        return Bytes.wrap(key);
     }
 
     // Writer thread only.
@@ -62,7 +64,7 @@ final class KeyHistory {
         int last = size - 1;
         if (!isBefore(current, last, revision)) {
             throw new AssertionError(
-                    "revision " + revision + " of key " + key + " is not after " + revisionOf(current, last));
+                    "revision " + revision + " of key " + key() + " is not after " + revisionOf(current, last));
         }
         boolean continues = !tombstone && !isTombstone(current, last);
         int distance = continues ? (int) Math.min(distance(current, last) + 1L, DISTANCE_MAX) : 0;
@@ -173,7 +175,7 @@ final class KeyHistory {
         for (int slot = find(seen, atMain); slot >= 0 && changes.size() < limit; slot--) {
             changes.add(
                     isTombstone(seen, slot)
-                            ? new KeyVersion(key, revisionOf(seen, slot), 0, 0)
+                            ? new KeyVersion(key(), revisionOf(seen, slot), 0, 0)
                             : versionAt(seen, slot));
         }
         return changes;
@@ -206,7 +208,7 @@ final class KeyHistory {
     }
 
     private KeyVersion versionAt(long[] seen, int slot) {
-        return new KeyVersion(key, revisionOf(seen, slot), create(seen, slot), version(seen, slot));
+        return new KeyVersion(key(), revisionOf(seen, slot), create(seen, slot), version(seen, slot));
     }
 
     /** The last slot with main ≤ {@code atMain}, or −1. Unused slots are beyond every revision. */

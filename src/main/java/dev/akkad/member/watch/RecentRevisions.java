@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class RecentRevisions {
     static final int REVISIONS_MAX = 4096;
     static final long BYTES_MAX = 8L << 20;
+    /** An event takes some 250 bytes of heap beside its key and value, and a transaction may have thousands. */
+    static final int EVENTS_MAX = 65_536;
     /** Factor by which more revisions are kept while joins are queued, within the same byte limit. */
     private static final int STRETCH = 4;
 
@@ -37,6 +39,7 @@ final class RecentRevisions {
     private final long bytesMax;
     private final Deque<Recent> revisions = new ArrayDeque<>();
     private long bytes;
+    private long eventCount;
     private boolean isStretched;
     private long scanned;
     private long walked;
@@ -96,6 +99,7 @@ final class RecentRevisions {
     void add(long revision, List<SharedEvent> events) {
         Recent recent = new Recent(revision, events);
         revisions.addLast(recent);
+        eventCount += events.size();
         weigh(recent);
         trim();
     }
@@ -110,8 +114,12 @@ final class RecentRevisions {
     }
 
     private void trim() {
-        while (revisions.size() > (isStretched ? STRETCH : 1) * revisionsMax || bytes > bytesMax) {
-            bytes -= revisions.removeFirst().bytes;
+        while (revisions.size() > (isStretched ? STRETCH : 1) * revisionsMax
+                || bytes > bytesMax
+                || eventCount > EVENTS_MAX) {
+            Recent oldest = revisions.removeFirst();
+            bytes -= oldest.bytes;
+            eventCount -= oldest.events.size();
         }
     }
 
