@@ -59,7 +59,7 @@ final class TableDirectory {
     }
 
     void deleteUnlistedExcept(List<TableFile> kept) throws IOException {
-        for (Path file : unlisted) {
+        for (Path file : List.copyOf(unlisted)) {
             if (kept.stream().noneMatch(table -> table.path.equals(file))) {
                 Files.deleteIfExists(file);
                 unlisted.remove(file);
