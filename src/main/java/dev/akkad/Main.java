@@ -1,5 +1,6 @@
 package dev.akkad;
 
+import dev.akkad.server.Preload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.ctl.BenchProgram;
@@ -41,6 +42,7 @@ public final class Main {
         if (isGuide(program, all)) {
             System.exit(GuideProgram.run(all));
         }
+        Preload.start();
         TlsContext.configureProcess();
         // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.
         Security.setProperty("networkaddress.cache.ttl", "1");

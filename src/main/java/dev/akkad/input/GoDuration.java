@@ -1,6 +1,6 @@
 package dev.akkad.input;
 
-import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -22,7 +22,7 @@ public final class GoDuration {
             "m", 60_000_000_000L,
             "h", 3_600_000_000_000L);
     private static final Pattern PART = Pattern.compile("([0-9]{1,99}+\\.?+[0-9]{0,99}+|\\.[0-9]{1,99}+)([^0-9.]*)");
-    private static final BigDecimal NANOS_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final BigInteger NANOS_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
     private GoDuration() {}
 
@@ -34,7 +34,7 @@ public final class GoDuration {
             return Duration.ZERO;
         }
         Matcher part = PART.matcher(unsigned);
-        BigDecimal nanos = BigDecimal.ZERO;
+        BigInteger nanos = BigInteger.ZERO;
         int end = 0;
         while (end < unsigned.length() && part.region(end, unsigned.length()).lookingAt()) {
             nanos = nanos.add(nanosOf(part, text));
@@ -47,12 +47,15 @@ public final class GoDuration {
         return negative ? result.negated() : result;
     }
 
-    private static BigDecimal nanosOf(Matcher part, String text) {
+    private static BigInteger nanosOf(Matcher part, String text) {
         long unit = NANOS_OF_UNIT.getOrDefault(part.group(2), 0L);
         if (unit == 0) {
             String what = part.group(2).isEmpty() ? "missing unit" : "unknown unit " + GoText.quote(part.group(2));
             throw new IllegalArgumentException("time: " + what + " in duration " + GoText.quote(text));
         }
-        return new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit));
+        // Not BigDecimal, whose initialization adds 20 ms to a start on Java 25.
+String number = part.group(1);
+int decimals = number.contains(".") ? number.length() - number.indexOf('.') - 1 : 0;
+return new BigInteger(number.replace(".", "")).multiply(BigInteger.valueOf(unit)).divide(BigInteger.TEN.pow(decimals));
     }
 }

@@ -50,6 +50,9 @@ public final class MethodTable {
         check(remaining.isEmpty(), "handlers without a method: %s", remaining.keySet());
     }
 
+    /** Builds protobuf's descriptors, unless that is done. */
+    public static void load() {}
+
     private void add(Metrics metrics, MethodDescriptor method, GrpcMethod.@Nullable Handler handler) {
         String service = method.getService().getFullName();
         check(

@@ -104,6 +104,9 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
             timers.cancelAll();
             return next.get();
         }
+        if (peerState.holdsPayloads()) {
+            return this;
+        }
         asksLeft--;
         if (asksLeft == 0 && silent.size() > silentMax) {
             LOG.warn(

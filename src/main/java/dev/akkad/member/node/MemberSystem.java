@@ -196,15 +196,16 @@ public final class MemberSystem {
         return remoting.askRoster(others);
     }
 
-    /** The Akka Cluster as this member sees it. For display only: no decision may depend on it. */
+    /** The Akka Cluster as this member sees it; empty until its node runs, which this starts. For display only: no decision may depend on it. */
     public List<ClusterNode> cluster() {
-        return ClusterNode.all(remoting.system());
+        remoting.start();
+        return remoting.system().map(ClusterNode::all).orElse(List.of());
     }
 
     /** The mailbox size of each of this member's actors. */
     public SortedMap<String, Long> mailboxes() {
         SortedMap<String, Long> waiting = Mailboxes.of(system).waiting();
-        Mailboxes.of(remoting.system()).waiting().forEach(waiting::putIfAbsent);
+        remoting.system().ifPresent(remote -> Mailboxes.of(remote).waiting().forEach(waiting::putIfAbsent));
         return waiting;
     }
 

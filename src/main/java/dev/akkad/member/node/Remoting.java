@@ -1,5 +1,9 @@
 package dev.akkad.member.node;
 
+import java.util.Objects;
+import java.util.Optional;
+import dev.akkad.member.remote.DeferredTransport;
+import dev.akkad.member.remote.RemoteConfig;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import dev.akkad.machine.Machine;
@@ -37,6 +41,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs Artery and the member's node of the Akka Cluster, in an actor system of their own. Thread-safe.
  *
+ * <p>The system takes a second of processor time to start, and Raft needs it only beside members of former releases. So
+ * it starts in the background: when somebody needs it, or some seconds after the member knows that it has peers.
+ *
  * <p>A quarantine or a downing is permanent for an actor system, and its address is fixed. So this class replaces the
  * system when it is excluded, when it has terminated, and when the member's address changes. The member's own actors
  * notice nothing, except that messages of a former release's members pause until Artery has connected again.
@@ -49,18 +56,24 @@ public final class Remoting {
     /** Between two replacements, so that a lasting cause costs little processor time. */
     private static final long PAUSE_MILLIS = 1000;
 
+    /** From knowing of peers to the first system: the election and the first clients go first. */
+    private static final long DELAY_SECONDS = 5;
+
     private final MemberContext member;
     private final MemberSettings self;
     private final PeerPort port;
     private final OwnAddress ownAddress;
     private final Supervision supervision;
-    private final ArteryPeerTransport artery;
+    private final long firstStreamId;
+    private final DeferredTransport transport;
+    private final CompletableFuture<Void> needed = new CompletableFuture<>();
+    private final CompletableFuture<Void> running = new CompletableFuture<>();
     private final CompletableFuture<Void> knowsPeers = new CompletableFuture<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     // Guarded by this.
     private RemoteSettings settings;
-    private Incarnation current;
+    private @Nullable Incarnation current;
     private JoinerCommand leader = new JoinerCommand.LeaderChanged(0, false);
     private List<MemberInfo> members = List.of();
     private boolean isReplacing;
@@ -79,25 +92,41 @@ public final class Remoting {
         this.ownAddress = ownAddress;
         this.settings = settings;
         this.supervision = supervision;
-        ActorSystem<?> system = port.newSystem(settings);
-        this.artery = ArteryPeerTransport.start(
-                system, supervision, port.traffic(), self.clusterId(), self.memberId(), firstStreamId);
-        // The probes also show whether the address works, which must be known before the other is tried.
-        this.current = new Incarnation(system, settings, settings.otherwise() == null ? PATIENT_ROUNDS : 0);
-        activate();
+        this.firstStreamId = firstStreamId;
+        this.transport = new DeferredTransport(port.traffic(), this::start);
+        RemoteConfig.requireOwnFraming();
+        member.peerState().holdsPayloadsWhile(transport::isHolding);
+        port.advertise(settings);
+        port.onArteryMissed(this::start);
+        var unused = needed.thenRun(this::replaceInBackground);
+    }
+
+    /** Starts the first system, unless that has begun. Does not wait for it. */
+    void start() {
+        needed.complete(null);
     }
 
     /** One actor system, and what it has reported. */
     private final class Incarnation implements RemoteListener {
         private final ActorSystem<?> system;
         private final RemoteSettings settings;
+        private final ArteryPeerTransport artery;
         private final ActorRef<JoinerCommand> joiner;
         private volatile boolean isHeard;
         private volatile boolean isExcluded;
 
-        Incarnation(ActorSystem<?> system, RemoteSettings settings, int patientRounds) {
+        Incarnation(ActorSystem<?> system, RemoteSettings settings, @Nullable Incarnation previous) {
             this.system = system;
             this.settings = settings;
+            if (previous == null) {
+                this.artery = ArteryPeerTransport.start(
+                        system, supervision, port.traffic(), self.clusterId(), self.memberId(), firstStreamId);
+            } else {
+                this.artery = previous.artery;
+                artery.moveTo(system);
+            }
+            // The probes also show whether the address works, which must be known before the other is tried.
+            int patientRounds = previous == null && settings.otherwise() == null ? PATIENT_ROUNDS : 0;
             ClusterInfoResponder.start(system, supervision, self.clusterId(), Remoting.this::appliedMembers);
             QuarantineWatch.start(system, supervision, this);
             this.joiner = ClusterJoiner.start(
@@ -130,15 +159,22 @@ public final class Remoting {
 
     /** Reaches the members of former releases, through whichever system is current. */
     PeerTransport transport() {
-        return artery;
+        return transport;
     }
 
-    synchronized ActorSystem<?> system() {
-        return current.system;
+    /** Empty until the first system has started. */
+    synchronized Optional<ActorSystem<?>> system() {
+        return current == null ? Optional.empty() : Optional.of(current.system);
     }
 
-    synchronized CompletionStage<ClusterInfo.Answer> askRoster(List<PeerAddress> others) {
-        return ClusterInfoQuery.ask(current.system, current.settings.advertise(), others);
+    CompletionStage<ClusterInfo.Answer> askRoster(List<PeerAddress> others) {
+        start();
+        return running.thenCompose(done -> {
+            synchronized (this) {
+                Incarnation asking = Objects.requireNonNull(current);
+                return ClusterInfoQuery.ask(asking.system, asking.settings.advertise(), others);
+            }
+        });
     }
 
     private List<MemberRecord> appliedMembers() {
@@ -148,12 +184,18 @@ public final class Remoting {
 
     synchronized void leaderChanged(long leaderId, boolean selfLeads) {
         leader = new JoinerCommand.LeaderChanged(leaderId, selfLeads);
-        current.joiner.tell(leader);
+        if (current != null) {current.joiner.tell(leader);}
     }
 
     synchronized void membersChanged(List<MemberInfo> changed) {
         members = changed;
-        current.joiner.tell(membership());
+        if (current != null) {
+            current.joiner.tell(membership());
+        } else if (settings.otherwise() != null || !settings.greeted().isEmpty()) {
+            start();
+        } else if (changed.size() > 1) {
+            var unused = needed.completeOnTimeout(null, DELAY_SECONDS, TimeUnit.SECONDS);
+        }
         Machine machine = member.machineState().machine();
         // The initial cluster from the flags is reported at every start, before the store is open.
         if (changed != self.founding() && machine != null) {
@@ -186,14 +228,14 @@ public final class Remoting {
     }
 
     /** Connects the current system to the peer port, and tells it what it has missed. */
-    private synchronized void activate() {
-        Incarnation next = current;
+    private synchronized void activate(Incarnation next) {
+        current = next;
         var unused = next.system
                 .getWhenTerminated()
                 .thenRunAsync(() -> next.rebuildNeeded("its actor system has terminated"), Runnable::run);
         port.relayTo(next.system);
         port.advertise(next.settings);
-        next.settings.greeted().forEach(artery::greet);
+        next.settings.greeted().forEach(next.artery::greet);
         next.joiner.tell(membership());
         next.joiner.tell(leader);
         PeerAddress other = next.settings.otherwise();
@@ -211,7 +253,7 @@ public final class Remoting {
     }
 
     private boolean isOutdated() {
-        return current.isExcluded || !current.settings.equals(settings);
+        return current == null || current.isExcluded || !current.settings.equals(settings);
     }
 
     private boolean isStopping() {
@@ -223,6 +265,10 @@ public final class Remoting {
             return;
         }
         LOG.warn("restarting the Akka Cluster node: {}", reason);
+        replaceInBackground();
+    }
+
+    private synchronized void replaceInBackground() {
         if (!isReplacing) {
             isReplacing = true;
             replacements = CompletableFuture.runAsync(this::replaceWhileOutdated, new FreshThread("akkad-remoting"))
@@ -235,7 +281,8 @@ public final class Remoting {
 
     /** The settings of the next system; null if none is needed, which ends the replacing thread. */
     private synchronized @Nullable RemoteSettings due() {
-        isReplacing = isOutdated() && !isStopping();
+        // A member that exits may still need its first system, for askRoster.
+        isReplacing = isOutdated() && (current == null ? stopped.getCount() > 0 : !isStopping());
         return isReplacing ? settings : null;
     }
 
@@ -244,7 +291,7 @@ public final class Remoting {
             try {
                 replace(next);
             } catch (Exception e) { // Akka throws checked exceptions undeclared
-                LOG.error("cannot restart the Akka Cluster node; trying again", e);
+                LOG.error("cannot start the Akka Cluster node; trying again", e);
             }
             try {
                 boolean unused = stopped.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -260,21 +307,24 @@ public final class Remoting {
         ActorSystem<?> surplus = started;
         try {
             synchronized (this) {
-                artery.moveTo(started);
                 Incarnation old = current;
-                current = new Incarnation(started, next, 0);
-                surplus = old.system;
-                activate();
+                Incarnation fresh = new Incarnation(started, next, old);
+                surplus = old == null ? null : old.system;
+                if (old == null) {
+                    transport.attach(fresh.artery);
+                }
+                activate(fresh);
             }
+            running.complete(null);
         } finally {
-            terminate(surplus).join();
+            if (surplus != null) {terminate(surplus).join();}
         }
     }
 
     /** Completes when no system is left. */
     public synchronized CompletableFuture<Void> stop() {
         stopped.countDown();
-        return replacements.thenCompose(done -> terminate(system()));
+        return replacements.thenCompose(done -> system().map(Remoting::terminate).orElse(CompletableFuture.completedFuture(null)));
     }
 
     static CompletableFuture<Void> terminate(ActorSystem<?> system) {

@@ -58,6 +58,7 @@ public final class PeerPort implements AutoCloseable {
     private final DirectTransport transport;
     private final IncomingLimits limits;
     private volatile @Nullable InetSocketAddress artery;
+    private volatile Runnable arteryMissed = () -> {};
 
     private PeerPort(
             Greeting self,
@@ -126,7 +127,7 @@ public final class PeerPort implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         context.channels().add(channel);
-                        channel.pipeline().addLast(new FirstBytes(context, transport, limits, () -> artery));
+                        channel.pipeline().addLast(new FirstBytes(context, transport, limits, PeerPort.this::artery));
                         limits.accepted(channel);
                     }
                 })
@@ -162,6 +163,18 @@ public final class PeerPort implements AutoCloseable {
     /** From now on, connections that are not ours go to the Artery of this actor system. */
     public void relayTo(ActorSystem<?> system) {
         artery = RemoteConfig.boundAddress(system);
+    }
+
+    /** @param task runs on the port's thread when a connection for Artery is closed, because there is none yet */
+    public void onArteryMissed(Runnable task) {
+        arteryMissed = task;
+    }
+
+    private @Nullable InetSocketAddress artery() {
+        if (artery == null) {
+            arteryMissed.run();
+        }
+        return artery;
     }
 
     /** Sets the URLs that this member names to its peers. */

@@ -73,7 +73,7 @@ public final class RemoteConfig {
     }
 
     /** With Akka's framing, four bytes from anyone who can reach the peer port would stop the member. */
-    private static void requireOwnFraming() {
+    public static void requireOwnFraming() {
         try {
             TcpFraming.requireReplaced();
         } catch (NoSuchMethodError e) {

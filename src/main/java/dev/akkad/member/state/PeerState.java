@@ -1,5 +1,6 @@
 package dev.akkad.member.state;
 
+import java.util.function.BooleanSupplier;
 import dev.akkad.member.remote.PeerTransport;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ public final class PeerState {
 
     public final PeerSizes sizes = new PeerSizes();
 
+    private volatile BooleanSupplier holdsPayloads = () -> false;
     private volatile long source;
     private volatile @Nullable PeerTransport transport;
 
@@ -31,6 +33,15 @@ public final class PeerState {
             throw new IllegalStateException("no transport before the actor system");
         }
         return current;
+    }
+
+    /** Whether payloads for members of former releases wait for Artery to start, so that their silence means nothing. */
+    public boolean holdsPayloads() {
+        return holdsPayloads.getAsBoolean();
+    }
+
+    public void holdsPayloadsWhile(BooleanSupplier condition) {
+        holdsPayloads = condition;
     }
 
     public void transport(PeerTransport started) {

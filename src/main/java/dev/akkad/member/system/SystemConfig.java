@@ -19,6 +19,9 @@ public final class SystemConfig {
 
     private SystemConfig() {}
 
+    /** Parses the files, unless that is done. */
+    public static void load() {}
+
     public static Config with(Map<String, ?> overrides) {
         return ConfigFactory.parseMap(overrides).withFallback(SHARED);
     }
