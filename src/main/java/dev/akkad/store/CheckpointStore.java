@@ -4,7 +4,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +11,16 @@ import org.jspecify.annotations.Nullable;
  * other thread makes the batches durable, in order. A sealed batch is readable before it is written.
  */
 public interface CheckpointStore extends MachineStore, Closeable {
-    /** Seals everything staged up to the last {@link MachineStore#applied}. Returns null if there is nothing. */
+    /**
+     * Seals the oldest batch of what is staged up to the last {@link MachineStore#applied}; a backlog makes several,
+     * each ending at an applied index. Returns null if there is none.
+     */
     @Nullable
     Sealed seal();
 
     /**
-     * Makes a batch durable. Batches must be passed in the order they were sealed. A large one takes several synced
-     * writes, each ending at an applied index. After a {@code NoSpaceException}, retry with the same batch.
+     * Makes a batch durable. Batches must be passed in the order they were sealed. After a
+     * {@code NoSpaceException}, retry with the same batch.
      */
     void write(Sealed batch) throws IOException;
 
@@ -42,11 +44,6 @@ public interface CheckpointStore extends MachineStore, Closeable {
         long appliedIndex();
 
         long bytes();
-
-        /** The same as one batch per synced write; these may be written in its place. */
-        default List<Sealed> parts() {
-            return List.of(this);
-        }
     }
 
     /** A point-in-time view at ({@link #index}, {@link #term}), read in chunks. */

@@ -2,7 +2,6 @@ package dev.akkad.store;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects staged records until they are sealed. Used by one thread. */
@@ -11,25 +10,10 @@ final class StagingArea {
     private static final long BATCH_BYTES = 4L << 20;
 
     /** @param number counts the parts, to detect one that is written out of order */
-    record Part(long number, long index, long term, StagedBatch batch) {}
-
-    /** The parts sealed by one call. */
-    record Run(List<Part> all) implements CheckpointStore.Sealed {
-        @Override
-        public long appliedIndex() {
-            return all.get(all.size() - 1).index();
-        }
-
+    record Part(long number, long appliedIndex, long term, StagedBatch batch) implements CheckpointStore.Sealed {
         @Override
         public long bytes() {
-            return all.stream().mapToLong(part -> part.batch().heldBytes).sum();
-        }
-
-        @Override
-        public List<CheckpointStore.Sealed> parts() {
-            return all.stream()
-                    .<CheckpointStore.Sealed>map(part -> new Run(List.of(part)))
-                    .toList();
+            return batch.heldBytes;
         }
     }
 
@@ -44,7 +28,7 @@ final class StagingArea {
         return unapplied;
     }
 
-    /** Everything staged so far belongs to the next seal. */
+    /** Everything staged so far may be sealed. */
     void applied(long index, long term) {
         if (parts.isEmpty() || parts.getLast().batch().heldBytes >= BATCH_BYTES) {
             parts.add(new Part(nextNumber++, index, term, unapplied));
@@ -57,9 +41,7 @@ final class StagingArea {
     }
 
     @Nullable
-    Run seal() {
-        Run run = parts.isEmpty() ? null : new Run(List.copyOf(parts));
-        parts.clear();
-        return run;
+    Part seal() {
+        return parts.poll();
     }
 }

@@ -13,7 +13,6 @@ import dev.akkad.store.table.TableSet;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -198,24 +197,20 @@ public final class TableStore implements CheckpointStore {
 
     @Override
     public synchronized void write(Sealed sealed) throws IOException {
-        List<Part> parts = ((StagingArea.Run) sealed).all();
-        long first = parts.get(0).number();
-        long done = nextBatch - first; // written by an attempt that ran out of space
-        check(done >= 0 && done < parts.size(), "batch %d (expected: %d)", first, nextBatch);
-        for (Part part : parts.subList((int) done, parts.size())) {
-            StagedBatch batch = part.batch();
-            space.checkAwaited(batch.diskBytes);
-            try {
-                tables.write(
-                        this, new Tables.Batch(part.index(), part.term(), batch.rows, batch.removed, batch.buckets));
-            } catch (IOException e) {
-                throw NoSpaceException.ifFull(e);
-            }
-            count(batch.liveBytes);
-            nextBatch++;
-            revisions.forget(batch);
-            pendingBytes.addAndGet(-batch.heldBytes);
+        Part part = (Part) sealed;
+        check(part.number() == nextBatch, "batch %d (expected: %d)", part.number(), nextBatch);
+        StagedBatch batch = part.batch();
+        space.checkAwaited(batch.diskBytes);
+        try {
+            tables.write(
+                    this, new Tables.Batch(part.appliedIndex(), part.term(), batch.rows, batch.removed, batch.buckets));
+        } catch (IOException e) {
+            throw NoSpaceException.ifFull(e);
         }
+        count(batch.liveBytes);
+        nextBatch++;
+        revisions.forget(batch);
+        pendingBytes.addAndGet(-batch.heldBytes);
     }
 
     /** Takes the sizes of the last commit. Synchronized: that must not be a batch which still counts as pending. */

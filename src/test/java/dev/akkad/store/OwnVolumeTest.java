@@ -17,7 +17,10 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -133,16 +136,25 @@ final class OwnVolumeTest {
             for (int i = 0; i < 64; i++) {
                 open.stage(MIB);
             }
-            CheckpointStore.Sealed backlog = open.store.seal();
+            Queue<CheckpointStore.Sealed> backlog = new ArrayDeque<>(Stream.generate(open.store::seal)
+                    .takeWhile(Objects::nonNull)
+                    .toList());
             leave(100L * MIB);
 
-            assertThatThrownBy(() -> open.store.write(backlog)).isInstanceOf(NoSpaceException.class);
+            assertThatThrownBy(() -> write(open.store, backlog)).isInstanceOf(NoSpaceException.class);
             assertThat(open.store.durableIndex()).isBetween(1L, 63L);
 
             leave(200L * MIB);
-            open.store.write(backlog);
+            write(open.store, backlog);
             assertThat(open.store.pendingBytes()).isZero();
             assertThat(open.revisions()).isEqualTo(64);
+        }
+    }
+
+    private static void write(TableStore store, Queue<CheckpointStore.Sealed> backlog) throws IOException {
+        while (!backlog.isEmpty()) {
+            store.write(backlog.element());
+            backlog.remove();
         }
     }
 

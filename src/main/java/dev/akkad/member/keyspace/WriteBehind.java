@@ -30,9 +30,8 @@ final class WriteBehind {
 
     /** Queues what is staged; called by the applying thread. @return whether there is anything to write */
     boolean seal() {
-        CheckpointStore.Sealed sealed = store.seal();
-        if (sealed != null) {
-            batches.addAll(sealed.parts());
+        for (CheckpointStore.Sealed sealed; (sealed = store.seal()) != null; ) {
+            batches.add(sealed);
         }
         return !batches.isEmpty();
     }
