@@ -97,7 +97,7 @@ final class EtcdFileTest {
             assertThat(picture.index()).isEqualTo(41);
             assertThat(picture.storageVersion()).isEqualTo("3.7.0");
             try (BoltFile file = BoltFile.open(copy, Files.size(copy))) {
-                file.check();
+                file.check(unused -> (key, value) -> {});
                 Map<Bytes, Bytes> revisions = bucket(file, "key");
                 assertThat(revisions).hasSize(REVISIONS - 1);
                 assertThat(revisions).containsEntry(RevisionCodec.encode(new Revision(2999, 0)), stored(2999));

@@ -34,9 +34,10 @@ public final class BoltFile implements Closeable {
     private final BoltMeta meta;
     private final SortedMap<String, byte[]> buckets = new TreeMap<>();
 
-    private BoltFile(FileChannel channel, BoltMeta meta) {
+    private BoltFile(FileChannel channel, BoltMeta meta) throws IOException {
         this.channel = channel;
         this.meta = meta;
+        new BoltWalk(this).root((key, value) -> buckets.put(new String(key, StandardCharsets.ISO_8859_1), value));
     }
 
     /**
@@ -57,9 +58,7 @@ public final class BoltFile implements Closeable {
                 throw new BoltDamagedException("it is cut off: " + bytes + " bytes (expected: "
                         + Long.toUnsignedString(meta.pages()) + " pages of " + meta.pageBytes() + ")");
             }
-            BoltFile opened = new BoltFile(channel, meta);
-            opened.readBuckets();
-            return opened;
+            return new BoltFile(channel, meta);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
@@ -96,12 +95,6 @@ public final class BoltFile implements Closeable {
         return target.array();
     }
 
-    private void readBuckets() throws IOException {
-        new BoltWalk(this, new PageSet(meta.pages())).tree(meta.root(), "the root bucket", true, (key, value) -> {
-            buckets.put(new String(key, StandardCharsets.ISO_8859_1), value);
-        });
-    }
-
     BoltMeta meta() {
         return meta;
     }
@@ -124,32 +117,22 @@ public final class BoltFile implements Closeable {
     public void scan(String bucket, Visitor visitor) throws IOException {
         byte[] value = buckets.get(bucket);
         if (value != null) {
-            new BoltWalk(this, new PageSet(meta.pages())).bucket(bucket, value, visitor);
+            new BoltWalk(this).bucket(bucket, value, visitor);
         }
     }
 
     /**
      * Verifies every reachable page: each is well-formed, none is used twice and, if the file has a freelist, none is
-     * leaked.
+     * leaked. The records of each bucket, in the order of {@link #buckets}, go to its visitor.
      */
-    public void check() throws IOException {
-        check(bucket -> (key, value) -> {});
-    }
-
-    /** The same, while the records of each bucket, in the order of {@link #buckets}, go to its visitor. */
     public void check(Function<String, Visitor> visitors) throws IOException {
-        PageSet used = new PageSet(meta.pages());
-        BoltWalk walk = new BoltWalk(this, used);
-        walk.tree(meta.root(), "the root bucket", true, (key, value) -> {});
+        BoltWalk walk = new BoltWalk(this);
+        walk.root((key, value) -> {});
         for (Map.Entry<String, byte[]> bucket : buckets.entrySet()) {
             walk.bucket(bucket.getKey(), bucket.getValue(), visitors.apply(bucket.getKey()));
         }
         if (meta.freelist() != BoltMeta.NO_FREELIST) {
             walk.freelist(meta.freelist());
-            long lost = used.firstMissing();
-            if (lost >= 0) {
-                throw new BoltDamagedException("page " + lost + " is neither used nor free");
-            }
         }
     }
 

@@ -10,11 +10,17 @@ final class BoltPage {
     private final boolean branch;
     private final int count;
 
-    private BoltPage(byte[] bytes, boolean branch, int count) {
+    /** @param bytes from the page's header to the end of what its elements claim */
+    BoltPage(byte[] bytes, boolean branch, int count, String where) throws BoltDamagedException {
         this.raw = bytes;
         this.bytes = PageFormat.buffer(bytes);
         this.branch = branch;
         this.count = count;
+        for (int i = 1; i < count; i++) {
+            if (Arrays.compareUnsigned(key(i - 1), key(i)) >= 0) {
+                throw new BoltDamagedException(where + ": key " + i + " does not follow the one before");
+            }
+        }
     }
 
     /** The length that the page's element table implies, including the page header. */
@@ -23,7 +29,7 @@ final class BoltPage {
         long end = PageFormat.HEADER_BYTES + (long) count * PageFormat.ELEMENT_BYTES;
         long tableEnd = end;
         for (int i = 0; i < count; i++) {
-            int at = PageFormat.HEADER_BYTES + i * PageFormat.ELEMENT_BYTES;
+            int at = at(i);
             long position = at + Integer.toUnsignedLong(buffer.getInt(at + (branch ? 0 : 4)));
             long key = Integer.toUnsignedLong(buffer.getInt(at + (branch ? 4 : 8)));
             long value = branch ? 0 : Integer.toUnsignedLong(buffer.getInt(at + 12));
@@ -33,20 +39,6 @@ final class BoltPage {
             end = Math.max(end, position + key + value);
         }
         return end;
-    }
-
-    /** @param bytes from the page's header to the end of what its elements claim */
-    static BoltPage of(byte[] bytes, boolean branch, int count, String where) throws BoltDamagedException {
-        BoltPage page = new BoltPage(bytes, branch, count);
-        byte[] before = null;
-        for (int i = 0; i < count; i++) {
-            byte[] key = page.key(i);
-            if (before != null && Arrays.compareUnsigned(before, key) >= 0) {
-                throw new BoltDamagedException(where + ": key " + i + " does not follow the one before");
-            }
-            before = key;
-        }
-        return page;
     }
 
     boolean isBranch() {

@@ -18,9 +18,9 @@ final class BoltWalk {
     private final PageSet used;
     private final int pageBytes;
 
-    BoltWalk(BoltFile file, PageSet used) {
+    BoltWalk(BoltFile file) {
         this.file = file;
-        this.used = used;
+        this.used = new PageSet(file.meta().pages());
         this.pageBytes = file.meta().pageBytes();
     }
 
@@ -29,7 +29,7 @@ final class BoltWalk {
         String where = "bucket " + name;
         long root = PageFormat.buffer(value).getLong(0);
         if (root != 0) {
-            tree(root, where, false, visitor);
+            subtree(root, new Place(where, false, 0, null, null), visitor);
             return;
         }
         byte[] inline = Arrays.copyOfRange(value, PageFormat.BUCKET_BYTES, value.length);
@@ -44,17 +44,18 @@ final class BoltWalk {
         if (!possible) {
             throw new BoltDamagedException(where + " has impossible content");
         }
-        leaf(BoltPage.of(inline, false, count, where), where, false, visitor);
+        leaf(new BoltPage(inline, false, count, where), where, false, visitor);
     }
 
-    /** @param ofBuckets whether the records must be buckets; else none may be */
-    void tree(long root, String where, boolean ofBuckets, BoltFile.Visitor visitor) throws IOException {
-        subtree(root, new Place(where, ofBuckets, 0, null, null), visitor);
+    /** Visits the entries of the buckets. */
+    void root(BoltFile.Visitor visitor) throws IOException {
+        subtree(file.meta().root(), new Place("the root bucket", true, 0, null, null), visitor);
     }
 
     /**
      * A page's position in its tree.
      *
+     * @param ofBuckets whether the records must be buckets; else none may be
      * @param from inclusive lower bound of its keys, null = none
      * @param to exclusive upper bound, null = none
      */
@@ -144,10 +145,10 @@ final class BoltWalk {
         if (claimed > extent || claimed > PAGE_CONTENT_MAX || overflow > claimed / pageBytes) {
             throw new BoltDamagedException(at + " holds " + claimed + " bytes in " + (overflow + 1) + " pages");
         }
-        return BoltPage.of(file.bytes(id, 0, Math.toIntExact(claimed)), branch, count, at);
+        return new BoltPage(file.bytes(id, 0, Math.toIntExact(claimed)), branch, count, at);
     }
 
-    /** Verifies that no page on the freelist is in use. */
+    /** Call last: verifies that each page is either in use or on the freelist. */
     void freelist(long id) throws IOException {
         String where = "the list of free pages";
         used.add(id, 1, where);
@@ -163,7 +164,7 @@ final class BoltWalk {
         boolean isLong = count > PageFormat.ELEMENTS_MAX;
         long ids = isLong ? header.getLong(PageFormat.HEADER_BYTES) : count;
         int from = PageFormat.HEADER_BYTES + (isLong ? Long.BYTES : 0);
-        if (ids < 0 || ids > used.pages() || from + ids * Long.BYTES > (overflow + 1) * pageBytes) {
+        if (ids < 0 || ids > file.meta().pages() || from + ids * Long.BYTES > (overflow + 1) * pageBytes) {
             throw new BoltDamagedException(where + " is longer than its pages");
         }
         for (long i = 0; i < ids; i++) {
@@ -171,5 +172,6 @@ final class BoltWalk {
             byte[] number = file.bytes(id + at / pageBytes, (int) (at % pageBytes), Long.BYTES);
             used.add(PageFormat.buffer(number).getLong(), 1, where);
         }
+        used.requireAll();
     }
 }

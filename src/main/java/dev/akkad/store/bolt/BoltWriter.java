@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public final class BoltWriter {
     private String name = "";
     private byte @Nullable [] lastKey;
 
-    private BoltWriter(@Nullable BoltLayout measured, @Nullable PageSink sink) {
+    private BoltWriter(@Nullable BoltLayout measured, @Nullable Consumer<byte[]> sink) {
         this.measured = measured;
         this.pages = new PageAllocator(sink, FIRST);
     }
@@ -41,16 +42,16 @@ public final class BoltWriter {
         return new BoltWriter(null, null);
     }
 
-    /** @param transaction id of the last transaction, at least 1 */
-    public static BoltWriter writing(BoltLayout layout, long transaction, PageSink sink) {
+    /** The second pass: gives whole pages to the sink, in order. @param transaction id of the last one, at least 1 */
+    public static BoltWriter writing(BoltLayout layout, long transaction, Consumer<byte[]> sink) {
         for (int meta = 0; meta < 2; meta++) {
             // The second meta gets the previous transaction id, as in bbolt's own copies, so the first one wins.
-            sink.pages(
+            sink.accept(
                     new BoltMeta(PAGE_BYTES, layout.root(), FREELIST, layout.pages(), transaction - meta).encode(meta));
         }
         byte[] freelist = new byte[PAGE_BYTES];
         PageFormat.header(PageFormat.buffer(freelist), FREELIST, PageFormat.FREELIST, 0, 0);
-        sink.pages(freelist);
+        sink.accept(freelist);
         return new BoltWriter(layout, sink);
     }
 
@@ -64,33 +65,30 @@ public final class BoltWriter {
     }
 
     public void put(byte[] key, byte[] value) {
-        add(LeafLevel.Element.of(0, key, value));
+        add(TreeLevel.Element.of(0, key, value));
     }
 
     /** Like {@link #put}, in the first pass, which needs only the length of a value. */
     public void measure(byte[] key, int valueBytes) {
         check(measured == null, "a record of bucket %s lacks its value", name);
-        add(new LeafLevel.Element(0, Bytes.wrap(key), Bytes.EMPTY, valueBytes));
+        add(new TreeLevel.Element(0, Bytes.wrap(key), Bytes.EMPTY, valueBytes, 0));
     }
 
-    private void add(LeafLevel.Element element) {
+    private void add(TreeLevel.Element element) {
         byte[] key = element.key().unsafeArray();
-        TreeWriter open = bucket;
-        if (open == null) {
+        if (bucket == null) {
             throw new AssertionError("record outside a bucket, after bucket " + name);
         }
-        byte[] before = lastKey;
-        check(before == null || Arrays.compareUnsigned(before, key) < 0, "keys of bucket %s do not ascend", name);
+        check(lastKey == null || Arrays.compareUnsigned(lastKey, key) < 0, "keys of bucket %s do not ascend", name);
         lastKey = key;
-        open.add(element);
+        bucket.add(element);
     }
 
     public void endBucket() {
-        TreeWriter open = bucket;
-        if (open == null) {
+        if (bucket == null) {
             throw new AssertionError("bucket " + name + " is already ended");
         }
-        buckets.put(name, open.endBucket());
+        buckets.put(name, bucket.endBucket());
         bucket = null;
     }
 
@@ -99,7 +97,7 @@ public final class BoltWriter {
         check(bucket == null, "bucket %s was not ended", name);
         TreeWriter root = new TreeWriter(pages);
         buckets.forEach((key, value) ->
-                root.add(LeafLevel.Element.of(PageFormat.IS_BUCKET, key.getBytes(StandardCharsets.US_ASCII), value)));
+                root.add(TreeLevel.Element.of(PageFormat.IS_BUCKET, key.getBytes(StandardCharsets.US_ASCII), value)));
         BoltLayout layout = new BoltLayout(root.endTree(), pages.next());
         check(measured == null || measured.equals(layout), "wrote %s, measured %s", layout, measured);
         return layout;

@@ -27,8 +27,8 @@ final class PageFormat {
         page.putLong(id).putShort((short) flags).putShort((short) count).putInt(overflow);
     }
 
-    /** Number of pages needed for {@code bytes}. */
-    static int pages(long bytes, int pageBytes) {
-        return Math.toIntExact((bytes + pageBytes - 1) / pageBytes);
+    /** Number of pages that the writer needs for {@code bytes}. */
+    static int pages(long bytes) {
+        return Math.toIntExact((bytes + BoltWriter.PAGE_BYTES - 1) / BoltWriter.PAGE_BYTES);
     }
 }

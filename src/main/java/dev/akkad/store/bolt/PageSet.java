@@ -11,10 +11,6 @@ final class PageSet {
         words[0] = 3;
     }
 
-    long pages() {
-        return pages;
-    }
-
     void add(long page, long count, String where) throws BoltDamagedException {
         if (page < 2 || count < 1 || page >= pages || count > pages - page) {
             throw new BoltDamagedException(
@@ -29,13 +25,11 @@ final class PageSet {
         }
     }
 
-    /** The first page never visited, or −1 if there is none. */
-    long firstMissing() {
+    void requireAll() throws BoltDamagedException {
         for (long id = 0; id < pages; id++) {
             if ((words[(int) (id >>> 6)] >>> id & 1) == 0) {
-                return id;
+                throw new BoltDamagedException("page " + id + " is neither used nor free");
             }
         }
-        return -1;
     }
 }

@@ -1,7 +1,5 @@
 package dev.akkad.store.bolt;
 
-import dev.akkad.base.Bytes;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,72 +8,49 @@ final class TreeWriter {
     private static final int INLINE_BYTES_MAX = BoltWriter.PAGE_BYTES / 4;
 
     private final PageAllocator pages;
-    private final LeafLevel leaf = new LeafLevel();
-    private final List<BranchLevel> branches = new ArrayList<>();
+    private final TreeLevel leaves = new TreeLevel(false);
+    private final List<TreeLevel> levels = new ArrayList<>(List.of(leaves));
 
     TreeWriter(PageAllocator pages) {
         this.pages = pages;
     }
 
-    void add(LeafLevel.Element element) {
-        if (leaf.isFullFor(element)) {
-            writeLeaf();
-        }
-        leaf.add(element);
+    void add(TreeLevel.Element record) {
+        add(0, record);
     }
 
-    private void writeLeaf() {
-        Bytes key = leaf.firstKey();
-        long id = pages.write(leaf.bytes(), page -> leaf.encode(page, true));
-        leaf.clear();
-        add(0, new BranchLevel.Child(key, id));
-    }
-
-    private void add(int height, BranchLevel.Child child) {
-        BranchLevel level = level(height);
-        level.add(child);
-        if (level.isReady()) {
-            add(height + 1, level.write(pages));
+    private void add(int height, TreeLevel.Element element) {
+        if (height == levels.size()) {
+            levels.add(new TreeLevel(true));
         }
-    }
-
-    private BranchLevel level(int height) {
-        if (height == branches.size()) {
-            branches.add(new BranchLevel());
+        TreeLevel level = levels.get(height);
+        int due = level.dueBefore(element);
+        if (due > 0) {
+            add(height + 1, level.write(pages, due));
         }
-        return branches.get(height);
+        level.add(element);
     }
 
     /** Ends the bucket and returns its entry for the root bucket. */
     byte[] endBucket() {
-        if (branches.isEmpty() && leaf.bytes() <= INLINE_BYTES_MAX) {
-            byte[] inline = leaf.encode(0, false);
-            byte[] value = new byte[PageFormat.BUCKET_BYTES + inline.length];
-            System.arraycopy(inline, 0, value, PageFormat.BUCKET_BYTES, inline.length);
-            return value;
-        }
-        byte[] value = new byte[PageFormat.BUCKET_BYTES];
-        ByteBuffer buffer = PageFormat.buffer(value);
-        buffer.putLong(endTree());
-        return value;
+        boolean isInline = levels.size() == 1 && leaves.bytes() <= INLINE_BYTES_MAX;
+        byte[] inline = isInline ? leaves.inline() : new byte[0];
+        byte[] entry = new byte[PageFormat.BUCKET_BYTES + inline.length];
+        PageFormat.buffer(entry).putLong(isInline ? 0 : endTree()).put(PageFormat.BUCKET_BYTES, inline);
+        return entry;
     }
 
-    /** Ends the tree and returns its root page. */
+    /** Ends the tree and returns its root: the first page that is alone on its level. */
     long endTree() {
-        if (branches.isEmpty()) {
-            return pages.write(leaf.bytes(), page -> leaf.encode(page, true));
+        for (int height = 0; ; height++) {
+            TreeLevel level = levels.get(height);
+            do {
+                TreeLevel.Element page = level.write(pages, level.dueAtEnd());
+                if (level.isEmpty() && height == levels.size() - 1) {
+                    return page.child();
+                }
+                add(height + 1, page);
+            } while (!level.isEmpty());
         }
-        if (!leaf.isEmpty()) {
-            writeLeaf();
-        }
-        int height = 0;
-        while (!level(height).isNeedless()) {
-            BranchLevel level = level(height);
-            while (!level.isEmpty()) {
-                add(height + 1, level.writeLast(pages));
-            }
-            height++;
-        }
-        return level(height).onlyChild();
     }
 }

@@ -43,7 +43,7 @@ final class BoltFileTest {
     /** Opens, checks and reads everything. @return how many records there are */
     private static int readAll(Path path, long bytes) throws IOException {
         try (BoltFile file = BoltFile.open(path, bytes)) {
-            file.check();
+            file.check(unused -> (key, value) -> {});
             int[] records = {0};
             for (String bucket : file.buckets()) {
                 file.scan(bucket, (key, value) -> records[0]++);

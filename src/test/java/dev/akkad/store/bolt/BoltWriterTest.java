@@ -91,7 +91,7 @@ final class BoltWriterTest {
 
     private static void assertHolds(Path file, SortedMap<String, Records> buckets) throws IOException {
         try (BoltFile read = BoltFile.open(file, Files.size(file))) {
-            read.check();
+            read.check(unused -> (key, value) -> {});
             assertThat(read.bytes()).isEqualTo(Files.size(file));
             assertThat(read.buckets()).containsExactlyElementsOf(buckets.keySet());
             for (var bucket : buckets.entrySet()) {
@@ -205,9 +205,9 @@ final class BoltWriterTest {
             sparse.seek(first * BoltWriter.PAGE_BYTES);
             PageAllocator pages = new PageAllocator(bytes -> append(out, bytes), first);
             TreeWriter keys = new TreeWriter(pages);
-            buckets.get("key").visit((key, value) -> keys.add(LeafLevel.Element.of(0, key, value)));
+            buckets.get("key").visit((key, value) -> keys.add(TreeLevel.Element.of(0, key, value)));
             TreeWriter top = new TreeWriter(pages);
-            top.add(LeafLevel.Element.of(
+            top.add(TreeLevel.Element.of(
                     PageFormat.IS_BUCKET, "key".getBytes(StandardCharsets.UTF_8), keys.endBucket()));
             long rootPage = top.endTree();
             sparse.seek(0);
