@@ -7,6 +7,7 @@ import dev.akkad.mvcc.HistoryCheck;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
+import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.ReadProgress;
 import dev.akkad.store.RestoreArea;
@@ -27,7 +28,7 @@ public record Restore(Path file, boolean skipHashCheck, long bump) {
     public long into(Path directory, RestoredMember member, ReadProgress progress) throws IOException {
         try (SnapshotFile snapshot =
                         skipHashCheck ? SnapshotFile.open(file) : SnapshotFile.openVerified(file, progress);
-                RestoreArea area = RestoreArea.open(directory, member.identity(), DataDir.Settings.standard())) {
+                RestoreArea area = new RestoreArea(directory, member.identity(), DataDir.Settings.standard())) {
             snapshot.check();
             long newest = area.fill(file, snapshot, member.members(), bump, firstRecord(member), progress);
             long revision = Math.max(newest, check(snapshot, area));
@@ -45,8 +46,8 @@ public record Restore(Path file, boolean skipHashCheck, long bump) {
 
     /** @return the revision of the last compaction, which is all that a state machine loaded without keys knows */
     private long check(SnapshotFile snapshot, RestoreArea area) throws IOException {
-        try {
-            HistoryCheck.run(area.store(), Runtime.getRuntime().maxMemory() / 3);
+        try (CheckpointStore store = area.openStore()) {
+            HistoryCheck.run(store, Runtime.getRuntime().maxMemory() / 3);
             return snapshot.machine(false).revision();
         } catch (AssertionError | RuntimeException e) {
             // A broken invariant of the state machine, such as a gap in the history, on which a member would stop.

@@ -4,12 +4,12 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.level.Directories;
+import dev.akkad.store.table.TableSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A data directory being restored from a snapshot. It is built under {@code DIR/restoring} and moved into place with
@@ -26,46 +26,39 @@ public final class RestoreArea implements Closeable {
     public static final long TERM = 1;
 
     private final Path target;
-    private final Path staging;
+    private final DataDirLayout staging;
     private final boolean isTargetNew;
     private final DataDir directory;
-    private @Nullable TableStore store;
-
-    private RestoreArea(Path target, Path staging, boolean isTargetNew, DataDir directory) {
-        this.target = target;
-        this.staging = staging;
-        this.isTargetNew = isTargetNew;
-        this.directory = directory;
-    }
+    private final TableSettings tables;
 
     /** Starts a restore. The target must be missing, or empty apart from the remains of an unfinished restore. */
-    public static RestoreArea open(Path target, Identity identity, DataDir.Settings settings) throws IOException {
+    public RestoreArea(Path target, Identity identity, DataDir.Settings settings) throws IOException {
         DataDirLayout layout = new DataDirLayout(target);
-        if (Files.exists(target) && !layout.isEmptyButForRestore()) {
+        this.target = target;
+        this.staging = new DataDirLayout(layout.restoring());
+        this.isTargetNew = !Files.exists(target);
+        this.tables = settings.store();
+        if (!isTargetNew && !layout.isEmptyButForRestore()) {
             throw new IOException("data-dir \"" + target + "\" not empty or could not be read");
         }
-        boolean isTargetNew = !Files.exists(target);
         Directories.createPrivate(target);
-        Path staging = layout.restoring();
-        Path member = new DataDirLayout(staging).member();
-        if (Files.isDirectory(member)) {
+        if (Files.isDirectory(staging.member())) {
             // Throws if another restore is still running.
-            DirectoryLock.take(member).close();
+            DirectoryLock.take(staging.member()).close();
         }
-        Directories.delete(staging);
+        Directories.delete(staging.root());
         try {
-            DataDir directory = DataDir.open(staging, settings);
+            directory = DataDir.open(staging.root(), settings);
             try {
                 directory.found(identity);
             } catch (IOException | RuntimeException e) {
                 directory.close();
                 throw e;
             }
-            return new RestoreArea(target, staging, isTargetNew, directory);
         } catch (DataDirLockedException e) {
             throw e; // the files belong to another restore
         } catch (IOException e) {
-            remove(target, staging, isTargetNew);
+            remove();
             throw e;
         }
     }
@@ -86,8 +79,8 @@ public final class RestoreArea implements Closeable {
             ReadProgress progress)
             throws IOException {
         SnapshotImport copy;
-        try (CheckpointStore.Incoming incoming = directory.incoming(INDEX)) {
-            copy = new SnapshotImport(source, file, incoming, progress);
+        try (StoreBuilder builder = new StoreBuilder(staging.received(INDEX), tables, directory.space())) {
+            copy = new SnapshotImport(source, file, builder, progress);
             copy.run(members, bump, INDEX, TERM);
         }
         directory.restoredFrom(copy.source());
@@ -98,20 +91,15 @@ public final class RestoreArea implements Closeable {
         return copy.revision();
     }
 
-    /** The store as the member will find it, to be verified before {@link #publish}. */
-    public CheckpointStore store() throws IOException {
-        TableStore open = store;
-        if (open == null) {
-            open = directory.openStore();
-            store = open;
-        }
-        return open;
+    /** The store as the member will find it, to be verified and closed before {@link #publish}. */
+    public CheckpointStore openStore() throws IOException {
+        return directory.openStore();
     }
 
     /** Moves the directory into place. */
     public void publish() throws IOException {
-        closeAll();
-        Path made = new DataDirLayout(staging).member();
+        directory.close();
+        Path made = staging.member();
         for (Path path : Directories.list(made)) {
             if (Files.isDirectory(path)) {
                 Directories.syncAll(path);
@@ -119,29 +107,20 @@ public final class RestoreArea implements Closeable {
         }
         Directories.syncAll(made);
         Ownership.follow(isTargetNew ? target.resolve("..") : target, isTargetNew ? target : made);
-        Files.move(made, new DataDirLayout(target).member(), java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+        Directories.rename(made, new DataDirLayout(target).member());
+        Directories.delete(staging.root());
         Directories.sync(target);
-        Directories.delete(staging);
-        Directories.sync(target);
-    }
-
-    private void closeAll() {
-        if (store != null) {
-            store.close();
-            store = null;
-        }
-        directory.close();
     }
 
     /** Deletes the directory, unless it was published. */
     @Override
     public void close() throws IOException {
-        closeAll();
-        remove(target, staging, isTargetNew);
+        directory.close();
+        remove();
     }
 
-    private static void remove(Path target, Path staging, boolean isTargetNew) throws IOException {
-        Directories.delete(staging);
+    private void remove() throws IOException {
+        Directories.delete(staging.root());
         if (isTargetNew && Directories.list(target).isEmpty()) {
             Files.delete(target);
         }

@@ -19,6 +19,12 @@ final class SnapshotFormat {
 
     private SnapshotFormat() {}
 
+    static void requirePossible(int keyLength, int valueLength) throws IOException {
+        if (keyLength < 0 || valueLength < 0 || (long) keyLength + valueLength > SizeLimits.RECORD_BYTES_MAX) {
+            throw new IOException("snapshot stream has a record of impossible length");
+        }
+    }
+
     /** Turns records into bytes. It keeps their arrays until they are taken. */
     static final class Writer {
         private final ByteQueue queue = new ByteQueue();
@@ -129,9 +135,7 @@ final class SnapshotFormat {
             if (keyLength == 0) {
                 return Part.END;
             }
-            if (keyLength < 0 || valueLength < 0 || (long) keyLength + valueLength > SizeLimits.RECORD_BYTES_MAX) {
-                throw new IOException("snapshot stream has a record of impossible length");
-            }
+            requirePossible(keyLength, valueLength);
             return Part.RECORD;
         }
 

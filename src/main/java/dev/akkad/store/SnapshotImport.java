@@ -22,7 +22,6 @@ import java.util.zip.CRC32C;
  * replaced, and the applied index is that of a new log.
  */
 final class SnapshotImport {
-    private static final int PIECE_BYTES = 1 << 20;
     private static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
     private static final Set<Bytes> META_KEPT = Set.of(SCHEDULED, Bytes.utf8("finishedCompactRev"));
     private static final List<Bucket> KEPT =
@@ -30,14 +29,13 @@ final class SnapshotImport {
 
     private final Path source;
     private final BoltFile database;
-    private final CheckpointStore.Incoming target;
+    private final StoreBuilder target;
     private final ReadProgress progress;
-    private final SnapshotFormat.Writer writer = new SnapshotFormat.Writer();
     private final CRC32C content = new CRC32C();
     private long liveBytes;
     private long revision;
 
-    SnapshotImport(Path source, SnapshotFile file, CheckpointStore.Incoming target, ReadProgress progress) {
+    SnapshotImport(Path source, SnapshotFile file, StoreBuilder target, ReadProgress progress) {
         this.source = source;
         this.database = file.database();
         this.target = target;
@@ -73,10 +71,8 @@ final class SnapshotImport {
             byte[] key = Bytes.utf8(Long.toHexString(member.id())).unsafeArray();
             addToBucket(Bucket.MEMBERS, key, member.encode().unsafeArray());
         }
-        record(StoreFormat.META_KEY, StoreFormat.encode(new StoreFormat.Meta(index, term, liveBytes)));
-        writer.end();
-        flush(1);
-        target.complete(index, term);
+        target.record(StoreFormat.META_KEY, StoreFormat.encode(new StoreFormat.Meta(index, term, liveBytes)));
+        target.finish();
         progress.at(ReadProgress.Phase.COPYING, database.bytes(), database.bytes());
     }
 
@@ -128,26 +124,13 @@ final class SnapshotImport {
     }
 
     private void record(byte[] key, byte[] value) throws IOException {
-        if (key != StoreFormat.META_KEY) {
-            liveBytes += key.length + value.length;
-        }
-        if (key != StoreFormat.META_KEY && !StoreFormat.isInBucket(key, Bucket.MEMBERS)) {
+        SnapshotFormat.requirePossible(key.length, value.length); // or no other member could be sent this store
+        liveBytes += key.length + value.length;
+        if (!StoreFormat.isInBucket(key, Bucket.MEMBERS)) {
             content.update(key);
             content.update(value);
         }
-        writer.record(key, value);
-        flush(PIECE_BYTES);
-    }
-
-    /** Passes chunks to the target while at least {@code bytes} are buffered. */
-    private void flush(int bytes) throws IOException {
-        while (writer.available() >= bytes) {
-            Bytes piece = writer.take(PIECE_BYTES);
-            if (piece == null) {
-                return;
-            }
-            target.append(piece);
-            progress.at(ReadProgress.Phase.COPYING, Math.min(liveBytes, database.bytes()), database.bytes());
-        }
+        target.record(key, value);
+        progress.at(ReadProgress.Phase.COPYING, Math.min(liveBytes, database.bytes()), database.bytes());
     }
 }

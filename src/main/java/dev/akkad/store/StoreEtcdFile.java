@@ -79,11 +79,10 @@ final class StoreEtcdFile implements CheckpointStore.EtcdFile {
     }
 
     private BoltLayout measured() {
-        BoltLayout known = layout;
-        if (known == null) {
+        if (layout == null) {
             throw new IllegalStateException("not measured yet");
         }
-        return known;
+        return layout;
     }
 
     @Override

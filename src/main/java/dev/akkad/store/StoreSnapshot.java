@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class StoreSnapshot implements CheckpointStore.Snapshot {
     private final StoreView view;
     private final SnapshotFormat.Writer writer = new SnapshotFormat.Writer();
-    private boolean more = true;
     private boolean ended;
 
     StoreSnapshot(StoreView view) {
@@ -37,24 +36,18 @@ final class StoreSnapshot implements CheckpointStore.Snapshot {
         require(bytesMax > 0, "bytesMax: %d (expected: positive)", bytesMax);
         try {
             view.requireOpen("snapshot");
-            fill(bytesMax);
+            while (!ended && writer.available() < bytesMax) {
+                if (view.next()) {
+                    writer.record(view.key(), view.value());
+                } else {
+                    writer.end();
+                    ended = true;
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return writer.take(bytesMax);
-    }
-
-    private void fill(int bytes) throws IOException {
-        while (more && writer.available() < bytes) {
-            more = view.next();
-            if (more) {
-                writer.record(view.key(), view.value());
-            }
-        }
-        if (!more && !ended) {
-            writer.end();
-            ended = true;
-        }
     }
 
     @Override

@@ -235,7 +235,7 @@ final class SnapshotProgramTest {
         Path file = RealFiles.ETCD_3_5_30.copyTo(root);
         RestoredMember member = RestoredMember.of("m1", "m1=" + URL, "token", URL);
         try (SnapshotFile snapshot = SnapshotFile.open(file);
-                RestoreArea area = RestoreArea.open(data(), member.identity(), DataDir.Settings.standard())) {
+                RestoreArea area = new RestoreArea(data(), member.identity(), DataDir.Settings.standard())) {
             assertUnfinished();
             area.fill(file, snapshot, member.members(), 0, Bytes.EMPTY, ReadProgress.NONE);
             assertUnfinished();

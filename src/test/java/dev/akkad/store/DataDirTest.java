@@ -392,12 +392,11 @@ final class DataDirTest {
     @Test
     void aRestoreThatIsRefusedForLackOfSpaceLeavesNothing() throws IOException {
         DataDir.Settings full = settings(() -> 1_000_000);
-        assertThatThrownBy(() -> RestoreArea.open(temp.resolve("new"), ME, full))
-                .isInstanceOf(NoSpaceException.class);
+        assertThatThrownBy(() -> new RestoreArea(temp.resolve("new"), ME, full)).isInstanceOf(NoSpaceException.class);
         assertThat(temp.resolve("new")).doesNotExist();
 
         Path empty = Files.createDirectory(temp.resolve("empty"));
-        assertThatThrownBy(() -> RestoreArea.open(empty, ME, full)).isInstanceOf(NoSpaceException.class);
+        assertThatThrownBy(() -> new RestoreArea(empty, ME, full)).isInstanceOf(NoSpaceException.class);
         assertThat(empty).isEmptyDirectory();
     }
 
