@@ -134,8 +134,8 @@ final class DiskTrouble implements DiskFaults {
         }
     }
 
-    @Override
-    public boolean isLow() {
+    /** Whether free space is too low for the data to grow. */
+    boolean isLow() {
         return !full.isEmpty();
     }
 

@@ -15,7 +15,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -268,7 +267,7 @@ public final class DataDir implements Closeable {
                 : JournalVerification.of(layout.journal(), layout.journalMark());
         verifiedJournal = null;
         JournalHistory history = new JournalHistory(layout.history(), settings.keepsLog());
-        journal = LevelJournal.open(found, settings.journal(), space, history);
+        journal = new LevelJournal(found, settings.journal(), space, history);
         return journal;
     }
 
@@ -298,11 +297,6 @@ public final class DataDir implements Closeable {
     public synchronized CheckpointStore.Incoming incoming(long index) throws IOException {
         requireFounded();
         return new IncomingStore(layout.incomingPartial(index), layout.received(index), settings.store(), space);
-    }
-
-    /** Indexes of the snapshots that were received in full but neither adopted nor discarded, ascending. */
-    public synchronized List<Long> received() throws IOException {
-        return layout.received();
     }
 
     /**
@@ -344,10 +338,6 @@ public final class DataDir implements Closeable {
 
     public SpaceGuard space() {
         return space;
-    }
-
-    public Path path() {
-        return layout.root();
     }
 
     /** Closes the journal and the store, and releases the lock. */

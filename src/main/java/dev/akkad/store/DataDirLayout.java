@@ -3,8 +3,8 @@ package dev.akkad.store;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalFiles;
 import dev.akkad.store.journal.JournalMark;
+import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
-import dev.akkad.store.level.LevelDamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -145,7 +145,7 @@ final class DataDirLayout {
 
     private Path existing(Path store) throws IOException {
         if (!Files.isDirectory(store)) {
-            throw new LevelDamagedException("data directory " + root + " is damaged: its store is missing");
+            throw new DamagedException("data directory " + root + " is damaged: its store is missing");
         }
         return store;
     }

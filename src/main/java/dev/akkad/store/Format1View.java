@@ -1,7 +1,7 @@
 package dev.akkad.store;
 
+import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.LevelCursor;
-import dev.akkad.store.level.LevelDamagedException;
 import dev.akkad.store.level.LevelFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class Format1View implements StoreView {
             boolean hasMeta = first.next() && Arrays.equals(first.key(), StoreFormat.META_KEY);
             StoreFormat.Meta found = hasMeta ? StoreFormat.decodeMeta(first.value()) : StoreFormat.Meta.EMPTY;
             if (found == null) {
-                throw new LevelDamagedException("store " + directory + " is damaged: its meta record is unreadable");
+                throw new DamagedException("store " + directory + " is damaged: its meta record is unreadable");
             }
             meta = found;
         }

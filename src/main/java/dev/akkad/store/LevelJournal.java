@@ -15,7 +15,6 @@ import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,36 +39,21 @@ public final class LevelJournal implements JournalLog {
     private boolean hasFailed;
     private boolean isClosed;
 
-    private LevelJournal(
-            JournalVerification verified,
-            JournalMark markFile,
-            LevelSettings settings,
-            SpaceGuard space,
-            JournalHistory history)
-            throws IOException {
-        this.directory = verified.directory();
-        this.markFile = markFile;
-        this.space = space;
-        this.kept = verified.chain();
-        this.mark = verified.mark();
-        this.generation = Generations.sync(verified);
-        writeMark(true);
-        this.generations = new Generations(verified, settings, space, history);
-    }
-
     /** Opens a journal that has not been touched since it was verified. It needs no free space. */
-    static LevelJournal open(
-            JournalVerification verified, LevelSettings settings, SpaceGuard space, JournalHistory history)
+    LevelJournal(JournalVerification verified, LevelSettings settings, SpaceGuard space, JournalHistory history)
             throws IOException {
         if (JournalFiles.isFormat1(verified.directory())) {
             throw new IOException("journal " + verified.directory() + " is of format 1 (expected: migrated)");
         }
-        if (!Files.exists(verified.markPath())) {
-            JournalMark.create(verified.markPath());
-        }
-        JournalMark markFile = JournalMark.open(verified.markPath());
+        this.directory = verified.directory();
+        this.space = space;
+        this.kept = verified.chain();
+        this.mark = verified.mark();
+        this.markFile = JournalMark.open(verified.markPath());
         try {
-            return new LevelJournal(verified, markFile, settings, space, history);
+            this.generation = Generations.sync(verified);
+            writeMark(true);
+            this.generations = new Generations(verified, settings, space, history);
         } catch (IOException | RuntimeException e) {
             markFile.close();
             throw e;

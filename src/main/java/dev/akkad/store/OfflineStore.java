@@ -1,7 +1,7 @@
 package dev.akkad.store;
 
 import dev.akkad.machine.MachineStore;
-import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.HistoryReplay;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.table.TableSettings;
@@ -81,8 +81,8 @@ public final class OfflineStore implements Closeable {
     public void replay(JournalLog.Visitor visitor) throws IOException {
         JournalHome.requireOwn(layout);
         lock(layout.journalHome());
-        JournalHistory.replay(
-                layout.history(), JournalVerification.of(layout.journal(), layout.journalMark()), visitor);
+        new HistoryReplay(JournalVerification.of(layout.journal(), layout.journalMark()), visitor)
+                .run(layout.history());
     }
 
     @Override

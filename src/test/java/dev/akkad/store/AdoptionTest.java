@@ -71,7 +71,7 @@ final class AdoptionTest {
     private static void assertStandsAt(Path root, LevelDriver driver, long index) throws IOException {
         try (DataDir dir = open(root, driver);
                 TableStore store = dir.openStore()) {
-            assertThat(dir.received()).isEmpty();
+            assertThat(new DataDirLayout(root).received()).isEmpty();
             assertThat(store.durableIndex()).isEqualTo(index);
             assertThat(CheckpointStoreContract.scan(store, 0, 1000)).hasSize((int) index - 1);
         }
@@ -138,12 +138,12 @@ final class AdoptionTest {
         }
         Path adopted = image("adopted");
         try (DataDir dir = open(adopted, driver)) {
-            assertThat(dir.received()).containsExactly(50L);
+            assertThat(new DataDirLayout(adopted).received()).containsExactly(50L);
             dir.adopt(50);
         }
         assertStandsAt(adopted, driver, 50);
         try (DataDir dir = open(root, driver)) {
-            assertThat(dir.received()).containsExactly(50L);
+            assertThat(new DataDirLayout(root).received()).containsExactly(50L);
             dir.discardReceived(Set.of());
         }
         assertStandsAt(root, driver, 3);

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
-import dev.akkad.store.level.LevelDamagedException;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
@@ -321,7 +320,7 @@ final class DataDirTest {
         Path root = used(temp.resolve("data"));
         Directories.delete(root.resolve("member/tables-0"));
         assertThatThrownBy(() -> open(root))
-                .isInstanceOf(LevelDamagedException.class)
+                .isExactlyInstanceOf(DamagedException.class)
                 .hasMessageContaining("store is missing");
     }
 

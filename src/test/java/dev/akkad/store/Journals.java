@@ -9,6 +9,7 @@ import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -28,11 +29,20 @@ public final class Journals {
     }
 
     static LevelJournal open(Path root, LevelSettings settings, SpaceGuard space) throws IOException {
-        return LevelJournal.open(verify(root), settings, space, Fixtures.noHistory(root));
+        return open(root, settings, space, Fixtures.noHistory(root));
     }
 
     public static LevelJournal open(Path root, LevelDriver driver, JournalHistory history) throws IOException {
-        return LevelJournal.open(verify(root), Fixtures.small(driver), Fixtures.endlessSpace(root), history);
+        return open(root, Fixtures.small(driver), Fixtures.endlessSpace(root), history);
+    }
+
+    private static LevelJournal open(Path root, LevelSettings settings, SpaceGuard space, JournalHistory history)
+            throws IOException {
+        JournalVerification verified = verify(root);
+        if (!Files.exists(verified.markPath())) {
+            JournalMark.create(verified.markPath()); // as founding a data directory does
+        }
+        return new LevelJournal(verified, settings, space, history);
     }
 
     /** Appends records that each end a generation. A record's Raft index is its sequence. */

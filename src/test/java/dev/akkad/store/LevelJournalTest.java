@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.HistoryReplay;
 import dev.akkad.store.journal.JournalLog.Record;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
@@ -143,7 +143,7 @@ final class LevelJournalTest {
 
         assertThat(replay(driver)).isEqualTo(records(1, 7));
         List<Record> dumped = new ArrayList<>();
-        JournalHistory.replay(root.resolve("history"), Journals.verify(root), dumped::add);
+        new HistoryReplay(Journals.verify(root), dumped::add).run(root.resolve("history"));
         assertThat(dumped).isEqualTo(records(1, 7));
     }
 

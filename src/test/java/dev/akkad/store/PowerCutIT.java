@@ -8,7 +8,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.SystemCalls;
-import dev.akkad.store.journal.JournalHistory;
+import dev.akkad.store.journal.HistoryReplay;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalVerification;
 import dev.akkad.store.level.LevelDriver;
@@ -190,8 +190,8 @@ final class PowerCutIT {
         }
         List<JournalLog.Record> all = new ArrayList<>();
         DataDirLayout layout = new DataDirLayout(data);
-        JournalHistory.replay(
-                layout.history(), JournalVerification.of(layout.journal(), layout.journalMark()), all::add);
+        new HistoryReplay(JournalVerification.of(layout.journal(), layout.journalMark()), all::add)
+                .run(layout.history());
         assertRecords(all, flags.keepsLog ? 1 : all.get(0).sequence(), last + 1);
     }
 
@@ -364,7 +364,9 @@ final class PowerCutIT {
             try (TableStore former = directory.openStore()) {
                 promise("store", former.durableIndex());
                 if (former.durableIndex() < SNAPSHOT_INDEX) {
-                    receive(directory, snapshot);
+                    if (new DataDirLayout(data).received().isEmpty()) {
+                        receive(directory, snapshot);
+                    }
                     promise("received", SNAPSHOT_INDEX);
                     directory.adopt(SNAPSHOT_INDEX);
                 }
@@ -378,11 +380,9 @@ final class PowerCutIT {
     }
 
     private static void receive(DataDir directory, Path snapshot) throws IOException {
-        if (directory.received().isEmpty()) {
-            try (CheckpointStore.Incoming incoming = directory.incoming(SNAPSHOT_INDEX)) {
-                incoming.append(Bytes.wrap(Files.readAllBytes(snapshot)));
-                incoming.complete(SNAPSHOT_INDEX, SNAPSHOT_INDEX);
-            }
+        try (CheckpointStore.Incoming incoming = directory.incoming(SNAPSHOT_INDEX)) {
+            incoming.append(Bytes.wrap(Files.readAllBytes(snapshot)));
+            incoming.complete(SNAPSHOT_INDEX, SNAPSHOT_INDEX);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.akkad.store.journal;
 
+import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelCursor;
-import dev.akkad.store.level.LevelDamagedException;
 import dev.akkad.store.level.LevelFiles;
 import dev.akkad.store.level.LogBatches;
 import java.io.IOException;
@@ -47,7 +47,9 @@ record Generation(long number, Path directory) {
             } else {
                 scan.database();
             }
-        } catch (LevelDamagedException e) {
+        } catch (JournalDamagedException e) {
+            throw e;
+        } catch (DamagedException e) { // of LevelDB's files, so it lacks the advice
             throw new JournalDamagedException(e.getMessage() + JournalDamagedException.ADVICE, e);
         }
         return scan.mark;

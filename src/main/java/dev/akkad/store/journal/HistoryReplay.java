@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * <p>Format 1 kept the history in files, each named after its first record: {magic 4}, then each record as {length 4,
  * sequence 8, value as in the journal}, numbers big-endian. A file may begin within the one before.
  */
-final class HistoryReplay {
+public final class HistoryReplay {
     private static final int MAGIC = 0x414b4a48;
     /** The first release wrote the digits of the locale. */
     private static final Pattern FILE = Pattern.compile("\\p{Nd}{19}");
@@ -33,12 +33,13 @@ final class HistoryReplay {
     private long next;
     private int checksum;
 
-    HistoryReplay(JournalVerification journal, JournalLog.Visitor visitor) {
+    public HistoryReplay(JournalVerification journal, JournalLog.Visitor visitor) {
         this.journal = journal;
         this.visitor = visitor;
     }
 
-    void run(Path history) throws IOException {
+    /** Visits every record on disk in order. Writes nothing. */
+    public void run(Path history) throws IOException {
         // After a crash a generation may be in both places.
         SortedMap<Long, Generation> byNumber = new TreeMap<>();
         if (Files.isDirectory(history)) {

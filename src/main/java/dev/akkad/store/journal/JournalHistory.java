@@ -15,11 +15,6 @@ import org.slf4j.LoggerFactory;
  * @param isKept whether dropped generations are to be kept from now on
  */
 public record JournalHistory(Path directory, boolean isKept) {
-    /** Visits every record on disk in order, those of the history first. Writes nothing. */
-    public static void replay(Path directory, JournalVerification journal, JournalLog.Visitor visitor)
-            throws IOException {
-        new HistoryReplay(journal, visitor).run(directory);
-    }
 
     void begin() throws IOException {
         if (isKept) {

@@ -53,13 +53,11 @@ final class CheckedTable implements Closeable {
     IOException failed(Exception e) throws IOException {
         close();
         Throwable reason = e instanceof IOException ? e : e.getCause();
-        return reason instanceof IOException known
-                ? known
-                : new LevelDamagedException("damaged LevelDB table " + path, e);
+        return reason instanceof IOException known ? known : new DamagedException("damaged LevelDB table " + path, e);
     }
 
     private IOException corruption(long offset) {
-        return new LevelDamagedException("damaged LevelDB table " + path + ": bad block at byte " + offset);
+        return new DamagedException("damaged LevelDB table " + path + ": bad block at byte " + offset);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class LevelFiles {
             files.verifyLogs(manifest);
             files.findTables(manifest);
         } else if (recordBytes > 0) {
-            throw LevelDamagedException.in(directory, "CURRENT is missing");
+            throw damaged(directory, "CURRENT is missing");
         }
         return files;
     }
@@ -50,10 +50,7 @@ public final class LevelFiles {
         long bytes = 0;
         for (Path path : Directories.list(directory)) {
             FileInfo file = Filename.parseFileName(path.toFile());
-            if (file == null) {
-                continue;
-            }
-            if (file.getFileType() == FileType.TABLE || file.getFileType() == FileType.LOG) {
+            if (file != null && (file.getFileType() == FileType.TABLE || file.getFileType() == FileType.LOG)) {
                 (file.getFileType() == FileType.TABLE ? tableFiles : logFiles).put(file.getFileNumber(), path);
                 bytes += Files.size(path);
             }
@@ -68,7 +65,7 @@ public final class LevelFiles {
     private void verifyLogs(Manifest manifest) throws IOException {
         boolean hasEnded = manifest.firstLog() > 0 && !logFiles.containsKey(manifest.firstLog());
         if (hasEnded && manifest.isTorn()) {
-            throw LevelDamagedException.in(directory, "the last edit of its manifest is unreadable");
+            throw damaged(directory, "the last edit of its manifest is unreadable");
         }
         for (Map.Entry<Long, Path> log : logFiles.tailMap(manifest.firstLog()).entrySet()) {
             try (LogBatches batches = new LogBatches(log.getValue())) {
@@ -77,7 +74,7 @@ public final class LevelFiles {
                 }
                 boolean isTorn = batches.verifyEnd(key -> true);
                 if (hasEnded && batches.wholeBytes() > 0) {
-                    throw new LevelDamagedException("damaged LevelDB log in " + directory);
+                    throw new DamagedException("damaged LevelDB log in " + directory);
                 }
                 hasEnded |= isTorn;
                 logs.add(log.getValue());
@@ -89,12 +86,16 @@ public final class LevelFiles {
         for (FileMetaData table : manifest.tables()) {
             Path path = tableFiles.get(table.getNumber());
             if (path == null) {
-                throw LevelDamagedException.in(directory, Filename.tableFileName(table.getNumber()) + " is missing");
+                throw damaged(directory, Filename.tableFileName(table.getNumber()) + " is missing");
             }
             // The native driver trims a table only after syncing it. The Java driver records four bytes too many.
             tables.add(
                     new LevelCursor.Table(path, Math.min(table.getFileSize(), Files.size(path)), table.getSmallest()));
         }
+    }
+
+    static DamagedException damaged(Path directory, String what) {
+        return new DamagedException("LevelDB in " + directory + " is damaged: " + what);
     }
 
     /** A cursor over all keys. */

@@ -126,8 +126,8 @@ public final class LogBatches implements Closeable {
         return scan.wholeBytes();
     }
 
-    private LevelDamagedException damaged() {
-        return new LevelDamagedException("damaged LevelDB log " + file);
+    private DamagedException damaged() {
+        return new DamagedException("damaged LevelDB log " + file);
     }
 
     @Override

@@ -29,16 +29,13 @@ final class NativeLibrary {
     private static final String VERSION = "leveldbjni-1.8-linux64";
     private static final String RESOURCE = "META-INF/native/linux64/libleveldbjni.so";
     private static final String FILE = "libleveldbjni.so";
+    /** Class initialization loads the library once, on first use. */
+    private static final boolean LOADED = load();
 
     private NativeLibrary() {}
 
-    /** Class initialization loads the library once, on first use. */
-    private static final class Holder {
-        static final boolean LOADED = load();
-    }
-
     static boolean isLoaded() {
-        return Holder.LOADED;
+        return LOADED;
     }
 
     private static boolean load() {

@@ -32,11 +32,6 @@ public interface DiskFaults {
     /** Called before the store reads one revision. */
     default void reads() {}
 
-    /** Whether free space is too low for the data to grow. */
-    default boolean isLow() {
-        return false;
-    }
-
     /** A replay reads this many journal records at once. */
     default void replays(int records) {}
 }

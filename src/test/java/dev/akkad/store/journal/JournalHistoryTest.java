@@ -58,7 +58,7 @@ final class JournalHistoryTest {
 
     private List<Long> all() throws IOException {
         List<Long> sequences = new ArrayList<>();
-        JournalHistory.replay(history, Journals.verify(root), record -> sequences.add(record.sequence()));
+        new HistoryReplay(Journals.verify(root), record -> sequences.add(record.sequence())).run(history);
         return sequences;
     }
 

@@ -100,7 +100,7 @@ final class LevelFilesTest {
             table.seek(table.length() / 2);
             table.writeLong(0);
         }
-        assertThatThrownBy(this::read).isInstanceOf(LevelDamagedException.class);
+        assertThatThrownBy(this::read).isExactlyInstanceOf(DamagedException.class);
     }
 
     @Test
@@ -118,11 +118,11 @@ final class LevelFilesTest {
         Path table = file(".sst");
         for (int length : List.of(100, 10)) {
             Files.write(table, Arrays.copyOf(Files.readAllBytes(table), length));
-            assertThatThrownBy(this::read).isInstanceOf(LevelDamagedException.class);
+            assertThatThrownBy(this::read).isExactlyInstanceOf(DamagedException.class);
         }
         Files.delete(table);
         assertThatThrownBy(() -> LevelFiles.verify(root))
-                .isInstanceOf(LevelDamagedException.class)
+                .isExactlyInstanceOf(DamagedException.class)
                 .hasMessageEndingWith(table.getFileName() + " is missing");
     }
 
@@ -149,7 +149,7 @@ final class LevelFilesTest {
                 try {
                     assertWhole();
                     harmless++;
-                } catch (LevelDamagedException e) {
+                } catch (DamagedException e) {
                     assertThat(e).hasMessageContaining(root.toString()).hasMessageNotContaining("\n");
                 }
             }
