@@ -108,12 +108,11 @@ final class DataDirLayout {
     /** Throws if the journal is missing: acknowledged writes would be lost. */
     void requireJournal() throws IOException {
         String gone = "data directory " + root + " is damaged: ";
-        String advice = "; replace this member, do not start it on what is left";
         if (!Files.exists(journalMark())) {
-            throw new JournalDamagedException(gone + "its journal.mark is missing" + advice);
+            throw new JournalDamagedException(gone + "its journal.mark is missing" + JournalDamagedException.ADVICE);
         }
         if (!isJournalUnwritten() && !isJournalAway() && !JournalFiles.exists(journal())) {
-            throw new JournalDamagedException(gone + "its journal is missing" + advice);
+            throw new JournalDamagedException(gone + "its journal is missing" + JournalDamagedException.ADVICE);
         }
     }
 
@@ -218,9 +217,7 @@ final class DataDirLayout {
 
     /** The entries of {@code member} whose names match. */
     List<Path> named(String pattern) throws IOException {
-        return Directories.list(member).stream()
-                .filter(path -> path.getFileName().toString().matches(pattern))
-                .toList();
+        return Directories.named(member, pattern);
     }
 
     /** Throws if the directory holds anything that is not akkad's. Writes nothing. */

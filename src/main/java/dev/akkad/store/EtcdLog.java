@@ -33,11 +33,7 @@ record EtcdLog(Identity identity, List<MemberRecord> members) {
 
     /** Returns empty if the log holds anything else, because the database may then lack acknowledged writes. */
     static Optional<EtcdLog> ofRestore(Path directory) throws IOException {
-        List<Path> files = Files.isDirectory(directory)
-                ? Directories.list(directory).stream()
-                        .filter(file -> file.toString().endsWith(".wal"))
-                        .toList()
-                : List.of();
+        List<Path> files = Files.isDirectory(directory) ? Directories.named(directory, ".*\\.wal") : List.of();
         if (files.size() != 1) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.store.level.Checksums;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +85,7 @@ record IdentityFile(int format, Identity identity, long source, long store) {
     }
 
     private static String checksum(String lines) {
-        CRC32C crc = new CRC32C();
-        crc.update(lines.getBytes(UTF_8));
-        return Long.toHexString(crc.getValue());
+        byte[] bytes = lines.getBytes(UTF_8);
+        return Integer.toHexString(Checksums.crc32c(bytes, 0, bytes.length));
     }
 }

@@ -271,8 +271,6 @@ final class Migration {
     }
 
     private static List<Path> entries(Path directory, Predicate<Path> isWanted) throws IOException {
-        return Files.isDirectory(directory)
-                ? Directories.list(directory).stream().filter(isWanted).toList()
-                : List.of();
+        return Files.isDirectory(directory) ? Directories.list(directory, isWanted) : List.of();
     }
 }

@@ -100,10 +100,8 @@ public final class RestoreArea implements Closeable {
     public void publish() throws IOException {
         directory.close();
         Path made = staging.member();
-        for (Path path : Directories.list(made)) {
-            if (Files.isDirectory(path)) {
-                Directories.syncAll(path);
-            }
+        for (Path path : Directories.list(made, Files::isDirectory)) {
+            Directories.syncAll(path);
         }
         Directories.syncAll(made);
         Ownership.follow(isTargetNew ? target.resolve("..") : target, isTargetNew ? target : made);

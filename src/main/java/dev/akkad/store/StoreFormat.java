@@ -1,9 +1,8 @@
 package dev.akkad.store;
 
-import static dev.akkad.store.level.Checksums.crc32c;
-
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.level.Checksums;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +75,7 @@ public final class StoreFormat {
     }
 
     static byte[] bucketKey(Bucket bucket, byte[] name) {
-        byte[] key = new byte[name.length + 1];
-        key[0] = code(bucket);
-        System.arraycopy(name, 0, key, 1, name.length);
-        return key;
+        return ByteBuffer.allocate(name.length + 1).put(code(bucket)).put(name).array();
     }
 
     static byte[] bucketName(byte[] key) {
@@ -116,22 +112,17 @@ public final class StoreFormat {
     }
 
     static byte[] encode(Meta meta) {
-        byte[] value = new byte[META_BYTES];
-        ByteBuffer buffer = ByteBuffer.wrap(value);
-        buffer.put(FORMAT).putLong(meta.index()).putLong(meta.term()).putLong(meta.liveBytes());
-        buffer.putInt(crc32c(value, 0, META_BYTES - 4));
-        return value;
+        ByteBuffer value = ByteBuffer.allocate(META_BYTES);
+        value.put(FORMAT).putLong(meta.index()).putLong(meta.term()).putLong(meta.liveBytes());
+        return Checksums.sealed(value.array());
     }
 
     /** The meta record, or null if it is corrupt. */
     static @Nullable Meta decodeMeta(byte[] value) {
-        if (value.length != META_BYTES || value[0] != FORMAT) {
+        if (!Checksums.isIntact(value, META_BYTES) || value[0] != FORMAT) {
             return null;
         }
         ByteBuffer buffer = ByteBuffer.wrap(value);
-        if (buffer.getInt(META_BYTES - 4) != crc32c(value, 0, META_BYTES - 4)) {
-            return null;
-        }
         return new Meta(buffer.getLong(1), buffer.getLong(9), buffer.getLong(17));
     }
 }

@@ -34,13 +34,12 @@ record Generation(long number, Path directory) {
      * @return the last mark record read; null if there is none
      */
     JournalFormat.@Nullable Mark scan(long from, Visitor visitor) throws IOException {
-        List<Path> logs = files(".log");
+        List<Path> logs = logs();
         Scan scan = new Scan(from, visitor);
         try {
             if (number > 0
                     && logs.size() <= 1
-                    && files(".sst").isEmpty()
-                    && files(".ldb").isEmpty()) {
+                    && Directories.named(directory, ".*\\.(sst|ldb)").isEmpty()) {
                 for (Path log : logs) {
                     scan.log(log);
                 }
@@ -65,10 +64,8 @@ record Generation(long number, Path directory) {
         return first[0];
     }
 
-    List<Path> files(String suffix) throws IOException {
-        return Directories.list(directory).stream()
-                .filter(file -> file.toString().endsWith(suffix))
-                .toList();
+    List<Path> logs() throws IOException {
+        return Directories.named(directory, ".*\\.log");
     }
 
     /** Renames first, so that a crash leaves no generation with some of its files. */

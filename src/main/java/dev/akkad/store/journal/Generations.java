@@ -79,7 +79,7 @@ public final class Generations {
         if (newest == null) {
             return 0;
         }
-        for (Path log : newest.generation().files(".log")) {
+        for (Path log : newest.generation().logs()) {
             Directories.sync(log);
         }
         return newest.generation().number();

@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Reads a journal's history and then the journal, skipping duplicates and refusing gaps.
@@ -23,7 +22,7 @@ import java.util.regex.Pattern;
 public final class HistoryReplay {
     private static final int MAGIC = 0x414b4a48;
     /** The first release wrote the digits of the locale. */
-    private static final Pattern FILE = Pattern.compile("\\p{Nd}{19}");
+    private static final String FILE = "\\p{Nd}{19}";
 
     private static final int LENGTH_MAX = 1 << 30;
     private static final int BUFFER_BYTES = 1 << 16;
@@ -72,8 +71,7 @@ public final class HistoryReplay {
 
     /** The files of format 1, oldest first. */
     static List<Path> files(Path history) throws IOException {
-        return Directories.list(history).stream()
-                .filter(file -> FILE.matcher(file.getFileName().toString()).matches())
+        return Directories.named(history, FILE).stream()
                 .sorted(Comparator.comparing(
                         file -> new BigInteger(file.getFileName().toString())))
                 .toList();

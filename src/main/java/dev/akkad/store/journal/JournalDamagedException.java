@@ -9,7 +9,7 @@ import java.nio.file.Path;
  */
 public final class JournalDamagedException extends DamagedException {
     private static final long serialVersionUID = 1L;
-    static final String ADVICE = "; replace this member, do not start it on what is left";
+    public static final String ADVICE = "; replace this member, do not start it on what is left";
 
     public JournalDamagedException(String message) {
         super(message);

@@ -4,14 +4,12 @@ import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The journal's directory. It holds each generation under its number; in format 1 it is itself one LevelDB. */
 public final class JournalFiles {
-    private static final Pattern NUMBER = Pattern.compile("0|[1-9]\\d{0,17}");
+    private static final String NUMBER = "0|[1-9]\\d{0,17}";
     private static final String TEMPORARY = ".tmp";
 
     private JournalFiles() {}
@@ -35,15 +33,12 @@ public final class JournalFiles {
         if (isFormat1(journal)) {
             return List.of(new Generation(0, journal));
         }
-        List<Generation> all = new ArrayList<>();
-        for (Path path : Files.isDirectory(journal) ? Directories.list(journal) : List.<Path>of()) {
-            String name = path.getFileName().toString();
-            if (NUMBER.matcher(name).matches() && Files.isDirectory(path)) {
-                all.add(new Generation(Long.parseLong(name), path));
-            }
-        }
-        all.sort(Comparator.comparingLong(Generation::number));
-        return all;
+        List<Path> numbered = Files.isDirectory(journal) ? Directories.named(journal, NUMBER) : List.of();
+        return numbered.stream()
+                .filter(Files::isDirectory)
+                .map(path -> new Generation(Long.parseLong(path.getFileName().toString()), path))
+                .sorted(Comparator.comparingLong(Generation::number))
+                .toList();
     }
 
     /** The name of a generation while it is copied or deleted. */
@@ -52,10 +47,8 @@ public final class JournalFiles {
     }
 
     static void deleteTemporary(Path directory) throws IOException {
-        for (Path path : Directories.list(directory)) {
-            if (path.toString().endsWith(TEMPORARY)) {
-                Directories.delete(path);
-            }
+        for (Path path : Directories.list(directory, entry -> entry.toString().endsWith(TEMPORARY))) {
+            Directories.delete(path);
         }
     }
 

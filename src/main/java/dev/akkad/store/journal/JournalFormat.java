@@ -1,8 +1,7 @@
 package dev.akkad.store.journal;
 
-import static dev.akkad.store.level.Checksums.crc32c;
-
 import dev.akkad.base.Bytes;
+import dev.akkad.store.level.Checksums;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +73,7 @@ public final class JournalFormat {
         }
         ByteBuffer head = ByteBuffer.wrap(value);
         byte[] payload = Arrays.copyOfRange(value, FORMAT_1_PAYLOAD_AT, value.length - Integer.BYTES);
-        return verified(sequence, head.getInt(0), head.getLong(4), payload, checksumOf(value));
+        return verified(sequence, head.getInt(0), head.getLong(4), payload, head.getInt(value.length - Integer.BYTES));
     }
 
     private static @Nullable ChainedRecord verified(
@@ -84,24 +83,18 @@ public final class JournalFormat {
         return chained.checksum() == checksum ? chained : null;
     }
 
-    private static int checksumOf(byte[] value) {
-        return ByteBuffer.wrap(value).getInt(value.length - Integer.BYTES);
-    }
-
     static byte[] encode(Mark mark) {
-        byte[] value = new byte[MARK_BYTES];
-        ByteBuffer buffer = ByteBuffer.wrap(value);
-        buffer.put(FORMAT)
+        return Checksums.sealed(ByteBuffer.allocate(MARK_BYTES)
+                .put(FORMAT)
                 .putLong(mark.first())
                 .putInt(mark.before())
                 .putLong(mark.last())
-                .putInt(mark.checksum());
-        buffer.putInt(crc32c(value, 0, MARK_BYTES - 4));
-        return value;
+                .putInt(mark.checksum())
+                .array());
     }
 
     static @Nullable Mark decodeMark(byte[] value) {
-        if (value.length != MARK_BYTES || value[0] != FORMAT || checksumOf(value) != crc32c(value, 0, MARK_BYTES - 4)) {
+        if (!Checksums.isIntact(value, MARK_BYTES) || value[0] != FORMAT) {
             return null;
         }
         ByteBuffer buffer = ByteBuffer.wrap(value);

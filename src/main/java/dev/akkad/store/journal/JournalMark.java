@@ -1,7 +1,6 @@
 package dev.akkad.store.journal;
 
-import static dev.akkad.store.level.Checksums.crc32c;
-
+import dev.akkad.store.level.Checksums;
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
 import java.io.IOException;
@@ -37,8 +36,6 @@ public final class JournalMark implements Closeable {
 
     // Not a FileChannel: an interrupt of the writing thread would close it.
     private final RandomAccessFile file;
-    private final byte[] bytes = new byte[BYTES];
-    private final ByteBuffer buffer = ByteBuffer.wrap(bytes);
 
     private JournalMark(RandomAccessFile file) {
         this.file = file;
@@ -64,11 +61,8 @@ public final class JournalMark implements Closeable {
     /** Reads a mark file. Returns null if it is torn. */
     public static @Nullable Content read(Path path) throws IOException {
         byte[] bytes = Files.readAllBytes(path);
-        if (bytes.length != BYTES) {
-            return null;
-        }
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        if (buffer.getInt(0) != MAGIC || buffer.getInt(BYTES - 4) != crc32c(bytes, 0, BYTES - 4)) {
+        if (!Checksums.isIntact(bytes, BYTES) || buffer.getInt(0) != MAGIC) {
             return null;
         }
         return new Content(
@@ -76,14 +70,14 @@ public final class JournalMark implements Closeable {
     }
 
     public void write(Content content) throws IOException {
-        buffer.putInt(0, MAGIC)
-                .putLong(4, content.first())
-                .putLong(12, content.last())
-                .putInt(20, content.checksum())
-                .putInt(24, (int) content.generation());
-        buffer.putInt(BYTES - 4, crc32c(bytes, 0, BYTES - 4));
         file.seek(0);
-        file.write(bytes);
+        file.write(Checksums.sealed(ByteBuffer.allocate(BYTES)
+                .putInt(MAGIC)
+                .putLong(content.first())
+                .putLong(content.last())
+                .putInt(content.checksum())
+                .putInt((int) content.generation())
+                .array()));
     }
 
     public void force() throws IOException {

@@ -83,7 +83,7 @@ public final class JournalVerification {
         boolean isFound = file.generation() == 0 || file.last() == 0;
         for (Generation generation : generations) {
             if (generation.number() == file.generation()) {
-                isFound |= !generation.files(".log").isEmpty();
+                isFound |= !generation.logs().isEmpty();
             } else if (generation.number() > file.generation() && generation.firstSequence() > 0) {
                 newer.add(generation.number());
             }

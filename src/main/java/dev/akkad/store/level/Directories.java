@@ -3,16 +3,15 @@ package dev.akkad.store.level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** File operations with the permissions and syncs that the store needs. */
@@ -59,10 +58,8 @@ public final class Directories {
 
     /** Forces every file of a flat directory, then the directory. */
     public static void syncAll(Path directory) throws IOException {
-        for (Path file : list(directory)) {
-            if (Files.isRegularFile(file)) {
-                sync(file);
-            }
+        for (Path file : list(directory, Files::isRegularFile)) {
+            sync(file);
         }
         sync(directory);
     }
@@ -85,12 +82,21 @@ public final class Directories {
     }
 
     public static List<Path> list(Path directory) throws IOException {
-        List<Path> entries = new ArrayList<>();
-        try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
-            stream.forEach(entries::add);
+        return list(directory, entry -> true);
+    }
+
+    /** The wanted entries, sorted. */
+    public static List<Path> list(Path directory, Predicate<Path> isWanted) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(isWanted).sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
-        entries.sort(Comparator.naturalOrder());
-        return entries;
+    }
+
+    /** The entries whose whole names match a regular expression. */
+    public static List<Path> named(Path directory, String pattern) throws IOException {
+        return list(directory, entry -> entry.getFileName().toString().matches(pattern));
     }
 
     /** Bytes of the files of a flat directory. */

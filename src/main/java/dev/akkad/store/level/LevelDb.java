@@ -30,10 +30,7 @@ public final class LevelDb implements Closeable {
         this.directory = directory;
         this.db = db;
         this.writeOptions = new WriteOptions().sync(sync);
-        Path log = Directories.list(directory).stream()
-                .filter(file -> file.toString().endsWith(".log"))
-                .findAny()
-                .orElseThrow();
+        Path log = Directories.named(directory, ".*\\.log").get(0);
         this.pages = sync && !(db instanceof DbImpl) ? new LogPages(log) : null;
     }
 

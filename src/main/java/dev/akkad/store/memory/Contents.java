@@ -5,6 +5,7 @@ import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.CopiedRecords;
+import dev.akkad.store.level.Checksums;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of a store at one applied index. Scans may run while it changes. */
@@ -143,7 +143,7 @@ final class Contents {
                     write(data, entry.getValue());
                 }
             }
-            data.writeInt(checksum(out.toByteArray(), out.size()));
+            data.writeInt(Checksums.crc32c(out.toByteArray(), 0, out.size()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -163,19 +163,14 @@ final class Contents {
                     contents.put(bucket, read(data), read(data));
                 }
             }
-            if (data.readInt() != checksum(encoded, encoded.length - Integer.BYTES) || data.available() > 0) {
+            if (data.readInt() != Checksums.crc32c(encoded, 0, encoded.length - Integer.BYTES)
+                    || data.available() > 0) {
                 throw new IOException("the snapshot is damaged");
             }
             return contents;
         } catch (RuntimeException e) {
             throw new IOException("the snapshot is damaged: " + e, e);
         }
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes, 0, length);
-        return (int) checksum.getValue();
     }
 
     private static void write(DataOutputStream data, Bytes bytes) throws IOException {
@@ -188,8 +183,6 @@ final class Contents {
         if (length < 0 || length > data.available()) {
             throw new IOException("the snapshot is cut short");
         }
-        byte[] bytes = new byte[length];
-        data.readFully(bytes);
-        return Bytes.wrap(bytes);
+        return Bytes.wrap(data.readNBytes(length));
     }
 }

@@ -22,14 +22,12 @@ final class TableDirectory {
     TableDirectory(Path path, Set<Long> listed) throws IOException {
         this.path = path;
         this.damage = new Damage(path);
-        for (Path file : Directories.list(path)) {
+        for (Path file : Directories.named(path, "\\d{1,18}\\.sst")) {
             String name = file.getFileName().toString();
-            if (name.matches("\\d{1,18}\\.sst")) {
-                long number = Long.parseLong(name.substring(0, name.indexOf('.')));
-                highest.accumulateAndGet(number, Math::max);
-                if (!listed.contains(number)) {
-                    unlisted.add(file);
-                }
+            long number = Long.parseLong(name.substring(0, name.indexOf('.')));
+            highest.accumulateAndGet(number, Math::max);
+            if (!listed.contains(number)) {
+                unlisted.add(file);
             }
         }
     }
