@@ -11,11 +11,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** In-memory copy of every bucket except the revisions. One thread writes; any thread may read. */
-final class Buckets {
+public final class Buckets {
     private final Map<Bucket, ConcurrentNavigableMap<Bytes, Bytes>> maps = new EnumMap<>(Bucket.class);
 
     /** @param records by their keys in {@link StoreFormat} */
-    Buckets(Map<Bytes, Bytes> records) {
+    public Buckets(Map<Bytes, Bytes> records) {
         for (Bucket bucket : Bucket.values()) {
             maps.put(bucket, new ConcurrentSkipListMap<>());
         }
@@ -44,7 +44,7 @@ final class Buckets {
         return map(bucket).remove(key);
     }
 
-    void scan(Bucket bucket, Visitor visitor) {
+    public void scan(Bucket bucket, Visitor visitor) {
         for (Map.Entry<Bytes, Bytes> entry : map(bucket).entrySet()) {
             if (!visitor.visit(entry.getKey(), entry.getValue())) {
                 return;
@@ -52,7 +52,7 @@ final class Buckets {
         }
     }
 
-    private ConcurrentNavigableMap<Bytes, Bytes> map(Bucket bucket) {
+    public Map<Bytes, Bytes> map(Bucket bucket) {
         return Objects.requireNonNull(maps.get(bucket));
     }
 }

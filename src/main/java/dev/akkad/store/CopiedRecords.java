@@ -2,65 +2,59 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore.Bucket;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.store.table.Row;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
-/** Collects the records of a store that is not LevelDB, to write them as an etcd database file. */
-public final class CopiedRecords {
-    private record Copy(Bytes key, Bytes value) {}
-
+/** The records of a store in memory, to write them as an etcd database file. */
+public final class CopiedRecords implements StoreView {
     private final StoreFormat.Meta meta;
-    private final List<Copy> copies = new ArrayList<>();
+    private final List<Map.Entry<Bytes, Bytes>> copies = new ArrayList<>();
+    private int at = -1;
 
-    public CopiedRecords(long appliedIndex, long appliedTerm) {
+    public CopiedRecords(long appliedIndex, long appliedTerm, Iterable<Row> revisions, Buckets buckets) {
         this.meta = new StoreFormat.Meta(appliedIndex, appliedTerm, 0);
+        revisions.forEach(row -> add(StoreFormat.revisionKey(row.revision(), row.tombstone()), row.value()));
+        for (Bucket bucket : Bucket.values()) {
+            buckets.map(bucket).forEach((key, value) -> add(StoreFormat.bucketKey(bucket, key.unsafeArray()), value));
+        }
+        copies.sort(Map.Entry.comparingByKey());
     }
 
-    public void add(Revision revision, boolean tombstone, Bytes encoded) {
-        copies.add(new Copy(Bytes.wrap(StoreFormat.revisionKey(revision, tombstone)), encoded));
+    private void add(byte[] key, Bytes value) {
+        copies.add(Map.entry(Bytes.wrap(key), value));
     }
 
-    public void add(Bucket bucket, Bytes key, Bytes value) {
-        copies.add(new Copy(Bytes.wrap(StoreFormat.bucketKey(bucket, key.unsafeArray())), value));
-    }
-
-    /** Call once, after the last record. */
     public CheckpointStore.EtcdFile etcdFile() {
-        copies.sort(Comparator.comparing(Copy::key));
-        return new StoreEtcdFile(new View(), "");
+        return new StoreEtcdFile(this, "");
     }
 
-    private final class View implements StoreView {
-        private int at = -1;
-
-        @Override
-        public StoreFormat.Meta meta() {
-            return meta;
-        }
-
-        @Override
-        public boolean next() {
-            return ++at < copies.size();
-        }
-
-        @Override
-        public byte[] key() {
-            return copies.get(at).key().unsafeArray();
-        }
-
-        @Override
-        public byte[] value() {
-            return copies.get(at).value().unsafeArray();
-        }
-
-        @Override
-        public void rewind() {
-            at = -1;
-        }
-
-        @Override
-        public void close() {}
+    @Override
+    public StoreFormat.Meta meta() {
+        return meta;
     }
+
+    @Override
+    public boolean next() {
+        return ++at < copies.size();
+    }
+
+    @Override
+    public byte[] key() {
+        return copies.get(at).getKey().unsafeArray();
+    }
+
+    @Override
+    public byte[] value() {
+        return copies.get(at).getValue().unsafeArray();
+    }
+
+    @Override
+    public void rewind() {
+        at = -1;
+    }
+
+    @Override
+    public void close() {}
 }

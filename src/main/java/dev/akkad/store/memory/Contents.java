@@ -3,18 +3,18 @@ package dev.akkad.store.memory;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.Buckets;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.CopiedRecords;
 import dev.akkad.store.level.Checksums;
+import dev.akkad.store.table.Row;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,45 +22,34 @@ import org.jspecify.annotations.Nullable;
 
 /** The contents of a store at one applied index. Scans may run while it changes. */
 final class Contents {
-    record Stored(boolean tombstone, Bytes encoded) {}
-
-    /** One change, applied at once to the visible contents and later to the durable ones. */
-    @FunctionalInterface
-    interface Change {
-        void applyTo(Contents contents);
-    }
 
     private static final int RECORD_BYTES = 18;
 
-    private final ConcurrentNavigableMap<Revision, Stored> revisions = new ConcurrentSkipListMap<>();
-    private final Map<Bucket, ConcurrentNavigableMap<Bytes, Bytes>> buckets = new EnumMap<>(Bucket.class);
+    private final ConcurrentNavigableMap<Revision, Row> revisions = new ConcurrentSkipListMap<>();
+    final Buckets buckets = new Buckets(Map.of());
     private volatile long index;
     private volatile long term;
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong removals = new AtomicLong();
 
-    Contents() {
-        for (Bucket bucket : Bucket.values()) {
-            buckets.put(bucket, new ConcurrentSkipListMap<>());
-        }
-    }
-
     Contents copy() {
         Contents copy = new Contents();
         copy.revisions.putAll(revisions);
-        buckets.forEach((bucket, records) -> copy.bucket(bucket).putAll(records));
+        for (Bucket bucket : Bucket.values()) {
+            copy.bucket(bucket).putAll(bucket(bucket));
+        }
         copy.index = index;
         copy.term = term;
         copy.bytes.set(bytes.get());
         return copy;
     }
 
-    ConcurrentNavigableMap<Revision, Stored> revisions() {
+    ConcurrentNavigableMap<Revision, Row> revisions() {
         return revisions;
     }
 
-    ConcurrentNavigableMap<Bytes, Bytes> bucket(Bucket bucket) {
-        return Objects.requireNonNull(buckets.get(bucket));
+    Map<Bytes, Bytes> bucket(Bucket bucket) {
+        return buckets.map(bucket);
     }
 
     long index() {
@@ -86,8 +75,8 @@ final class Contents {
         term = inTerm;
     }
 
-    void put(Revision revision, Stored stored) {
-        count(revisions.put(revision, stored), -1);
+    void put(Row stored) {
+        count(revisions.put(stored.revision(), stored), -1);
         count(stored, 1);
     }
 
@@ -96,9 +85,9 @@ final class Contents {
         removals.incrementAndGet();
     }
 
-    private void count(@Nullable Stored stored, int sign) {
+    private void count(@Nullable Row stored, int sign) {
         if (stored != null) {
-            bytes.addAndGet(sign * (long) (RECORD_BYTES + stored.encoded().length()));
+            bytes.addAndGet(sign * (long) (RECORD_BYTES + stored.value().length()));
         }
     }
 
@@ -116,10 +105,7 @@ final class Contents {
     }
 
     CheckpointStore.EtcdFile etcdFile() {
-        CopiedRecords records = new CopiedRecords(index, term);
-        revisions.forEach((revision, stored) -> records.add(revision, stored.tombstone(), stored.encoded()));
-        buckets.forEach((bucket, all) -> all.forEach((key, value) -> records.add(bucket, key, value)));
-        return records.etcdFile();
+        return new CopiedRecords(index, term, revisions.values(), buckets).etcdFile();
     }
 
     /** Serializes the contents, with a trailing checksum. */
@@ -129,11 +115,11 @@ final class Contents {
             data.writeLong(index);
             data.writeLong(term);
             data.writeInt(revisions.size());
-            for (Map.Entry<Revision, Stored> entry : revisions.entrySet()) {
-                data.writeLong(entry.getKey().main());
-                data.writeLong(entry.getKey().sub());
-                data.writeBoolean(entry.getValue().tombstone());
-                write(data, entry.getValue().encoded());
+            for (Row row : revisions.values()) {
+                data.writeLong(row.revision().main());
+                data.writeLong(row.revision().sub());
+                data.writeBoolean(row.tombstone());
+                write(data, row.value());
             }
             for (Bucket bucket : Bucket.values()) {
                 Map<Bytes, Bytes> records = bucket(bucket);
@@ -156,7 +142,7 @@ final class Contents {
             contents.applied(data.readLong(), data.readLong());
             for (int i = data.readInt(); i > 0; i--) {
                 Revision revision = new Revision(data.readLong(), data.readLong());
-                contents.put(revision, new Stored(data.readBoolean(), read(data)));
+                contents.put(new Row(revision, data.readBoolean(), read(data)));
             }
             for (Bucket bucket : Bucket.values()) {
                 for (int i = data.readInt(); i > 0; i--) {

@@ -25,7 +25,8 @@ public final class DataDirectory {
     }
 
     public CheckpointStore.Incoming incoming() throws IOException {
-        return disk.incoming(process);
+        disk.require(process);
+        return new MemoryIncoming(disk, process);
     }
 
     /** Makes the snapshot received for {@code index} the store. */

@@ -2,7 +2,6 @@ package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
@@ -172,10 +171,5 @@ public final class Disk {
 
     synchronized void discard(Set<Long> wanted) {
         received.keySet().removeIf(index -> !wanted.contains(index));
-    }
-
-    synchronized CheckpointStore.Incoming incoming(Object by) throws IOException {
-        require(by);
-        return new MemoryIncoming(this, by);
     }
 }

@@ -6,12 +6,15 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.LogOverflow;
+import dev.akkad.store.table.Row;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * disk, it shares its files with its successors, and can no longer read what they remove.
  */
 final class MemoryStore implements CheckpointStore {
-    private record Batch(long number, long appliedIndex, long term, List<Contents.Change> changes, long bytes)
+    private record Batch(long number, long appliedIndex, long term, List<Consumer<Contents>> changes, long bytes)
             implements Sealed {}
 
     private final Disk disk;
@@ -30,7 +33,7 @@ final class MemoryStore implements CheckpointStore {
     /** The removals from {@link #files} that this store found there or made itself. */
     private volatile long knownRemovals;
 
-    private List<Contents.Change> staged = new ArrayList<>();
+    private List<Consumer<Contents>> staged = new ArrayList<>();
     private int appliedChanges;
     private long stagedBytes;
     private long appliedBytes;
@@ -50,8 +53,9 @@ final class MemoryStore implements CheckpointStore {
         this.durable = visible.index();
     }
 
-    private void stage(long bytes, Contents.Change change) {
-        change.applyTo(visible);
+    /** Applies a change at once to the visible contents, and later to the durable ones. */
+    private void stage(long bytes, Consumer<Contents> change) {
+        change.accept(visible);
         staged.add(change);
         stagedBytes += bytes;
         pendingBytes.addAndGet(bytes);
@@ -59,14 +63,14 @@ final class MemoryStore implements CheckpointStore {
 
     @Override
     public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
-        Contents.Stored stored = new Contents.Stored(tombstone, encodedKeyValue);
-        stage(encodedKeyValue.length() + 1L, contents -> contents.put(revision, stored));
+        Row stored = new Row(revision, tombstone, encodedKeyValue);
+        stage(encodedKeyValue.length() + 1L, contents -> contents.put(stored));
         disk.listener().revised(revision, tombstone, encodedKeyValue);
     }
 
     @Override
     public void deleteRevision(Revision revision, boolean tombstone) {
-        Contents.Stored stored = visible.revisions().get(revision);
+        Row stored = visible.revisions().get(revision);
         check(stored != null && stored.tombstone() == tombstone, "nothing to delete at %s", revision);
         stage(1, contents -> contents.remove(revision));
     }
@@ -77,8 +81,8 @@ final class MemoryStore implements CheckpointStore {
         if (isOvertaken() && !files.revisions().containsKey(revision)) {
             throw replaced();
         }
-        Contents.Stored stored = visible.revisions().get(revision);
-        return stored == null || stored.tombstone() ? null : stored.encoded();
+        Row stored = visible.revisions().get(revision);
+        return stored == null || stored.tombstone() ? null : stored.value();
     }
 
     private boolean isOvertaken() {
@@ -97,13 +101,9 @@ final class MemoryStore implements CheckpointStore {
         if (fromMain >= toMain) {
             return;
         }
-        Map<Revision, Contents.Stored> range =
-                visible.revisions().subMap(new Revision(fromMain, 0), new Revision(toMain, 0));
-        for (Map.Entry<Revision, Contents.Stored> entry : range.entrySet()) {
-            if (!visitor.visit(
-                    entry.getKey(),
-                    entry.getValue().tombstone(),
-                    entry.getValue().encoded())) {
+        Map<Revision, Row> range = visible.revisions().subMap(new Revision(fromMain, 0), new Revision(toMain, 0));
+        for (Row row : range.values()) {
+            if (!visitor.visit(row.revision(), row.tombstone(), row.value())) {
                 return;
             }
         }
@@ -126,11 +126,7 @@ final class MemoryStore implements CheckpointStore {
 
     @Override
     public void scan(Bucket bucket, Visitor visitor) {
-        for (Map.Entry<Bytes, Bytes> entry : visible.bucket(bucket).entrySet()) {
-            if (!visitor.visit(entry.getKey(), entry.getValue())) {
-                return;
-            }
-        }
+        visible.buckets.scan(bucket, visitor);
     }
 
     @Override
@@ -168,7 +164,7 @@ final class MemoryStore implements CheckpointStore {
         if (!appliedSinceSeal) {
             return null;
         }
-        List<Contents.Change> batch = List.copyOf(staged.subList(0, appliedChanges));
+        List<Consumer<Contents>> batch = List.copyOf(staged.subList(0, appliedChanges));
         staged = new ArrayList<>(staged.subList(appliedChanges, staged.size()));
         Batch next = new Batch(sealed, visible.index(), visible.term(), batch, appliedBytes);
         stagedBytes -= appliedBytes;
@@ -193,7 +189,7 @@ final class MemoryStore implements CheckpointStore {
             throw new IOException(writes.hasFailed() ? "the store failed before" : "the store has a new writer");
         }
         writes.run(() -> {
-            next.changes().forEach(change -> change.applyTo(disk.store()));
+            next.changes().forEach(change -> change.accept(disk.store()));
             knownRemovals = files.removals();
             disk.store().applied(next.appliedIndex(), next.term());
             durable = next.appliedIndex();
@@ -216,7 +212,8 @@ final class MemoryStore implements CheckpointStore {
     @Override
     public Snapshot snapshot() {
         synchronized (disk) {
-            return new MemorySnapshot(disk.store());
+            Contents stored = disk.store();
+            return new MemorySnapshot(stored.index(), stored.term(), ByteBuffer.wrap(stored.encode()));
         }
     }
 
