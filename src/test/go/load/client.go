@@ -15,15 +15,24 @@ import (
 type operation func(c *client, ctx context.Context, key string) (int64, error)
 
 const workloadNames = "put, range, srange (serializable), mixed (put or range), txn (compare and put), " +
-	"watch (put, then await the events) or fill (put every key once)"
+	"watch (put, then await the events), fill (put every key once), gateway (put as JSON over HTTP), " +
+	"fan-out (--total puts to --watchers of one key) or kubernetes (pods and secrets, at an API server)"
 
 var workloads = map[string]operation{
-	"put":    (*client).put,
-	"range":  (*client).linearizableRange,
-	"srange": (*client).serializableRange,
-	"mixed":  (*client).putOrRange,
-	"txn":    (*client).compareAndPut,
-	"watch":  (*client).putAndAwaitEvents,
+	"put":     (*client).put,
+	"range":   (*client).linearizableRange,
+	"srange":  (*client).serializableRange,
+	"mixed":   (*client).putOrRange,
+	"txn":     (*client).compareAndPut,
+	"watch":   (*client).putAndAwaitEvents,
+	"gateway": (*client).putThroughGateway,
+}
+
+// Scripts are the workloads that are no loop of one operation. Each prepares itself, and returns what is measured.
+var scripts = map[string]func(*load, context.Context) (window func() error, err error){
+	"fill":       func(l *load, _ context.Context) (func() error, error) { return l.putEveryKey, nil },
+	"fan-out":    (*load).prepareFanOut,
+	"kubernetes": (*load).prepareKubernetes,
 }
 
 // A letter of the prefix and ten digits.
@@ -67,17 +76,22 @@ func (l *load) keyAt(index int) string {
 // A client has one call in flight. It belongs to one goroutine.
 type client struct {
 	*load
-	conn *clientv3.Client
+	number int
+	conn   *clientv3.Client
 }
 
 func (l *load) newClient(number int) *client {
-	return &client{l, l.conns[number%len(l.conns)]}
+	return &client{l, number, l.conns[number%len(l.conns)]}
 }
 
 // step runs the workload's operation on a random key, and counts the outcome with its latency since due.
 func (c *client) step(due time.Time) {
 	ctx, cancel := context.WithTimeout(context.Background(), c.timeout)
 	defer cancel()
+	if c.workload == "gateway" {
+		// Timers wake up to a millisecond late, which is as long as this put takes.
+		due = time.Now()
+	}
 	revision, err := workloads[c.workload](c, ctx, c.keyAt(rand.IntN(c.keys)))
 	if err != nil {
 		c.tally.failed(err)

@@ -39,6 +39,7 @@ type options struct {
 	duration     time.Duration
 	compactEvery time.Duration
 	timeout      time.Duration
+	tokenFile    string
 	tls          transport.TLSInfo
 }
 
@@ -72,7 +73,7 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.workload, "workload", "put", workloadNames)
 	flags.IntVar(&o.clients, "clients", 1, "clients, each with one call in flight")
 	flags.IntVar(&o.connections, "connections", 1, "connections that the clients and watchers share")
-	flags.IntVar(&o.watchers, "watchers", 1, "for watch: watchers, each of all keys")
+	flags.IntVar(&o.watchers, "watchers", 1, "for watch: watchers, each of all keys; for fan-out: of one")
 	flags.IntVar(&o.keys, "keys", 10000, "size of the key space")
 	flags.IntVar(&o.firstKey, "first-key", 0, "number of the first key")
 	flags.IntVar(&o.keyStride, "key-stride", 1, "distance between the numbers of two keys")
@@ -80,7 +81,7 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.IntVar(&o.valueSize, "value-size", 256, "length of a value, of random bytes")
 	flags.BoolVar(&o.fill, "fill", false, "put every key first; a read of a missing key is an error")
 	flags.IntVar(&o.batch, "batch", 1, "keys that a fill puts in one transaction")
-	flags.Float64Var(&o.rate, "rate", 0, "calls a second; latency counts from when a call was due (default: a closed loop)")
+	flags.Float64Var(&o.rate, "rate", 0, "calls a second; latency counts from when a call was due, except in gateway (default: a closed loop)")
 	flags.Int64Var(&o.total, "total", 0, "end early after this many calls, those of the warm-up included (default: no limit)")
 	flags.StringVar(&o.during, "during", "", "measure while this runs, which must end within --duration: "+maintenanceNames)
 	flags.DurationVar(&o.warmup, "warmup", 0, "load before measuring")
@@ -90,6 +91,7 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.tls.TrustedCAFile, "cacert", "", "TLS: the authority of the members' certificates")
 	flags.StringVar(&o.tls.CertFile, "cert", "", "TLS: the client's certificate")
 	flags.StringVar(&o.tls.KeyFile, "key", "", "TLS: the client's key")
+	flags.StringVar(&o.tokenFile, "token-file", "", "for kubernetes: a file with the bearer token")
 	if err := flags.Parse(arguments); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
 			flags.SetOutput(help)
@@ -111,8 +113,14 @@ func (o options) check() error {
 	if o.during != "" && maintenance[o.during] == nil {
 		return fmt.Errorf("--during: %s (expected: %s)", o.during, maintenanceNames)
 	}
-	if workloads[o.workload] == nil && o.workload != "fill" {
+	if workloads[o.workload] == nil && scripts[o.workload] == nil {
 		return fmt.Errorf("--workload: %s (expected: %s)", o.workload, workloadNames)
+	}
+	if o.workload == "fan-out" && o.total == 0 {
+		return errors.New("fan-out needs --total")
+	}
+	if o.workload == "kubernetes" && (o.fill || o.compactEvery > 0 || o.during != "") {
+		return errors.New("kubernetes does not reach the store: --fill, --compact-every and --during are not for it")
 	}
 	valueSizeMin := 0
 	if o.workload == "watch" {
@@ -140,6 +148,10 @@ func (o options) check() error {
 		}
 	}
 	return nil
+}
+
+func (o options) usesTLS() bool {
+	return o.tls.TrustedCAFile != "" || !o.tls.Empty()
 }
 
 func atLeast[T int | int64 | float64 | time.Duration](name string, value, least T) error {

@@ -17,15 +17,17 @@ import (
 type load struct {
 	options
 	conns []*clientv3.Client
+	webs  []*web
 	pool  string
 	tally tally
 	// revision is that of a recent call. Every watcher has passed it, so a compaction up to it cancels none.
 	revision   atomic.Int64
 	deliveries deliveries
+	figures    map[string]float64
 }
 
 func run(o options, out *json.Encoder) error {
-	l := &load{options: o, pool: newPool(o.valueSize)}
+	l := &load{options: o, pool: newPool(o.valueSize), figures: map[string]float64{}}
 	defer l.disconnect()
 	// background ends the watchers and the compactions.
 	background, cancel := context.WithCancel(context.Background())
@@ -47,6 +49,9 @@ func run(o options, out *json.Encoder) error {
 }
 
 func (l *load) prepare(background context.Context) error {
+	if l.workload == "kubernetes" {
+		return l.connectWeb(l.endpoints[0])
+	}
 	for i := range l.connections {
 		endpoint := l.endpoints[i%len(l.endpoints)]
 		if err := l.connect(endpoint); err != nil {
@@ -65,8 +70,13 @@ func (l *load) prepare(background context.Context) error {
 }
 
 func (l *load) connect(endpoint string) error {
+	if l.workload == "gateway" {
+		if err := l.connectWeb(endpoint); err != nil {
+			return err
+		}
+	}
 	config := clientv3.Config{Endpoints: []string{endpoint}, DialTimeout: l.timeout, Logger: zap.NewNop()}
-	if l.tls.TrustedCAFile != "" || !l.tls.Empty() {
+	if l.usesTLS() {
 		var err error
 		if config.TLS, err = l.tls.ClientConfig(); err != nil {
 			return err
@@ -99,8 +109,13 @@ func (l *load) disconnect() {
 func (l *load) measure(out *json.Encoder) (report, error) {
 	running, stop := context.WithCancel(context.Background())
 	defer stop()
-	window := l.putEveryKey
-	if l.workload != "fill" {
+	var window func() error
+	if script := scripts[l.workload]; script != nil {
+		var err error
+		if window, err = script(l, running); err != nil {
+			return report{}, err
+		}
+	} else {
 		ended := l.startClients(running)
 		time.Sleep(l.warmup)
 		window = func() error {
@@ -123,9 +138,14 @@ func (l *load) measure(out *json.Encoder) (report, error) {
 	result.PerSecond = float64(result.Count) / result.Seconds
 	result.ProcessorSeconds = (processorTime() - processorBefore).Seconds()
 	result.Workload, result.Clients, result.Connections = l.workload, l.clients, l.connections
-	result.Unit = "requests"
-	if l.workload == "watch" {
+	result.Figures = l.figures
+	switch l.workload {
+	case "watch", "fan-out":
 		result.Unit = "events"
+	case "kubernetes":
+		result.Unit = "cycles"
+	default:
+		result.Unit = "requests"
 	}
 	return result, out.Encode(map[string]string{"window": "ends"})
 }

@@ -27,6 +27,7 @@ type tally struct {
 	isOpen      bool
 	histogram   [buckets]int64
 	count       int64
+	untimed     int64
 	sumMillis   float64
 	slowest     time.Duration
 	compactions int64
@@ -57,6 +58,8 @@ type report struct {
 	Compactions      int64                     `json:"compactions"`
 	Errors           int64                     `json:"errors"`
 	ErrorsByCode     map[codes.Code]errorCount `json:"errors_by_code"`
+	// Figures are what only this workload measures.
+	Figures map[string]float64 `json:"figures,omitempty"`
 }
 
 func (t *tally) open() {
@@ -74,6 +77,14 @@ func (t *tally) succeeded(latency time.Duration) {
 		t.count++
 		t.sumMillis += millis(latency)
 		t.slowest = max(t.slowest, latency)
+	}
+}
+
+func (t *tally) succeededUntimed(count int64) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	if t.isOpen {
+		t.untimed += count
 	}
 }
 
@@ -115,7 +126,7 @@ func codeOf(err error) codes.Code {
 func (t *tally) report() report {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	r := report{Count: t.count, Compactions: t.compactions, ErrorsByCode: map[codes.Code]errorCount{}}
+	r := report{Count: t.count + t.untimed, Compactions: t.compactions, ErrorsByCode: map[codes.Code]errorCount{}}
 	for code, counted := range t.errors {
 		r.ErrorsByCode[code] = counted
 		r.Errors += counted.Count

@@ -13,20 +13,24 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** One self-signed certificate that the members and clients of a cluster all present and all trust. */
-record Certificate(TlsFiles files, SSLContext client) {
+/**
+ * The mutual TLS of a cluster.
+ *
+ * @param flags a member's, for the client port and the peer port
+ */
+record Certificate(List<String> flags, SSLContext client) {
+    /** One self-signed certificate that the members and clients all present and all trust. */
     static Certificate make(Path directory, String host) throws IOException {
         TlsFiles files = SelfSigned.files(directory, List.of(host), Instant.now(), 1, new SecureRandom());
         try {
             return new Certificate(
-                    files, ClientTls.context(files.certificate(), files.certificate(), files.key(), false));
+                    flags(files), ClientTls.context(files.certificate(), files.certificate(), files.key(), false));
         } catch (TlsException e) {
             throw new BenchException("cannot use the certificate: " + e.getMessage(), e);
         }
     }
 
-    /** A member's flags, for the client port and the peer port. */
-    List<String> flags() {
+    private static List<String> flags(TlsFiles files) {
         return Stream.of("--", "--peer-")
                 .flatMap(port -> Stream.of(
                         port + "cert-file=" + files.certificate(),

@@ -57,8 +57,12 @@ final class Cluster {
     /** @param tls whether clients and peers use TLS, with certificates on both sides */
     static Cluster start(Product product, int members, Path directory, boolean tls)
             throws IOException, InterruptedException {
-        Cluster cluster = new Cluster(
-                product, members, Cleanup.createDirectories(directory), tls ? Certificate.make(directory, HOST) : null);
+        return start(product, members, directory, tls ? Certificate.make(Cleanup.createDirectories(directory), HOST) : null);
+    }
+
+    static Cluster start(Product product, int members, Path directory, @Nullable Certificate certificate)
+            throws IOException, InterruptedException {
+        Cluster cluster = new Cluster(product, members, Cleanup.createDirectories(directory), certificate);
         try {
             cluster.startAll();
             return cluster;
@@ -145,9 +149,8 @@ final class Cluster {
     }
 
     private List<String> command(int member) {
-        String scheme = certificate == null ? "http://" : "https://";
-        String client = scheme + HOST + ":" + clientPorts.get(member);
-        String peer = scheme + HOST + ":" + peerPorts.get(member);
+        String client = url(clientPorts.get(member));
+        String peer = url(peerPorts.get(member));
         List<String> command = new ArrayList<>(List.of(
                 product.program().toString(),
                 "--name=m" + member,
@@ -158,13 +161,17 @@ final class Cluster {
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster="
                         + IntStream.range(0, peerPorts.size())
-                                .mapToObj(i -> "m" + i + "=" + scheme + HOST + ":" + peerPorts.get(i))
+                                .mapToObj(i -> "m" + i + "=" + url(peerPorts.get(i)))
                                 .collect(Collectors.joining(","))));
         command.addAll(product.flags());
         if (certificate != null) {
             command.addAll(certificate.flags());
         }
         return command;
+    }
+
+    private String url(int port) {
+        return (certificate == null ? "http://" : "https://") + HOST + ":" + port;
     }
 
     private Path dataDirectory(int member) {
@@ -211,6 +218,19 @@ final class Cluster {
         return clientPorts.stream()
                 .map(port -> new Target(new Endpoint(HOST, port), certificate == null ? null : certificate.client()))
                 .toList();
+    }
+
+    List<String> clientUrls() {
+        return clientPorts.stream().map(this::url).toList();
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** What a table calls a cluster of this size. */
+    static String title(int members) {
+        return members == 1 ? "one member" : members + " members";
     }
 
     List<Long> pids() {
@@ -260,6 +280,12 @@ final class Cluster {
     void restart() throws IOException, InterruptedException {
         stop();
         startAll();
+    }
+
+    /** Like {@link #restart}, after SIGKILL. */
+    void killAndRestart() throws IOException, InterruptedException {
+        processes.forEach(Process::destroyForcibly);
+        restart();
     }
 
     /** Stops the processes with SIGTERM, then SIGKILL, and keeps the directories. */

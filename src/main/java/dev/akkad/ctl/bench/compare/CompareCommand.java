@@ -5,6 +5,7 @@ import dev.akkad.ctl.bench.KeySpace;
 import dev.akkad.ctl.bench.LoadSettings;
 import dev.akkad.ctl.bench.Report;
 import dev.akkad.ctl.bench.ReportText;
+import dev.akkad.ctl.bench.kube.Programs;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Invocation;
@@ -39,7 +40,7 @@ public final class CompareCommand {
                             "loads, each a name and a number: put, range, srange (serializable), txn, lease"
                                     + " or h2load with the requests in flight; watch with the watchers;"
                                     + " watchkeys, putlist or restart with the keys. Or overview, or some of its rows: "
-                                    + Topic.names() + ". Or, always through etcd's Go client, storage rows: "
+                                    + Topic.names(Topic.OVERVIEW) + ". Or, always with the Go load: " + Topic.names(Topic.CLIENTS) + "; or storage rows: "
                                     + StorageRow.names()),
                     Flag.text(
                             "load",
@@ -52,14 +53,14 @@ public final class CompareCommand {
                             "compact-seconds",
                             "0",
                             "with --load go, compact the store this often; 0 is never. In storage rows 5 unless given"),
-                    Flag.text("members", "1,3", "sizes of the clusters"),
+                    Flag.text("members", "1,3", "sizes of the clusters; unless given, 1 for kubernetes, kubernetes-old and fan-out," + " and 3 for gateway"),
                     Flag.integer(
                             "rounds", 5, "measurements of each row and server; of reopen, starts, and 3 unless given"),
                     Flag.fraction(
                             "seconds",
                             "10",
                             "length of one measurement; in the overview, of the warm rows, and 2 unless given;"
-                                    + " of sustained, 120 unless given"),
+                                    + " of sustained, 120 unless given; of kubernetes-old 60, of gateway 20"),
                     Flag.fraction(
                             "warmup-seconds",
                             "15",
@@ -72,6 +73,7 @@ public final class CompareCommand {
                             "etcd",
                             "",
                             "the etcd program (default: $AKKAD_ETCD, or what bin/check --tools has fetched)"),
+                    Flag.text("kubernetes", "", "the directory with kube-apiserver, kube-controller-manager, kube-scheduler and kubeadm," + " 1.34 or newer (default: $AKKAD_KUBERNETES, or what bin/check --long judges has fetched)"),
                     Flag.text("akkad", "", "the akkad program (default: this checkout's)"),
                     Flag.bool(
                             "spread", "with several members, spread the connections instead of using the leader alone"),
@@ -106,6 +108,8 @@ public final class CompareCommand {
                     "a quick look",
                     "bench compare --load go --rows put100,range100",
                     "through etcd's Go client",
+                    "bench compare --rows kubernetes --kubernetes DIR",
+                    "under a real control plane: about 5 minutes",
                     "bench compare --rows storage",
                     "large values, bytes written and starts with a million keys: about 30 minutes",
                     "bench compare --rows large",
@@ -169,6 +173,10 @@ public final class CompareCommand {
 
     private int run() throws IOException, InterruptedException {
         Set<StorageRow> storageRows = StorageRow.parseAll(rows);
+        Set<Topic> topics = Topic.parseAll(rows);
+        if (!needsKubernetes(topics)) {
+            OverviewOptions.refuse(call.flags(), List.of("kubernetes"), "the rows kubernetes and kubernetes-old");
+        }
         if (!storageRows.isEmpty()) {
             return storage(StorageOptions.of(storageRows, call.flags()));
         }
@@ -179,7 +187,6 @@ public final class CompareCommand {
         } else {
             OverviewOptions.refuse(call.flags(), List.of("compact-seconds"), "--load go");
         }
-        Set<Topic> topics = Topic.parseAll(rows);
         return topics.isEmpty() ? numberedRows(Row.parseAll(rows)) : overview(topics);
     }
 
@@ -252,18 +259,50 @@ public final class CompareCommand {
         if (goLoad) {
             GoLoad.checkTopics(topics);
         }
+        if (!Topic.CLIENTS.containsAll(topics)) {
+            OverviewOptions.refuse(call.flags(), List.of("members"), "rows with a number");
+        } else {
+            OverviewOptions.refuse(call.flags(), List.of("warmup-seconds", "rate"), "other rows than " + Topic.names(Topic.CLIENTS));
+        }
         OverviewOptions options = OverviewOptions.of(call.flags());
         List<Product> products = products();
         LoadGenerator generator = generator(options.space());
         Path own = ownDirectory().toAbsolutePath();
+        List<Series> clientRows = clientRows(topics, options, own);
         OverviewTable table = new OverviewTable();
         try {
-            return new Overview(topics, options, generator, products, own, table, this::progress).run() ? 0 : FAILED;
+            return new Overview(topics, options, generator, products, own, table, this::progress).run(clientRows) ? 0 : FAILED;
         } finally {
             out().print(table.markdown());
             out().flush();
             Cleanup.delete(own);
         }
+    }
+
+    private List<Series> clientRows(Set<Topic> topics, OverviewOptions options, Path own) throws IOException, InterruptedException {
+        List<Series> series = new ArrayList<>();
+        if (!Collections.disjoint(topics, Topic.CLIENTS)) {
+            List<Integer> sizes = call.flags().isGiven("members") ? sizes() : List.of();
+            Programs kubernetes = needsKubernetes(topics) ? Programs.in(kubernetesDirectory(), Cleanup::start) : null;
+            ClientRows clients = new ClientRows(options, goProgram(), sizes);
+            if (kubernetes != null) {
+                series.addAll(clients.throughKubernetes(kubernetes, own));
+            }
+            series.addAll(clients.direct());
+        }
+        return series;
+    }
+
+    private static boolean needsKubernetes(Set<Topic> topics) {
+        return topics.contains(Topic.KUBERNETES) || topics.contains(Topic.KUBERNETES_OLD);
+    }
+
+    private Path kubernetesDirectory() {
+        if (call.flags().isGiven("kubernetes")) {
+            return call.flags().path("kubernetes");
+        }
+        String variable = System.getenv().getOrDefault("AKKAD_KUBERNETES", "");
+        return variable.isEmpty() ? home().resolve(".cache/tools/kubernetes") : Path.of(variable);
     }
 
     private int storage(StorageOptions options) throws IOException, InterruptedException {
@@ -325,7 +364,7 @@ public final class CompareCommand {
     }
 
     private static String title(int size, Row row) {
-        return (size == 1 ? "one member, " : size + " members, ") + row.title();
+        return Cluster.title(size) + ", " + row.title();
     }
 
     /** Measures the rounds that are not kept already. Returns false if a row failed; the others still run. */

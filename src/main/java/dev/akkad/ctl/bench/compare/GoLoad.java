@@ -56,7 +56,7 @@ final class GoLoad implements LoadGenerator {
     }
 
     static void checkTopics(Set<Topic> topics) {
-        topics.stream().filter(topic -> !TOPICS.contains(topic)).forEach(topic -> refuse(topic.word()));
+        topics.stream().filter(topic -> !TOPICS.contains(topic) && !Topic.CLIENTS.contains(topic)).forEach(topic -> refuse(topic.word()));
     }
 
     private static void refuse(String row) {
@@ -64,8 +64,18 @@ final class GoLoad implements LoadGenerator {
                 + " watch or watchkeys and a number; or young, warm, warm-single)");
     }
 
-    /** @param compactions those of the measured window */
-    record Outcome(Report report, long compactions) {}
+    /**
+     * @param compactions those of the measured window
+     * @param figures what only this workload measures
+     */
+    record Outcome(Report report, long compactions, JsonNode figures) {
+        double figure(String name) throws BenchException {
+            if (!figures.has(name)) {
+                throw new BenchException("the Go load does not report " + name);
+            }
+            return figures.get(name).asDouble();
+        }
+    }
 
     @Override
     public Report run(Job job, Probe probe) throws IOException, InterruptedException {
@@ -160,7 +170,7 @@ final class GoLoad implements LoadGenerator {
                     errors,
                     0,
                     fields.required("load_cpu_seconds").asDouble());
-            return new Outcome(report, fields.path("compactions").asLong());
+            return new Outcome(report, fields.path("compactions").asLong(), fields.path("figures"));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw new BenchException("the Go load says: " + line, e);
         }

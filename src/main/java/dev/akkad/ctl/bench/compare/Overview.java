@@ -36,12 +36,12 @@ final class Overview {
     private int started;
     private boolean complete = true;
 
-    private interface Trial {
+    interface Trial {
         List<Figure> on(Cluster cluster) throws IOException, InterruptedException;
     }
 
     /** A round on new clusters. @param seconds about what it takes for one product */
-    private record YoungRound(Topic topic, int number, Trial trial, double seconds) {}
+    private record YoungRound(Series series, int number, double seconds) {}
 
     Overview(
             Set<Topic> topics,
@@ -60,9 +60,14 @@ final class Overview {
         this.trials = new Trials(options, generator, progress);
     }
 
-    /** Returns false if a measurement failed or had errors; the others still run. */
-    boolean run() throws IOException, InterruptedException {
+    /**
+     * Returns false if a measurement failed or had errors; the others still run.
+     *
+     * @param clientRows those that are wanted run first, with the machine to themselves
+     */
+    boolean run(List<Series> clientRows) throws IOException, InterruptedException {
         try {
+            clientRows.forEach(series -> plan(series, 0));
             plan(Topic.START, trials::start, 0);
             plan(Topic.START_TLS, trials::start, 0);
             runYoungRounds();
@@ -105,8 +110,12 @@ final class Overview {
     }
 
     private void plan(Topic topic, Trial trial, double seconds) {
-        for (int number = 1; topics.contains(topic) && number <= options.rounds(); number++) {
-            youngRounds.add(new YoungRound(topic, number, trial, seconds));
+        plan(new Series(topic, starter(topic, MEMBERS), trial), seconds);
+    }
+
+    private void plan(Series series, double seconds) {
+        for (int number = 1; topics.contains(series.topic()) && number <= options.rounds(); number++) {
+            youngRounds.add(new YoungRound(series, number, seconds));
         }
     }
 
@@ -128,9 +137,10 @@ final class Overview {
     }
 
     private void runYoung(YoungRound round) throws IOException, InterruptedException {
+        Series series = round.series();
         for (Product product : products) {
-            List<Cluster> one = start(round.topic(), product, MEMBERS);
-            once(round.topic(), "round " + round.number(), one, round.trial());
+            List<Cluster> one = start(series.topic(), product, series.starter());
+            once(series.topic(), "round " + round.number(), one, series.trial());
             discard(one);
         }
     }
@@ -141,7 +151,7 @@ final class Overview {
         for (Topic topic : users) {
             if (topics.contains(topic)) {
                 for (Product product : products) {
-                    clusters.addAll(start(topic, product, members));
+                    clusters.addAll(start(topic, product, starter(topic, members)));
                 }
                 break;
             }
@@ -149,11 +159,15 @@ final class Overview {
         return clusters;
     }
 
-    /** The cluster, or none if it does not start. */
-    private List<Cluster> start(Topic topic, Product product, int members) throws IOException, InterruptedException {
+    private static Series.Starter starter(Topic topic, int members) {
         boolean tls = topic == Topic.LISTS || topic == Topic.START_TLS;
+        return (product, own) -> Cluster.start(product, members, own, tls);
+    }
+
+    /** The cluster, or none if it does not start. */
+    private List<Cluster> start(Topic topic, Product product, Series.Starter starter) throws IOException, InterruptedException {
         try {
-            Cluster cluster = Cluster.start(product, members, directory.resolve(product.name() + "-" + ++started), tls);
+            Cluster cluster = starter.start(product, directory.resolve(product.name() + "-" + ++started));
             running.add(cluster);
             return List.of(cluster);
         } catch (BenchException e) {

@@ -6,6 +6,7 @@ import dev.akkad.ctl.bench.MixLoad;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** The ages, durations and sizes of the overview. Times are seconds; an age counts from a cluster's start. */
 record OverviewOptions(
@@ -19,7 +20,7 @@ record OverviewOptions(
         double steadySeconds,
         double mixSeconds,
         double youngSeconds,
-        double warmSeconds,
+        OptionalDouble seconds,
         double warmupSeconds,
         double rate,
         double mixRate,
@@ -30,7 +31,7 @@ record OverviewOptions(
 
     static final List<Flag> FLAGS = List.of(
             Flag.fraction("age", "120", "seconds after the start from which idle and steady are measured"),
-            Flag.fraction("old-age", "600", "the same for idle-old"),
+            Flag.fraction("old-age", "600", "the same for idle-old; seconds of load before kubernetes-old"),
             Flag.fraction("young-age", "10", "the same for young"),
             Flag.fraction("idle-seconds", "10", "length of one measurement of idle and idle-old"),
             Flag.fraction("steady-seconds", "15", "the same for steady"),
@@ -43,7 +44,7 @@ record OverviewOptions(
     static OverviewOptions of(Values flags) {
         refuse(
                 flags,
-                List.of("members", "spread", "together", "h2load", "keep", "compact-seconds"),
+                List.of("spread", "together", "h2load", "keep", "compact-seconds"),
                 "rows with a number");
         LoadSettings.atLeast("--rounds", flags.count("rounds"), 1);
         LoadSettings.atLeast("--value-size", flags.count("value-size"), 0);
@@ -58,11 +59,15 @@ record OverviewOptions(
                 length(flags, "steady-seconds"),
                 length(flags, "apiserver-seconds"),
                 length(flags, "young-seconds"),
-                flags.isGiven("seconds") ? length(flags, "seconds") : WARM_SECONDS,
+                flags.isGiven("seconds") ? OptionalDouble.of(length(flags, "seconds")) : OptionalDouble.empty(),
                 flags.isGiven("warmup-seconds") ? seconds(flags, "warmup-seconds", 0) : WARMUP_SECONDS,
                 LoadSettings.checkRate("--rate", flags.fraction("rate")),
                 LoadSettings.checkRate("--apiserver-rate", flags.fraction("apiserver-rate")),
                 MixLoad.checkObjects(flags.count("objects")));
+    }
+
+    double warmSeconds() {
+        return seconds.orElse(WARM_SECONDS);
     }
 
     /** A flag that would be ignored is an error: a long run would measure something else than was asked for. */

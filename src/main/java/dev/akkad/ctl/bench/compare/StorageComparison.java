@@ -172,7 +172,7 @@ final class StorageComparison {
 
     private void add(StorageRow row, Cluster cluster, String what, List<Figure> figures) {
         int members = cluster.pids().size();
-        String title = "`" + row.word() + "`, " + (members == 1 ? "one member" : members + " members") + ", " + what;
+        String title = "`" + row.word() + "`, " + Cluster.title(members) + ", " + what;
         String product = cluster.product().name();
         for (Figure figure : figures) {
             measured.computeIfAbsent(title, key -> new LinkedHashMap<>())

@@ -1,13 +1,12 @@
 package dev.akkad.ctl.bench.compare;
 
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rows of the overview, in the order of its table. */
+/** The rows of the overview and of {@link ClientRows}, in the order of their table. */
 enum Topic {
     IDLE,
     IDLE_OLD,
@@ -18,7 +17,15 @@ enum Topic {
     WARM_SINGLE,
     LISTS,
     START,
-    START_TLS;
+    START_TLS,
+    KUBERNETES,
+    KUBERNETES_OLD,
+    FAN_OUT,
+    GATEWAY;
+
+    static final Set<Topic> OVERVIEW = Set.copyOf(EnumSet.range(IDLE, START_TLS));
+    /** These need Go, so they run only when named. */
+    static final Set<Topic> CLIENTS = Set.copyOf(EnumSet.range(KUBERNETES, GATEWAY));
 
     private static final String ALL = "overview";
 
@@ -26,21 +33,21 @@ enum Topic {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static String names() {
-        return Arrays.stream(values()).map(Topic::word).collect(Collectors.joining(", "));
+    static String names(Set<Topic> topics) {
+        return topics.stream().sorted().map(Topic::word).collect(Collectors.joining(", "));
     }
 
     /** The topics that {@code --rows} names; none if it names other rows only. */
     static Set<Topic> parseAll(String text) {
         List<String> words = List.of(text.split(",", -1));
         Set<Topic> topics = EnumSet.allOf(Topic.class);
-        topics.removeIf(topic -> !words.contains(ALL) && !words.contains(topic.word()));
+        topics.removeIf(topic -> !(words.contains(ALL) && OVERVIEW.contains(topic)) && !words.contains(topic.word()));
         for (String word : words) {
             if (!topics.isEmpty()
                     && !word.equals(ALL)
                     && topics.stream().noneMatch(topic -> topic.word().equals(word))) {
                 throw new IllegalArgumentException(
-                        "--rows: " + word + " (expected beside rows of the overview: one of " + names() + ")");
+                        "--rows: " + word + " (expected beside rows of the overview: one of " + names(OVERVIEW.containsAll(topics) ? OVERVIEW : EnumSet.allOf(Topic.class)) + ")");
             }
         }
         return topics;

@@ -38,8 +38,8 @@ final class Trials {
     private static final double SETTLE_STEP_SECONDS = 0.2;
     private static final double SETTLED_MILLIS_PER_SECOND = 200;
 
-    private static final String PROCESSOR = "processor time, ms/s";
-    private static final String MEMORY = "memory of a member, MiB";
+    static final String PROCESSOR = "processor time, ms/s";
+    static final String MEMORY = "memory of a member, MiB";
 
     private final OverviewOptions options;
     private final LoadGenerator generator;

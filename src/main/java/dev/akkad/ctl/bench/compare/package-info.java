@@ -9,7 +9,7 @@
  * <p>A {@code LoadGenerator} runs the closed loops: akkad's own client, or with {@code --load go} etcd's.
  *
  * <p>Rows without a number are {@code Topic}s. {@code Overview} schedules them on clusters that it reuses, and
- * {@code Trials} measures them.
+ * {@code Trials} measures them. {@code ClientRows} adds those of Kubernetes and other real clients.
  *
  * <p>{@code StorageRow}s are long single runs, printed as they end: {@code StorageComparison} beside etcd,
  * {@code LargeStore} beyond etcd's sizes. Servers and loads are started through {@code Cleanup}.

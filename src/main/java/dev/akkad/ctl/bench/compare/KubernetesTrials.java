@@ -1,0 +1,121 @@
+package dev.akkad.ctl.bench.compare;
+
+import dev.akkad.ctl.bench.Probe;
+import dev.akkad.ctl.bench.kube.ControlPlane;
+import dev.akkad.ctl.bench.kube.Pki;
+import dev.akkad.ctl.bench.kube.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures a new cluster under a real control plane. The Go load, which needs no warm-up, calls the API server. */
+final class KubernetesTrials {
+    /** A fast machine writes more than the default between two compactions. */
+    private static final long QUOTA_BYTES = 8 * StorageOptions.GIB;
+
+    private static final double CYCLE_SECONDS_MAX = 600;
+
+    private final Programs programs;
+    private final Path goProgram;
+    private final Pki pki;
+    private boolean clientIsWarm;
+
+    KubernetesTrials(Programs programs, Path goProgram, Path directory) throws IOException, InterruptedException {
+        this.programs = programs;
+        this.goProgram = goProgram;
+        this.pki = Pki.make(programs, Cleanup.createDirectories(directory).resolve("pki"));
+    }
+
+    Cluster startStore(Product product, int members, Path directory) throws IOException, InterruptedException {
+        Certificate certificate = new Certificate(pki.memberFlags(), pki.storeClient());
+        if (!clientIsWarm) {
+            // This JVM's first TLS call takes longer than etcd's start.
+            Cluster.start(product, 1, directory, certificate).discard();
+            clientIsWarm = true;
+        }
+        return Cluster.start(product.withQuota(QUOTA_BYTES), members, directory, certificate);
+    }
+
+    /** A start, one cycle of the load, and a start after SIGKILL. */
+    List<Figure> firstMinute(Cluster cluster) throws IOException, InterruptedException {
+        try (ControlPlane plane = controlPlane(cluster)) {
+            List<Figure> figures = new ArrayList<>(start(plane, cluster, ""));
+            GoLoad.Outcome outcome = load(plane, 0, Probe.NONE, "--total=1");
+            double processor = cluster.mean(ProcessFigures::processorSeconds) * cluster.pids().size();
+            figures.addAll(loadFigures(outcome));
+            figures.add(new Figure("processor time of the store for all this, s", processor));
+            figures.add(new Figure(Trials.MEMORY, cluster.residentMebibytes()));
+            plane.kill();
+            cluster.killAndRestart();
+            figures.addAll(start(plane, cluster, " after `kill -9` of all"));
+            return figures;
+        }
+    }
+
+    /** Cycles of the load for {@code age} seconds, then measured ones for at least {@code seconds}. */
+    List<Figure> old(Cluster cluster, double age, double seconds) throws IOException, InterruptedException {
+        try (ControlPlane plane = controlPlane(cluster)) {
+            start(plane, cluster, "");
+            ProcessorProbe probe = new ProcessorProbe(cluster.pids());
+            GoLoad.Outcome outcome = load(
+                    plane,
+                    age + seconds,
+                    probe,
+                    "--warmup=" + GoLoad.duration(age),
+                    "--duration=" + GoLoad.duration(seconds));
+            List<Figure> figures = new ArrayList<>(loadFigures(outcome));
+            figures.add(new Figure(
+                    "processor time of the store for a cycle, s",
+                    probe.sum() / outcome.report().count()));
+            figures.add(new Figure(Trials.MEMORY, cluster.residentMebibytes()));
+            return figures;
+        }
+    }
+
+    private ControlPlane controlPlane(Cluster cluster) throws IOException {
+        return new ControlPlane(programs, pki, cluster.directory(), FreePorts.find(1).get(0));
+    }
+
+    /** Each part starts when the one before is ready, so that no back-off is measured. Times include the store's. */
+    private static List<Figure> start(ControlPlane plane, Cluster cluster, String when)
+            throws IOException, InterruptedException {
+        // With the usual five minutes, a measured minute would hold the work of five, or none.
+        plane.startApiServer(cluster.clientUrls(), "--etcd-compaction-interval=1m");
+        double apiServer = cluster.ageSeconds();
+        plane.startControllers();
+        return List.of(
+                new Figure("store ready" + when + ", s", cluster.readySeconds()),
+                new Figure("API server ready" + when + ", s", apiServer),
+                new Figure("control plane ready" + when + ", s", cluster.ageSeconds()));
+    }
+
+    private GoLoad.Outcome load(ControlPlane plane, double seconds, Probe probe, String... flags)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                goProgram.toString(),
+                "--workload=kubernetes",
+                "--endpoints=" + plane.api().server(),
+                "--cacert=" + pki.authority(),
+                "--token-file=" + pki.tokenFile(),
+                "--clients=10",
+                "--keys=500",
+                "--value-size=100000",
+                "--timeout=" + GoLoad.duration(CYCLE_SECONDS_MAX)));
+        command.addAll(List.of(flags));
+        GoLoad.Outcome outcome = GoLoad.run(command, seconds + 2 * CYCLE_SECONDS_MAX, probe);
+        plane.checkRunning();
+        return outcome;
+    }
+
+    private static List<Figure> loadFigures(GoLoad.Outcome outcome) throws IOException {
+        return List.of(
+                new Figure("1,000 pods of 20 deployments scheduled, s", outcome.figure("pods_seconds")),
+                new Figure("500 secrets of 100 KB, ten at a time, s", outcome.figure("secrets_seconds")),
+                new Figure("a list of 50 MB, s", outcome.figure("list_seconds")),
+                new Figure("store latency at the API server, mean, ms", outcome.figure("store_mean_ms")),
+                new Figure("store latency at the API server, median, ms", outcome.figure("store_p50_ms")),
+                new Figure("store latency at the API server, 99th percentile, ms", outcome.figure("store_p99_ms")),
+                new Figure("processor time of the load, s", outcome.report().generatorMicros() / 1e6));
+    }
+}
