@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"sync"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -19,21 +18,14 @@ const (
 
 // putEveryKey stops when a batch has used up its attempts.
 func (l *load) putEveryKey() error {
-	ctx, fail := context.WithCancelCause(context.Background())
-	defer fail(nil)
-	var clients sync.WaitGroup
-	for i := range fillClients {
-		c := l.newClient(i)
-		clients.Go(func() {
-			for from := i * l.batch; from < l.keys && ctx.Err() == nil; from += fillClients * l.batch {
-				if err := c.fillBatch(ctx, from, min(from+l.batch, l.keys)); err != nil {
-					fail(fmt.Errorf("filling the key space failed: %w", err))
-				}
-			}
-		})
-	}
-	clients.Wait()
-	return context.Cause(ctx)
+	batches := (l.keys + l.batch - 1) / l.batch
+	return inParallel(context.Background(), fillClients, batches, func(ctx context.Context, number int) error {
+		from := number * l.batch
+		if err := l.newClient(number).fillBatch(ctx, from, min(from+l.batch, l.keys)); err != nil {
+			return fmt.Errorf("filling the key space failed: %w", err)
+		}
+		return nil
+	})
 }
 
 func (c *client) fillBatch(ctx context.Context, from, to int) error {

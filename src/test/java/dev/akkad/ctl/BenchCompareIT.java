@@ -94,6 +94,9 @@ class BenchCompareIT {
         List<String> lines = ran.out().lines().toList();
         String ratio = "( \\| [0-9.]*[1-9][0-9.]*){3} \\|";
         assertThat(lines)
+                .filteredOn(line -> line.matches(".* \\| p99, ms" + ratio))
+                .hasSize(6);
+        assertThat(lines)
                 .filteredOn(line -> line.matches(".* \\| per second" + ratio))
                 .hasSize(6);
         assertThat(lines)

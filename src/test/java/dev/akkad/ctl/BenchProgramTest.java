@@ -60,6 +60,12 @@ class BenchProgramTest {
                 "compare --rows reopen --stored-keys 9 | --stored-keys: 9 (expected: at least 16)",
                 "compare --rows sustained --value-size 0 | --value-size: 0 (expected: 1 to 1500000)",
                 "compare --rows large --large-gib 0 | --large-gib: 0.0 (expected: the size of 16 to 2147483647 values)",
+                "compare --rows gateway --kubernetes k | --kubernetes is only for the rows"
+                        + " kubernetes and kubernetes-old",
+                "compare --rows overview --kubernetes k | --kubernetes is only for the rows"
+                        + " kubernetes and kubernetes-old",
+                "compare --rows gateway --rate 5 | --rate is only for other rows than kubernetes, kubernetes-old,"
+                        + " fan-out, gateway",
                 "compare --members 0 | --members: 0 (expected: 1 to 9)",
                 "compare --servers zetcd | --servers: zetcd (expected: etcd or akkad)",
             })
@@ -110,6 +116,14 @@ class BenchProgramTest {
         Ran ran = Ran.bench(List.of("compare", "--servers", "akkad", "--akkad", "/no/such/akkad"));
 
         assertThat(ran.err()).hasLineCount(1).startsWith("Error: no program at /no/such/akkad");
+        assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
+    }
+
+    @Test
+    void aMissingKubernetesFailsInOneLine() {
+        Ran ran = Ran.bench(List.of("compare", "--rows=kubernetes", "--servers=akkad", "--kubernetes=/no/such"));
+
+        assertThat(ran.err()).hasLineCount(1).startsWith("Error: no program at /no/such/kube-apiserver");
         assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
     }
 

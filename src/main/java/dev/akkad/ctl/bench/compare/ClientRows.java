@@ -36,7 +36,8 @@ final class ClientRows {
         List<Series> series = new ArrayList<>();
         for (int members : sizes(1)) {
             Series.Starter starter = (product, own) -> trials.startStore(product, members, own);
-            Overview.Trial old = cluster -> trials.old(cluster, options.oldAge(), options.seconds().orElse(OLD_SECONDS));
+            Overview.Trial old = cluster ->
+                    trials.old(cluster, options.oldAge(), options.seconds().orElse(OLD_SECONDS));
             series.add(new Series(Topic.KUBERNETES, starter, trials::firstMinute).labelled(Cluster.title(members)));
             series.add(new Series(Topic.KUBERNETES_OLD, starter, old)
                     .labelled(Cluster.title(members) + ", from " + Figure.text(options.oldAge()) + " s"));

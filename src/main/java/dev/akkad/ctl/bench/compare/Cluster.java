@@ -57,7 +57,8 @@ final class Cluster {
     /** @param tls whether clients and peers use TLS, with certificates on both sides */
     static Cluster start(Product product, int members, Path directory, boolean tls)
             throws IOException, InterruptedException {
-        return start(product, members, directory, tls ? Certificate.make(Cleanup.createDirectories(directory), HOST) : null);
+        return start(
+                product, members, directory, tls ? Certificate.make(Cleanup.createDirectories(directory), HOST) : null);
     }
 
     static Cluster start(Product product, int members, Path directory, @Nullable Certificate certificate)

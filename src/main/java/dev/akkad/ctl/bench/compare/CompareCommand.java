@@ -40,7 +40,8 @@ public final class CompareCommand {
                             "loads, each a name and a number: put, range, srange (serializable), txn, lease"
                                     + " or h2load with the requests in flight; watch with the watchers;"
                                     + " watchkeys, putlist or restart with the keys. Or overview, or some of its rows: "
-                                    + Topic.names(Topic.OVERVIEW) + ". Or, always with the Go load: " + Topic.names(Topic.CLIENTS) + "; or storage rows: "
+                                    + Topic.names(Topic.OVERVIEW) + ". Or, always with the Go load: "
+                                    + Topic.names(Topic.CLIENTS) + "; or storage rows: "
                                     + StorageRow.names()),
                     Flag.text(
                             "load",
@@ -53,7 +54,11 @@ public final class CompareCommand {
                             "compact-seconds",
                             "0",
                             "with --load go, compact the store this often; 0 is never. In storage rows 5 unless given"),
-                    Flag.text("members", "1,3", "sizes of the clusters; unless given, 1 for kubernetes, kubernetes-old and fan-out," + " and 3 for gateway"),
+                    Flag.text(
+                            "members",
+                            "1,3",
+                            "sizes of the clusters; unless given, 1 for kubernetes, kubernetes-old and fan-out,"
+                                    + " and 3 for gateway"),
                     Flag.integer(
                             "rounds", 5, "measurements of each row and server; of reopen, starts, and 3 unless given"),
                     Flag.fraction(
@@ -73,7 +78,12 @@ public final class CompareCommand {
                             "etcd",
                             "",
                             "the etcd program (default: $AKKAD_ETCD, or what bin/check --tools has fetched)"),
-                    Flag.text("kubernetes", "", "the directory with kube-apiserver, kube-controller-manager, kube-scheduler and kubeadm," + " 1.34 or newer (default: $AKKAD_KUBERNETES, or what bin/check --long judges has fetched)"),
+                    Flag.text(
+                            "kubernetes",
+                            "",
+                            "the directory with kube-apiserver, kube-controller-manager, kube-scheduler and kubeadm,"
+                                    + " 1.34 (default: $AKKAD_KUBERNETES,"
+                                    + " or what bin/check --long judges has fetched)"),
                     Flag.text("akkad", "", "the akkad program (default: this checkout's)"),
                     Flag.bool(
                             "spread", "with several members, spread the connections instead of using the leader alone"),
@@ -262,7 +272,8 @@ public final class CompareCommand {
         if (!Topic.CLIENTS.containsAll(topics)) {
             OverviewOptions.refuse(call.flags(), List.of("members"), "rows with a number");
         } else {
-            OverviewOptions.refuse(call.flags(), List.of("warmup-seconds", "rate"), "other rows than " + Topic.names(Topic.CLIENTS));
+            OverviewOptions.refuse(
+                    call.flags(), List.of("warmup-seconds", "rate"), "other rows than " + Topic.names(Topic.CLIENTS));
         }
         OverviewOptions options = OverviewOptions.of(call.flags());
         List<Product> products = products();
@@ -271,7 +282,9 @@ public final class CompareCommand {
         List<Series> clientRows = clientRows(topics, options, own);
         OverviewTable table = new OverviewTable();
         try {
-            return new Overview(topics, options, generator, products, own, table, this::progress).run(clientRows) ? 0 : FAILED;
+            return new Overview(topics, options, generator, products, own, table, this::progress).run(clientRows)
+                    ? 0
+                    : FAILED;
         } finally {
             out().print(table.markdown());
             out().flush();
@@ -279,7 +292,8 @@ public final class CompareCommand {
         }
     }
 
-    private List<Series> clientRows(Set<Topic> topics, OverviewOptions options, Path own) throws IOException, InterruptedException {
+    private List<Series> clientRows(Set<Topic> topics, OverviewOptions options, Path own)
+            throws IOException, InterruptedException {
         List<Series> series = new ArrayList<>();
         if (!Collections.disjoint(topics, Topic.CLIENTS)) {
             List<Integer> sizes = call.flags().isGiven("members") ? sizes() : List.of();

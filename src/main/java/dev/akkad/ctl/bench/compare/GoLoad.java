@@ -56,7 +56,9 @@ final class GoLoad implements LoadGenerator {
     }
 
     static void checkTopics(Set<Topic> topics) {
-        topics.stream().filter(topic -> !TOPICS.contains(topic) && !Topic.CLIENTS.contains(topic)).forEach(topic -> refuse(topic.word()));
+        topics.stream()
+                .filter(topic -> !TOPICS.contains(topic) && !Topic.CLIENTS.contains(topic))
+                .forEach(topic -> refuse(topic.word()));
     }
 
     private static void refuse(String row) {

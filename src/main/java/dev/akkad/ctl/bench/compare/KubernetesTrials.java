@@ -42,7 +42,8 @@ final class KubernetesTrials {
         try (ControlPlane plane = controlPlane(cluster)) {
             List<Figure> figures = new ArrayList<>(start(plane, cluster, ""));
             GoLoad.Outcome outcome = load(plane, 0, Probe.NONE, "--total=1");
-            double processor = cluster.mean(ProcessFigures::processorSeconds) * cluster.pids().size();
+            double processor = cluster.mean(ProcessFigures::processorSeconds)
+                    * cluster.pids().size();
             figures.addAll(loadFigures(outcome));
             figures.add(new Figure("processor time of the store for all this, s", processor));
             figures.add(new Figure(Trials.MEMORY, cluster.residentMebibytes()));
@@ -74,7 +75,8 @@ final class KubernetesTrials {
     }
 
     private ControlPlane controlPlane(Cluster cluster) throws IOException {
-        return new ControlPlane(programs, pki, cluster.directory(), FreePorts.find(1).get(0));
+        return new ControlPlane(
+                programs, pki, cluster.directory(), FreePorts.find(1).get(0));
     }
 
     /** Each part starts when the one before is ready, so that no back-off is measured. Times include the store's. */

@@ -165,7 +165,8 @@ final class Overview {
     }
 
     /** The cluster, or none if it does not start. */
-    private List<Cluster> start(Topic topic, Product product, Series.Starter starter) throws IOException, InterruptedException {
+    private List<Cluster> start(Topic topic, Product product, Series.Starter starter)
+            throws IOException, InterruptedException {
         try {
             Cluster cluster = starter.start(product, directory.resolve(product.name() + "-" + ++started));
             running.add(cluster);

@@ -42,10 +42,7 @@ record OverviewOptions(
             Flag.integer("objects", MixLoad.OBJECTS, "objects of apiserver"));
 
     static OverviewOptions of(Values flags) {
-        refuse(
-                flags,
-                List.of("spread", "together", "h2load", "keep", "compact-seconds"),
-                "rows with a number");
+        refuse(flags, List.of("spread", "together", "h2load", "keep", "compact-seconds"), "rows with a number");
         LoadSettings.atLeast("--rounds", flags.count("rounds"), 1);
         LoadSettings.atLeast("--value-size", flags.count("value-size"), 0);
         return new OverviewOptions(

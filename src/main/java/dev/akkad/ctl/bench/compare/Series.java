@@ -11,8 +11,11 @@ record Series(Topic topic, Starter starter, Overview.Trial trial) {
 
     /** The same, with words before the name of each figure. */
     Series labelled(String label) {
-        return new Series(topic, starter, cluster -> trial.on(cluster).stream()
-                .map(figure -> new Figure(label + ": " + figure.name(), figure.value()))
-                .toList());
+        return new Series(
+                topic,
+                starter,
+                cluster -> trial.on(cluster).stream()
+                        .map(figure -> new Figure(label + ": " + figure.name(), figure.value()))
+                        .toList());
     }
 }

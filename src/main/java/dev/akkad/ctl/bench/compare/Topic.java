@@ -46,8 +46,8 @@ enum Topic {
             if (!topics.isEmpty()
                     && !word.equals(ALL)
                     && topics.stream().noneMatch(topic -> topic.word().equals(word))) {
-                throw new IllegalArgumentException(
-                        "--rows: " + word + " (expected beside rows of the overview: one of " + names(OVERVIEW.containsAll(topics) ? OVERVIEW : EnumSet.allOf(Topic.class)) + ")");
+                throw new IllegalArgumentException("--rows: " + word + " (expected beside rows of the overview: one of "
+                        + names(OVERVIEW.containsAll(topics) ? OVERVIEW : EnumSet.allOf(Topic.class)) + ")");
             }
         }
         return topics;

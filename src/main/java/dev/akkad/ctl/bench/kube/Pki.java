@@ -12,7 +12,7 @@ import java.util.UUID;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The certificates of a control plane and its store, as kubeadm makes them (RSA 2048), and an administrator's token. */
+/** kubeadm's certificates (RSA 2048) for a control plane and its store, and an administrator's token. */
 public final class Pki {
     /**
      * Without a version kubeadm asks the internet, without a socket it probes container runtimes, and for a loopback
