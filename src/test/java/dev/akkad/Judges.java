@@ -96,6 +96,16 @@ public final class Judges {
         return findAnywhere("AKKAD_CURL", "curl");
     }
 
+    /** The directory with the programs of a Kubernetes control plane. */
+    public static Path kubernetes() {
+        String given = System.getenv().getOrDefault("AKKAD_KUBERNETES", "");
+        Path directory = given.isEmpty() ? FETCHED.resolveSibling("kubernetes/bin") : Path.of(given);
+        assertThat(directory)
+                .as("Kubernetes: install micromamba and run 'bin/check --long judges', or set AKKAD_KUBERNETES")
+                .isDirectory();
+        return directory;
+    }
+
     /** The files of a minimal Debian. */
     public static Path debian() {
         Path root = FETCHED.resolveSibling("debian");
