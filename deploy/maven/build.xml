@@ -60,6 +60,7 @@
         <exclude name="leveldbjni*" />
         <exclude name="lz4*" />
         <exclude name="netty*epoll*" />
+        <exclude name="netty-tcnative*" />
         <!-- Only the server and its tools use these. -->
         <exclude name="HdrHistogram*" />
         <exclude name="htm-*" />

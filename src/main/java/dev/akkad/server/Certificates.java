@@ -2,6 +2,7 @@ package dev.akkad.server;
 
 import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.TransportSecurity;
+import dev.akkad.tls.BoringSslLibrary;
 import dev.akkad.tls.SelfSigned;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
@@ -30,6 +31,7 @@ public record Certificates(
         if (side == null) {
             return null;
         }
+        BoringSslLibrary.loadAside();
         try {
             TransportSecurity.Made made = side.made();
             TlsSettings settings = side.settings();

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Material {
     private final OwnKey serverKey;
     private final OwnKey clientKey;
-    private final TrustManager trust;
+    private final PeerCheck trust;
 
-    private Material(OwnKey serverKey, OwnKey clientKey, TrustManager trust) {
+    private Material(OwnKey serverKey, OwnKey clientKey, PeerCheck trust) {
         this.serverKey = serverKey;
         this.clientKey = clientKey;
         this.trust = trust;
@@ -55,7 +55,15 @@ final class Material {
      * and would bypass a revocation list or authority that has changed since.
      */
     SSLContext context(boolean isClient) {
-        return context(isClient ? clientKey : serverKey, trust);
+        return context(key(isClient), trust);
+    }
+
+    OwnKey key(boolean isClient) {
+        return isClient ? clientKey : serverKey;
+    }
+
+    PeerCheck trust() {
+        return trust;
     }
 
     /** @param own null = present no certificate */

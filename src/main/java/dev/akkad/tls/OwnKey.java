@@ -22,6 +22,14 @@ final class OwnKey extends X509ExtendedKeyManager {
         this.chain = chain.toArray(X509Certificate[]::new);
     }
 
+    PrivateKey key() {
+        return key;
+    }
+
+    List<X509Certificate> chain() {
+        return List.of(chain);
+    }
+
     private @Nullable String aliasFor(String... keyTypes) {
         String algorithm = chain[0].getPublicKey().getAlgorithm();
         return Arrays.asList(keyTypes).contains(algorithm) ? ALIAS : null;

@@ -55,6 +55,10 @@ final class PeerCheck extends X509ExtendedTrustManager {
         }
     }
 
+    boolean asksForCertificate() {
+        return settings.asksForCertificate();
+    }
+
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {

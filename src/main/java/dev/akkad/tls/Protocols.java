@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
  */
 public record Protocols(List<String> versions, List<String> suites) {
     private static final String TLS12 = "TLSv1.2";
-    private static final String TLS13 = "TLSv1.3";
+    static final String TLS13 = "TLSv1.3";
     private static final List<String> SUITES_13 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 

@@ -2,6 +2,9 @@ package dev.akkad.tls;
 
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -22,6 +25,7 @@ public final class TlsContext {
     private final TlsSettings settings;
     private final PeerCheck.Legacy legacy;
     private final Object reading = new Object();
+    private final Map<List<String>, BoringSsl> byProtocols = new ConcurrentHashMap<>();
     private volatile Loaded loaded;
     private String lastFailure = "";
 
@@ -58,6 +62,19 @@ public final class TlsContext {
         return settings;
     }
 
+    /**
+     * Ask this first for each connection; the engines below are the JDK's. The first call prepares it in the background.
+     *
+     * @param protocols the names for ALPN, in order of preference
+     */
+    public BoringSsl boringSsl(List<String> protocols) {
+        return byProtocols.computeIfAbsent(protocols, any -> {
+            BoringSsl boringSsl = new BoringSsl(this, protocols, legacy == PeerCheck.Legacy.LOGGED);
+            BoringSslLibrary.runAside(boringSsl::contexts);
+            return boringSsl;
+        });
+    }
+
     /** For one inbound connection. */
     public SSLContext serverContext() {
         return current().context(false);
@@ -86,14 +103,25 @@ public final class TlsContext {
     }
 
     private Material current() {
+        reload();
+        return material();
+    }
+
+    /** As last read. */
+    Material material() {
+        return loaded.material();
+    }
+
+    /** Reads the files again if they have changed. */
+    void reload() {
         Loaded known = loaded;
         FileMarks marks = FileMarks.of(settings.files().all());
         if (marks.equals(known.marks())) {
-            return known.material();
+            return;
         }
         synchronized (reading) {
             if (marks.equals(loaded.marks())) {
-                return loaded.material();
+                return;
             }
             try {
                 loaded = new Loaded(marks, Material.read(settings, legacy));
@@ -102,7 +130,6 @@ public final class TlsContext {
             } catch (TlsException e) {
                 logFailureOnce(e.text());
             }
-            return loaded.material();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.api.http2;
 
+import dev.akkad.tls.BoringSsl;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsSettings;
 import io.netty.buffer.ByteBufAllocator;
@@ -18,7 +19,7 @@ import javax.net.ssl.SSLSessionContext;
 
 /**
  * The TLS of a listener as a Netty context. Each connection gets a new engine with the current certificates, offering
- * HTTP/2 and HTTP/1.1.
+ * HTTP/2 and HTTP/1.1. Its hello decides between BoringSSL and the JDK.
  */
 public final class ListenTls extends SslContext {
     private static final ApplicationProtocolConfig ALPN = new ApplicationProtocolConfig(
@@ -29,10 +30,12 @@ public final class ListenTls extends SslContext {
             ApplicationProtocolNames.HTTP_1_1);
 
     private final TlsContext tls;
+    private final BoringSsl boringSsl;
     private final RejectionLog rejections;
 
     public ListenTls(TlsContext tls, RejectionLog rejections) {
         this.tls = tls;
+        this.boringSsl = tls.boringSsl(ALPN.supportedProtocols());
         this.rejections = rejections;
     }
 
@@ -82,13 +85,20 @@ public final class ListenTls extends SslContext {
 
     @Override
     protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls, Executor tasks) {
-        return watched(super.newHandler(allocator, startTls, tasks), "unix");
+        return handler(allocator, "unix", "unix", tasks);
     }
 
     @Override
     protected SslHandler newHandler(
             ByteBufAllocator allocator, String peerHost, int peerPort, boolean startTls, Executor tasks) {
-        return watched(super.newHandler(allocator, peerHost, peerPort, startTls, tasks), peerHost + ":" + peerPort);
+        return handler(allocator, peerHost, peerHost + ":" + peerPort, tasks);
+    }
+
+    private SslHandler handler(ByteBufAllocator allocator, String host, String remote, Executor tasks) {
+        return HelloReader.placeholder(hello -> {
+            SslHandler preferred = boringSsl.accept(hello, host, tasks);
+            return watched(preferred != null ? preferred : new SslHandler(newEngine(allocator), tasks), remote);
+        });
     }
 
     private SslHandler watched(SslHandler handler, String remote) {

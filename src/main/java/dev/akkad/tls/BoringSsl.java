@@ -1,0 +1,144 @@
+package dev.akkad.tls;
+
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which connections of one endpoint BoringSSL serves; the JDK serves the others. Thread-safe.
+ *
+ * <p>BoringSSL refuses peers that we accept: those with an Ed25519 or P-521 key, or whose key usage lacks
+ * digitalSignature. Netty has no option for that, and a certificate arrives too late to change the implementation. So
+ * where peers present certificates, BoringSSL serves only those that dial again by themselves, members and Go's gRPC.
+ * A host with which it has failed gets the JDK from then on.
+ */
+public final class BoringSsl {
+    private static final Logger LOG = LoggerFactory.getLogger(BoringSsl.class);
+
+    /** With this many, all hosts get the JDK. */
+    static final int FAILED_HOSTS_MAX = 1_024;
+
+    private final TlsContext tls;
+    private final List<String> protocols;
+    private final boolean isForPeers;
+    private final Set<String> failedHosts = ConcurrentHashMap.newKeySet();
+    private @Nullable Material material;
+    private @Nullable BoringSslContexts contexts;
+
+    BoringSsl(TlsContext tls, List<String> protocols, boolean isForPeers) {
+        this.tls = tls;
+        this.protocols = protocols;
+        this.isForPeers = isForPeers;
+    }
+
+    /**
+     * A handler for one inbound connection; null = use the JDK. Whoever adds it to no pipeline must release its engine.
+     *
+     * @param host where the connection comes from
+     */
+    public @Nullable SslHandler accept(ClientHello hello, String host, Executor tasks) {
+        boolean dialsAgain = isForPeers || hello.isFromGrpcGo();
+        if (tls.settings().asksForCertificate() && !dialsAgain || hasFailed(host)) {
+            return null;
+        }
+        tls.reload();
+        synchronized (this) {
+            BoringSslContexts current = contexts();
+            return current == null ? null : watched(current.accept(hello, tasks), host);
+        }
+    }
+
+    /** The same for one outbound connection; the server's certificate must match {@code host}. */
+    public @Nullable SslHandler dial(String host, int port, Executor tasks) {
+        String address = host + ":" + port;
+        if (hasFailed(address)) {
+            return null;
+        }
+        tls.reload();
+        synchronized (this) {
+            BoringSslContexts current = contexts();
+            return current == null ? null : watched(current.dial(Addresses.unbracketed(host), port, tasks), address);
+        }
+    }
+
+    /** For the files as last read; null if they need the JDK. */
+    synchronized @Nullable BoringSslContexts contexts() {
+        Material latest = tls.material();
+        if (latest != material) {
+            material = latest;
+            if (contexts != null) {
+                contexts.close();
+                contexts = null;
+            }
+            Optional<String> obstacle = open(latest);
+            if (obstacle.isPresent()) {
+                LOG.info("{} TLS uses the JDK: {}", endpoint(), obstacle.get());
+            } else {
+                LOG.info("{} TLS uses BoringSSL, and the JDK for connections that need it", endpoint());
+            }
+        }
+        return contexts;
+    }
+
+    /** @return why it could not */
+    private Optional<String> open(Material latest) {
+        if (!tls.settings().protocols().versions().contains(Protocols.TLS13)) {
+            return Optional.of("TLS 1.3 is disabled");
+        }
+        if (BoringSslLibrary.obstacle().isPresent()) {
+            return BoringSslLibrary.obstacle();
+        }
+        try {
+            contexts = new BoringSslContexts(latest, protocols, isForPeers);
+            return Optional.empty();
+        } catch (SSLException e) {
+            return Optional.of(HandshakeFailures.reason(e));
+        }
+    }
+
+    private String endpoint() {
+        return isForPeers ? "peer" : "client";
+    }
+
+    private boolean hasFailed(String host) {
+        return failedHosts.size() >= FAILED_HOSTS_MAX || failedHosts.contains(host);
+    }
+
+    private @Nullable SslHandler watched(@Nullable SslHandler handler, String host) {
+        if (handler != null) {
+            boolean isOutbound = handler.engine().getUseClientMode();
+            var unused = handler.handshakeFuture().addListener(done -> {
+                if (!done.isSuccess() && mayJdkSucceed(done.cause(), isOutbound) && failedHosts.add(host)) {
+                    LOG.info(
+                            "{} TLS uses the JDK for {} from now on: {}",
+                            endpoint(),
+                            host,
+                            HandshakeFailures.reason(done.cause()));
+                }
+            });
+        }
+        return handler;
+    }
+
+    /** Not after our own verdict, nor if a client went away. A server may refuse our hello by closing. */
+    private static boolean mayJdkSucceed(Throwable failure, boolean isOutbound) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            boolean isGone = cause instanceof SslHandshakeTimeoutException
+                    || cause instanceof IOException && !(cause instanceof SSLException);
+            if (cause instanceof CertificateException || isGone && !isOutbound) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
