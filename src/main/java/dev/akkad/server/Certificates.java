@@ -2,7 +2,6 @@ package dev.akkad.server;
 
 import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.TransportSecurity;
-import dev.akkad.tls.BoringSslLibrary;
 import dev.akkad.tls.SelfSigned;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
@@ -31,17 +30,24 @@ public record Certificates(
         if (side == null) {
             return null;
         }
-        BoringSslLibrary.loadAside();
         try {
             TransportSecurity.Made made = side.made();
             TlsSettings settings = side.settings();
             settings = made == null ? settings : settings.withFiles(files(settings.files(), made, years));
-            return isForPeers ? TlsContext.openForPeers(settings) : TlsContext.open(settings);
+            TlsContext tls = isForPeers ? TlsContext.openForPeers(settings) : TlsContext.open(settings);
+            tls.prepareOn(Certificates::runAside);
+            return tls;
         } catch (TlsException e) {
             throw StartupException.refused(e.text());
         } catch (IOException e) {
             throw StartupException.refused("failed to get self-signed certs: " + e.getMessage());
         }
+    }
+
+    private static void runAside(Runnable work) {
+        Thread thread = new Thread(work, "akkad-tls-start");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private static TlsFiles files(TlsFiles given, TransportSecurity.Made made, long years) throws IOException {

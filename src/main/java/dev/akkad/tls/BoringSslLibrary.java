@@ -13,7 +13,7 @@ import java.util.Optional;
  * Loads BoringSSL once for the JVM. Netty unpacks it into {@code io.netty.native.workdir}, else the temporary
  * directory, and deletes the file at once.
  */
-public final class BoringSslLibrary {
+final class BoringSslLibrary {
     /** BoringSSL would ignore what an operator restricts with these. */
     private static final List<String> JDK_OPTIONS = List.of(
             "java.security.properties",
@@ -31,30 +31,12 @@ public final class BoringSslLibrary {
         static final Optional<String> OBSTACLE = load();
     }
 
-    /** Starts to load it, so that neither the start nor the first connection waits. */
-    public static void loadAside() {
-        runAside(() -> {
-            var unused = obstacle();
-        });
-    }
-
-    /** Without the library there is little to do, and akkad-embed must leave no thread behind. */
-    static void runAside(Runnable work) {
-        if (isShipped()) {
-            Thread thread = new Thread(work, "akkad-tls-start");
-            thread.setDaemon(true);
-            thread.start();
-        } else {
-            work.run();
-        }
-    }
-
     /** Why it cannot be used; empty once it is loaded. */
     static Optional<String> obstacle() {
         return Holder.OBSTACLE;
     }
 
-    private static boolean isShipped() {
+    static boolean isShipped() {
         try {
             Class.forName("io.netty.internal.tcnative.SSL", false, BoringSslLibrary.class.getClassLoader());
             return true;

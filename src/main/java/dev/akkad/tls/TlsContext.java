@@ -5,6 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -27,6 +28,7 @@ public final class TlsContext {
     private final Object reading = new Object();
     private final Map<List<String>, BoringSsl> byProtocols = new ConcurrentHashMap<>();
     private volatile Loaded loaded;
+    private volatile Executor background = Runnable::run;
     private String lastFailure = "";
 
     private record Loaded(FileMarks marks, Material material) {}
@@ -62,15 +64,25 @@ public final class TlsContext {
         return settings;
     }
 
+    /** Loads and prepares BoringSSL there, so that neither the start nor the first connection waits for it. */
+    public void prepareOn(Executor executor) {
+        if (BoringSslLibrary.isShipped()) { // akkad-embed lacks it, and needs no thread
+            background = executor;
+            executor.execute(() -> {
+                var unused = BoringSslLibrary.obstacle();
+            });
+        }
+    }
+
     /**
-     * Ask this first for each connection; the engines below are the JDK's. The first call prepares it in the background.
+     * Ask this first for each connection; the engines below are the JDK's. The first call prepares it.
      *
      * @param protocols the names for ALPN, in order of preference
      */
     public BoringSsl boringSsl(List<String> protocols) {
         return byProtocols.computeIfAbsent(protocols, any -> {
             BoringSsl boringSsl = new BoringSsl(this, protocols, legacy == PeerCheck.Legacy.LOGGED);
-            BoringSslLibrary.runAside(boringSsl::contexts);
+            background.execute(boringSsl::contexts);
             return boringSsl;
         });
     }
