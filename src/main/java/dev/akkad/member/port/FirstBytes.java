@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.member.remote.RelayedOrigins;
+import dev.akkad.tls.ClientHello;
 import dev.akkad.tls.TlsContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -77,7 +78,7 @@ final class FirstBytes extends ByteToMessageDecoder {
         } else if (!limits.mayShakeHands(origin(context.channel()))) {
             refuse(context, in, "too many handshakes at once");
         } else if (ByteBufUtil.indexOf(Unpooled.wrappedBuffer(OFFER), in.slice(start, length)) >= 0) {
-            secure(context, tls);
+            secure(context, tls, ClientHello.of(ByteBufUtil.getBytes(in, start, length)));
         } else {
             Bytes key = Bytes.wrap(ByteBufUtil.getBytes(in, start, RelayedOrigins.KEY_BYTES));
             if (port.origins().add(key, origin(context.channel()))) {
@@ -92,13 +93,14 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
 
     /** Making an engine reads the certificate files, which may be on a mount that hangs. */
-    private void secure(ChannelHandlerContext context, TlsContext tls) {
+    private void secure(ChannelHandlerContext context, TlsContext tls, ClientHello hello) {
+        String host = origin(context.channel()).getHostAddress();
         isAwaitingEngine = true;
         context.channel().config().setAutoRead(false);
-        port.offLoop(context.channel(), port.handshakes(), tls::serverEngine, engine -> {
+        port.offLoop(context.channel(), port.handshakes(), () -> port.accepting(tls, hello, host), handler -> {
             context.channel().config().setAutoRead(true);
             context.pipeline()
-                    .addLast(port.secure(engine), new Incoming(port, transport, limits))
+                    .addLast(handler, new Incoming(port, transport, limits))
                     .remove(this);
         });
     }

@@ -24,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -110,17 +109,17 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
             port.offLoop(
                     opened,
                     port.lookups(),
-                    () -> engine(tls),
-                    engine -> opened.pipeline().addFirst(port.secure(engine)));
+                    () -> handler(tls),
+                    handler -> opened.pipeline().addFirst(handler));
         }
     }
 
-    private SSLEngine engine(TlsContext tls) {
+    private SslHandler handler(TlsContext tls) {
         if (PeerUrls.isUnix(connection.url())) {
-            return tls.clientEngine("localhost", 0);
+            return port.dialling(tls, "localhost", 0);
         }
         PeerAddress address = PeerAddress.ofUrl(connection.url());
-        return tls.clientEngine(address.host(), address.port());
+        return port.dialling(tls, address.host(), address.port());
     }
 
     private static void sendMark(Channel opened) {

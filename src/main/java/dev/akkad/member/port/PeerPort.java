@@ -15,6 +15,7 @@ import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.system.SpareThreads;
 import dev.akkad.member.system.SystemClock;
+import dev.akkad.tls.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -92,6 +93,10 @@ public final class PeerPort implements AutoCloseable {
                 broken);
         transport = new DirectTransport(context, timing, this::accept);
         limits = new IncomingLimits(clock, sizes);
+        TlsContext tls = settings.tls();
+        if (tls != null) {
+            var unused = PortContext.boringSsl(tls); // prepares it before the first connection
+        }
     }
 
     /**

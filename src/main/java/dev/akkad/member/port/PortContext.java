@@ -7,11 +7,16 @@ import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.RelayedOrigins;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.tls.BoringSsl;
+import dev.akkad.tls.ClientHello;
+import dev.akkad.tls.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -47,12 +52,31 @@ record PortContext(
         RelayedOrigins origins,
         Consumer<Throwable> broken) {
 
-    /** A handler that offers, or accepts, our protocol name. The connection's own deadline limits its handshake. */
-    SslHandler secure(SSLEngine engine) {
+    static BoringSsl boringSsl(TlsContext tls) {
+        return tls.boringSsl(List.of(Format.PROTOCOL));
+    }
+
+    /** A handler that accepts our protocol name. */
+    SslHandler accepting(TlsContext tls, ClientHello hello, String host) {
+        SslHandler preferred = boringSsl(tls).accept(hello, host, handshakes);
+        return withoutTimeout(preferred != null ? preferred : ofJdk(tls.serverEngine(), handshakes));
+    }
+
+    /** A handler that offers our protocol name. */
+    SslHandler dialling(TlsContext tls, String host, int port) {
+        SslHandler preferred = boringSsl(tls).dial(host, port, lookups);
+        return withoutTimeout(preferred != null ? preferred : ofJdk(tls.clientEngine(host, port), lookups));
+    }
+
+    private static SslHandler ofJdk(SSLEngine engine, Executor tasks) {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {Format.PROTOCOL});
         engine.setSSLParameters(parameters);
-        SslHandler handler = new SslHandler(engine, engine.getUseClientMode() ? lookups : handshakes);
+        return new SslHandler(engine, tasks);
+    }
+
+    /** The connection's own deadline limits its handshake. */
+    private static SslHandler withoutTimeout(SslHandler handler) {
         handler.setHandshakeTimeoutMillis(0);
         return handler;
     }
@@ -73,6 +97,8 @@ record PortContext(
                             } catch (RuntimeException | Error e) {
                                 fail(channel, e);
                             }
+                        } else if (result instanceof SslHandler unwanted) {
+                            ReferenceCountUtil.release(unwanted.engine()); // no pipeline will free its native memory
                         }
                     }));
         } catch (RejectedExecutionException e) {
