@@ -95,6 +95,17 @@ public final class Pki {
         return certified(commonName, pair);
     }
 
+    /** @param kind a curve such as {@code P-521}, or an algorithm of {@code openssl genpkey} */
+    public Pair issueWithKey(String commonName, String kind) {
+        Pair pair = pair(commonName);
+        if (kind.startsWith("P-")) {
+            openssl("genpkey", "-algorithm=EC", "-pkeyopt=ec_paramgen_curve:" + kind, "-out=" + pair.key());
+        } else {
+            openssl("genpkey", "-algorithm=" + kind, "-out=" + pair.key());
+        }
+        return certified(commonName, pair);
+    }
+
     /** For 127.0.0.1, with the key that the pair has already. */
     private Pair certified(String commonName, Pair pair) {
         openssl(

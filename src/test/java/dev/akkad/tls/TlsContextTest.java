@@ -16,21 +16,33 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Slow
+@ParameterizedClass(name = "BoringSSL: {0}")
+@ValueSource(booleans = {false, true})
 final class TlsContextTest {
+    private final Map<TlsContext, BoringSsl> boringSsls = new HashMap<>();
+
+    @Parameter
+    boolean prefersBoringSsl;
+
     @TempDir
     private Path directory;
 
@@ -55,10 +67,43 @@ final class TlsContextTest {
                 false);
     }
 
-    private static SSLEngine shake(TlsContext client, TlsContext server) throws SSLException {
-        SSLEngine accepted = server.serverEngine();
-        Handshake.between(client.clientEngine("127.0.0.1", 1), accepted);
-        return accepted;
+    private record Engines(SSLEngine dialled, SSLEngine accepted) {}
+
+    private SSLEngine shake(TlsContext client, TlsContext server) throws SSLException {
+        return connect(client, "127.0.0.1", server).accepted();
+    }
+
+    private Engines connect(TlsContext client, String host, TlsContext server) throws SSLException {
+        if (prefersBoringSsl) {
+            return connectAsMembers(client, host, server, 2);
+        }
+        Engines engines = new Engines(client.clientEngine(host, 1), server.serverEngine());
+        Handshake.between(engines.dialled(), engines.accepted());
+        return engines;
+    }
+
+    /** A verdict on a certificate is final; after any other failure the JDK gets its turn. */
+    private Engines connectAsMembers(TlsContext client, String host, TlsContext server, int attempts)
+            throws SSLException {
+        try (Link link = new Link(Link.dialling(client, boringSsl(client), host), host, server, boringSsl(server))) {
+            if (link.failures().isEmpty()) {
+                return new Engines(link.client(), link.server());
+            }
+            for (Throwable cause = link.failures().get(0); cause != null; cause = cause.getCause()) {
+                if (cause instanceof CertificateException) {
+                    boringSsls.clear(); // the other side would take the JDK for the next case
+                    throw new SSLException(cause);
+                }
+            }
+            if (attempts == 1) {
+                throw new SSLException(link.failures().get(0));
+            }
+        }
+        return connectAsMembers(client, host, server, attempts - 1);
+    }
+
+    private BoringSsl boringSsl(TlsContext tls) {
+        return boringSsls.computeIfAbsent(tls, any -> new BoringSsl(tls, List.of("h2"), true));
     }
 
     @Test
@@ -168,8 +213,7 @@ final class TlsContextTest {
         replace(own, renewed);
 
         TlsContext newClient = TlsContext.open(settings(next.issue("client")));
-        SSLEngine dialled = newClient.clientEngine("127.0.0.1", 1);
-        Handshake.between(dialled, server.serverEngine());
+        SSLEngine dialled = connect(newClient, "127.0.0.1", server).dialled();
         assertThat(dialled.getSession().getPeerPrincipal().getName()).isEqualTo("CN=renewed");
         assertThatThrownBy(() -> shake(before, server)).isInstanceOf(SSLException.class);
     }
@@ -203,8 +247,7 @@ final class TlsContextTest {
         replace(own, next);
         Files.setLastModifiedTime(own.key(), FileTime.from(Instant.EPOCH));
 
-        SSLEngine dialled = client.clientEngine("127.0.0.1", 1);
-        Handshake.between(dialled, server.serverEngine());
+        SSLEngine dialled = connect(client, "127.0.0.1", server).dialled();
         assertThat(dialled.getSession().getPeerPrincipal().getName()).isEqualTo("CN=next");
     }
 
@@ -299,9 +342,8 @@ final class TlsContextTest {
     void certificatesThatGoAcceptsAreAcceptedOnBothSides(String subject, String extension) throws Exception {
         TlsContext both = TlsContext.open(
                 settings(authority.issueAs("odd", subject, "sha256", "subjectAltName=DNS:etcd_1", extension)));
-        Handshake.between(both.clientEngine("etcd_1", 1), both.serverEngine());
-        assertThatThrownBy(() -> Handshake.between(both.clientEngine("etcd_2", 1), both.serverEngine()))
-                .hasMessageContaining("valid for etcd_1, not etcd_2");
+        connect(both, "etcd_1", both);
+        assertThatThrownBy(() -> connect(both, "etcd_2", both)).hasMessageContaining("valid for etcd_1, not etcd_2");
     }
 
     /** openssl and RFC 4514 write such a name with a plus sign. */
@@ -351,10 +393,9 @@ final class TlsContextTest {
             throws Exception {
         TlsSettings legacy = settings(authority.issueAs("legacy", "/CN=host", digest, extension));
         TlsContext strict = TlsContext.open(legacy);
-        assertThatThrownBy(() -> Handshake.between(strict.clientEngine("host", 1), strict.serverEngine()))
-                .hasMessageContaining(refusal);
+        assertThatThrownBy(() -> connect(strict, "host", strict)).hasMessageContaining(refusal);
         TlsContext peers = TlsContext.openForPeers(legacy);
-        Handshake.between(peers.clientEngine("host", 1), peers.serverEngine());
+        connect(peers, "host", peers);
     }
 
     @Test

@@ -220,6 +220,46 @@ final class TlsIT {
         }
     }
 
+    @Test
+    void aKeyThatBoringSslCannotVerifyIsServedByTheJdk() {
+        String url = url();
+        Pki.Pair edwards = authority.issueWithKey("edwards", "Ed25519");
+        String change = "client TLS uses the JDK for 127.0.0.1 from now on";
+        try (ClusterMember member =
+                TestCluster.single(Program.AKKAD, flags(url, "--trusted-ca-file=" + authority.certificate()))) {
+            assertThat(etcdctl(Judges.etcdctl(), url, with(client, "put", "k", "v"))
+                            .ok())
+                    .isEqualTo("OK");
+            // curl would not dial again.
+            String[] files = String.join("=", with(edwards)).split("=", -1);
+            assertThat(new Curl(url).run("/version", files).body()).contains("3.7.4");
+            assertThat(member.log()).doesNotContain(change);
+
+            assertThat(etcdctl(Judges.etcdctl(), url, with(edwards, "put", "k", "v"))
+                            .ok())
+                    .isEqualTo("OK");
+            assertThat(member.log()).contains(change);
+        }
+    }
+
+    @Test
+    @AsProcesses
+    @Tier.Faults
+    void theJdkServesWhereTheLibraryCannotBeUnpacked() {
+        String url = url();
+        try (TestCluster cluster = TestCluster.create(1)) {
+            ClusterMember member = cluster.member(0);
+            member.environment("AKKAD_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Dio.netty.native.workdir=/proc");
+            member.flags(flags(url, "--trusted-ca-file=" + authority.certificate()));
+            cluster.startAll();
+
+            assertThat(etcdctl(Judges.etcdctl(), url, with(client, "put", "k", "v"))
+                            .ok())
+                    .isEqualTo("OK");
+            assertThat(member.log()).contains("client TLS uses the JDK: cannot load BoringSSL");
+        }
+    }
+
     /** Beside the real etcd: with certificates required, their common names are users, but not on the gateway. */
     @Test
     void aCertificateIdentifiesItsUser() {

@@ -423,6 +423,38 @@ final class PeerPortTest {
         assertThat(two.received).isEmpty();
     }
 
+    @Test
+    void aCertificateForAnotherHostIsLoggedOnBothSides() throws Exception {
+        useTls(true);
+        secondPeerWith(authority.issue("elsewhere", "IP:127.0.0.9", "serverAuth"));
+
+        dialler().transport.send(2, RAFT, HELLO);
+
+        Eventually.holds("it is logged", () -> rejections.all().toString().contains("cannot connect to a peer"));
+        Eventually.holds("the alert is logged", () -> refusals() > 0);
+    }
+
+    @Test
+    void aPeerWithAKeyThatBoringSslCannotVerifyIsReached() throws Exception {
+        useTls(true);
+        Peer one = dialler();
+        Peer two = secondPeerWith(authority.issueWithKey("edwards", "Ed25519"));
+        two.transport.resolve(1, url(1));
+
+        Eventually.holds("both directions work", () -> {
+            one.transport.send(2, RAFT, HELLO);
+            two.transport.send(1, RAFT, HELLO);
+            return !one.received.isEmpty() && !two.received.isEmpty();
+        });
+    }
+
+    private Peer secondPeerWith(Pki.Pair pair) throws Exception {
+        RemoteSettings usual = settings(2);
+        TlsFiles files = new TlsFiles(pair.certificate(), pair.key(), null, null, authority.certificate(), null);
+        TlsContext tls = TlsContext.openForPeers(usual.tls().settings().withFiles(files));
+        return keep(new Peer(CLUSTER, 2, usual.withTls(tls, AddressCheck.SKIP)));
+    }
+
     private long refusals() {
         return rejections.all().stream()
                 .filter(line -> line.contains("rejected connection on peer endpoint"))

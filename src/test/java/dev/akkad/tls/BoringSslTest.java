@@ -1,0 +1,206 @@
+package dev.akkad.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Damage;
+import dev.akkad.Pki;
+import dev.akkad.Slow;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who gets which implementation. {@link TlsContextTest} checks the trust rules on both. */
+@Slow
+@EnabledOnOs(OS.LINUX)
+final class BoringSslTest {
+    private static final String HOST = "127.0.0.1";
+    private static final String NAMES = "subjectAltName=IP:" + HOST;
+
+    private final List<Link> links = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private Pki authority;
+    private Pki.Pair usual;
+    private TlsContext member;
+
+    @BeforeEach
+    void makeMember() throws TlsException {
+        authority = new Pki(directory, "authority");
+        usual = authority.issue("usual");
+        member = peer(usual);
+    }
+
+    @AfterEach
+    void closeLinks() {
+        links.forEach(Link::close);
+        links.clear();
+    }
+
+    private TlsSettings settings(Pki.Pair pair, boolean asksForCertificate, Protocols protocols) {
+        TlsFiles files = new TlsFiles(pair.certificate(), pair.key(), null, null, authority.certificate(), null);
+        return new TlsSettings(files, asksForCertificate, false, TlsSettings.Allowed.ANY, protocols, false);
+    }
+
+    private TlsContext peer(Pki.Pair pair) throws TlsException {
+        return TlsContext.openForPeers(settings(pair, true, Protocols.DEFAULT));
+    }
+
+    private Pki.Pair issue(String kind) {
+        return kind.startsWith("keyUsage")
+                ? authority.issueAs("odd", "/CN=odd", "sha256", NAMES, kind)
+                : authority.issueWithKey("odd", kind);
+    }
+
+    private static BoringSsl boringSsl(TlsContext tls) {
+        return tls.boringSsl(List.of("h2"));
+    }
+
+    private Link link(SslHandler client, String from, TlsContext server) {
+        Link link = new Link(client, from, server, boringSsl(server));
+        links.add(link);
+        return link;
+    }
+
+    private Link link(TlsContext client, TlsContext server) {
+        return link(Link.dialling(client, boringSsl(client), HOST), HOST, server);
+    }
+
+    private static SslHandler ofJdk(SSLContext context) {
+        SSLEngine engine = context.createSSLEngine(HOST, 1);
+        engine.setUseClientMode(true);
+        return new SslHandler(engine);
+    }
+
+    private SSLContext jdkClient(Pki.Pair pair) throws TlsException {
+        return ClientTls.context(authority.certificate(), pair.certificate(), pair.key(), false);
+    }
+
+    private static void assertServed(Link link, boolean byBoringSsl) {
+        assertThat(link.failures()).isEmpty();
+        assertThat(link.carriesData()).isTrue();
+        assertThat(link.server() instanceof ReferenceCountedOpenSslEngine).isEqualTo(byBoringSsl);
+    }
+
+    private static List<String> reasons(Link link) {
+        return link.failures().stream().map(HandshakeFailures::reason).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "P-256", "P-384"})
+    void usualKeysGetBoringSslOnBothSides(String kind) throws Exception {
+        TlsContext both = peer(issue(kind));
+        Link link = link(both, both);
+
+        assertServed(link, true);
+        assertThat(link.client()).isInstanceOf(ReferenceCountedOpenSslEngine.class);
+        assertThat(TlsContext.isOwnName(link.server().getSession(), HOST)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Ed25519", "Ed448", "P-521", "RSA-PSS", "keyUsage=keyEncipherment"})
+    void otherCertificatesGetTheJdk(String kind) throws Exception {
+        TlsContext odd = peer(issue(kind));
+        assertServed(link(odd, odd), false);
+        assertServed(link(odd, TlsContext.open(settings(usual, true, Protocols.DEFAULT))), false);
+
+        // Members whose certificates differ in kind need a second attempt in each direction.
+        assertThat(link(odd, member).failures()).isNotEmpty();
+        assertServed(link(odd, member), false);
+        assertThat(link(member, odd).failures()).isNotEmpty();
+        assertServed(link(member, odd), false);
+        assertServed(link(ofJdk(jdkClient(usual)), "127.0.0.2", member), true);
+    }
+
+    @Test
+    void withoutClientCertificatesOnlyTls12NeedsTheJdk() throws Exception {
+        TlsContext server = TlsContext.open(settings(usual, false, Protocols.DEFAULT));
+        TlsContext old = TlsContext.open(settings(usual, false, Protocols.of("", "TLS1.2", List.of())));
+
+        assertServed(link(old, server), false);
+        assertServed(link(server, old), false);
+        assertServed(link(ofJdk(jdkClient(usual)), HOST, server), true);
+    }
+
+    @Test
+    void aRefusalHasTheJdksTextAndAlertAndKeepsBoringSsl() throws Exception {
+        TlsContext stranger = peer(new Pki(directory, "other").issue("stranger"));
+
+        assertThat(reasons(link(stranger, member)))
+                .containsExactly(
+                        "x509: certificate signed by unknown authority", "Received fatal alert: certificate_unknown");
+        assertServed(link(member, member), true);
+
+        SSLContext anonymous = ClientTls.context(authority.certificate(), null, null, false);
+        assertThat(reasons(link(ofJdk(anonymous), HOST, member))).startsWith("Empty client certificate chain");
+    }
+
+    @Test
+    void aSubjectlessCertificateCanBeReadFromTheSession() throws Exception {
+        Link link = link(peer(authority.issueAs("none", "/", "sha256", NAMES)), member);
+
+        assertServed(link, true);
+        assertThat(TlsContext.commonName(link.server().getSession())).isEmpty();
+    }
+
+    @Test
+    void aClientGetsNoTicketToResumeWith() throws Exception {
+        SSLContext client = jdkClient(usual);
+        byte[] withoutTicket = hello(client);
+
+        assertServed(link(ofJdk(client), HOST, member), true);
+
+        assertThat(hello(client)).hasSameSizeAs(withoutTicket);
+    }
+
+    private static byte[] hello(SSLContext client) {
+        EmbeddedChannel channel = new EmbeddedChannel(ofJdk(client));
+        byte[] hello = Link.sent(channel);
+        channel.finishAndReleaseAll();
+        return hello;
+    }
+
+    @Test
+    void nativeMemoryOutlivesAReloadOnlyUntilItsLastConnectionEnds() throws Exception {
+        BoringSslContexts first = boringSsl(member).contexts();
+        Link open = link(member, member);
+        link(peer(new Pki(directory, "other").issue("stranger")), member);
+
+        Files.setLastModifiedTime(usual.key(), FileTime.fromMillis(0));
+        assertServed(link(member, member), true);
+        assertServed(open, true);
+        assertThat(first.references()).isPositive();
+
+        closeLinks();
+        assertThat(first.references()).isZero();
+        assertThat(boringSsl(member).contexts().references()).isEqualTo(2);
+    }
+
+    @Test
+    void damagedAndPartialHellos() throws Exception {
+        byte[] hello = hello(jdkClient(usual));
+
+        for (int length = 0; length <= hello.length; length++) {
+            assertThat(ClientHello.isIncomplete(ByteBuffer.wrap(hello, 0, length)))
+                    .isEqualTo(length < hello.length);
+        }
+        Damage.check(List.of(hello), bytes -> ClientHello.of(bytes).suitsBoringSsl(0x0403));
+    }
+}
