@@ -608,6 +608,29 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- akkadctl's classes once more, without a Class-Path: Java would open all those jars for each command. -->
+            <id>ctl</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration combine.self="override">
+              <classifier>ctl</classifier>
+              <includes>
+                <include>dev/akkad/base/*</include>
+                <include>dev/akkad/ctl/*</include>
+                <include>dev/akkad/ctl/cli/*</include>
+                <include>dev/akkad/ctl/client/*</include>
+                <include>dev/akkad/ctl/command/*</include>
+                <include>dev/akkad/ctl/print/*</include>
+                <include>dev/akkad/input/*</include>
+                <include>dev/akkad/tls/*</include>
+                <include>dev/akkad/wire/pb/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Jars side by side instead of one fat jar: Akka's reference.conf files stay apart, class-data archives work. -->

@@ -2,8 +2,8 @@
 # shellcheck shell=bash disable=SC2154 # bin/akkad sources this file, and sets home, jar and java_home
 
 is_stale() {
-  [ ! -f "$jar" ] || [ ! -f "$home/target/mutants.jar" ] || [ ! -d "$home/target/lib" ] ||
-    [ -n "$(find "$home/src/main" "$home/pom.xml" -newer "$jar" -print -quit 2>/dev/null)" ]
+  [ ! -f "$jar" ] || [ ! -f "$home/target/mutants.jar" ] || [ ! -f "$home/target/akkad-ctl.jar" ] ||
+    [ ! -d "$home/target/lib" ] || [ -n "$(find "$home/src/main" "$home/pom.xml" -newer "$jar" -print -quit 2>/dev/null)" ]
 }
 
 # Filters Maven's output down to the start of each step.

@@ -18,8 +18,14 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks the code against the table of packages in docs/ARCHITECTURE.md, and that page against the code. */
@@ -45,6 +51,25 @@ final class ArchitectureTest {
 
     /** Loaded only by a test that has gRPC itself. */
     private static final String GRPC_ADAPTERS = "dev.akkad.embed.sim.Simulated";
+
+    /** Tests that run akkadctl in their own JVM would not miss a class. */
+    @ArchTest
+    static void akkadctlsJarHasEveryClassThatItUses(JavaClasses classes) throws IOException {
+        String pom = Files.readString(Path.of("pom.xml"));
+        int start = pom.indexOf("<classifier>ctl</classifier>");
+        List<PathMatcher> packed = Pattern.compile("<include>(.*)</include>")
+                .matcher(pom.substring(start, pom.indexOf("</includes>", start)))
+                .results()
+                .map(include -> FileSystems.getDefault().getPathMatcher("glob:" + include.group(1)))
+                .toList();
+
+        assertThat(classes.get("dev.akkad.ctl.Training").getTransitiveDependenciesFromSelf().stream()
+                        .map(use -> Path.of(use.getTargetClass().getName().replace('.', '/')))
+                        .filter(file -> file.startsWith("dev/akkad"))
+                        .distinct())
+                .contains(Path.of("dev/akkad/ctl/client/Connection"))
+                .allMatch(file -> packed.stream().anyMatch(include -> include.matches(file)));
+    }
 
     @ArchTest
     static void theTableListsEveryPackage(JavaClasses classes) {

@@ -106,6 +106,7 @@ final class DeployIT {
                 "lrwxrwxrwx usr/bin/akkadctl -> ../share/akkad/bin/akkadctl",
                 "lrwxrwxrwx usr/bin/akkadutl -> ../share/akkad/bin/akkadutl",
                 "-rw-r--r-- usr/share/akkad/akkad.jar",
+                "-rw-r--r-- usr/share/akkad/akkad-ctl.jar",
                 "-rw-r--r-- usr/share/akkad/mutants.jar",
                 "-rw-r--r-- usr/lib/systemd/system/akkad.service",
                 "-rw-r--r-- usr/share/man/man1/akkad.1.gz",
