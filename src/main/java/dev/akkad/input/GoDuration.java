@@ -1,6 +1,6 @@
 package dev.akkad.input;
 
-import java.math.BigInteger;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -22,7 +22,8 @@ public final class GoDuration {
             "m", 60_000_000_000L,
             "h", 3_600_000_000_000L);
     private static final Pattern PART = Pattern.compile("([0-9]{1,99}+\\.?+[0-9]{0,99}+|\\.[0-9]{1,99}+)([^0-9.]*)");
-    private static final BigInteger NANOS_MAX = BigInteger.valueOf(Long.MAX_VALUE);
+    /** So few digits that even hours cannot overflow. */
+    private static final Pattern SIMPLE = Pattern.compile("([0-9]{1,6})([^0-9.]+)");
 
     private GoDuration() {}
 
@@ -33,29 +34,31 @@ public final class GoDuration {
         if (unsigned.equals("0")) {
             return Duration.ZERO;
         }
+        // Without BigDecimal, whose initialization takes 15 ms of akkadctl's start on Java 25.
+        Matcher simple = SIMPLE.matcher(unsigned);
+        if (!negative && simple.matches()) {
+            return Duration.ofNanos(Long.parseLong(simple.group(1)) * unitOf(simple, text));
+        }
         Matcher part = PART.matcher(unsigned);
-        BigInteger nanos = BigInteger.ZERO;
+        BigDecimal nanos = BigDecimal.ZERO;
         int end = 0;
         while (end < unsigned.length() && part.region(end, unsigned.length()).lookingAt()) {
-            nanos = nanos.add(nanosOf(part, text));
+            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unitOf(part, text))));
             end = part.end();
         }
-        if (end == 0 || end < unsigned.length() || nanos.compareTo(NANOS_MAX) > 0) {
+        if (end == 0 || end < unsigned.length() || nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
             throw new IllegalArgumentException("time: invalid duration \"" + text + "\"");
         }
         Duration result = Duration.ofNanos(nanos.longValue());
         return negative ? result.negated() : result;
     }
 
-    private static BigInteger nanosOf(Matcher part, String text) {
+    private static long unitOf(Matcher part, String text) {
         long unit = NANOS_OF_UNIT.getOrDefault(part.group(2), 0L);
         if (unit == 0) {
             String what = part.group(2).isEmpty() ? "missing unit" : "unknown unit " + GoText.quote(part.group(2));
             throw new IllegalArgumentException("time: " + what + " in duration " + GoText.quote(text));
         }
-        // Not BigDecimal, whose initialization adds 20 ms to a start on Java 25.
-String number = part.group(1);
-int decimals = number.contains(".") ? number.length() - number.indexOf('.') - 1 : 0;
-return new BigInteger(number.replace(".", "")).multiply(BigInteger.valueOf(unit)).divide(BigInteger.TEN.pow(decimals));
+        return unit;
     }
 }

@@ -23,6 +23,8 @@ class GoDurationTest {
         "-2m, PT-2M, -2m0s",
         "0, PT0S, 0s",
         "24h, PT24H, 24h0m0s",
+        "999999h, PT999999H, 999999h0m0s",
+        "2562047h, PT2562047H, 2562047h0m0s",
     })
     void readsAndWritesAsGoDoes(String text, Duration expected, String written) {
         assertThat(GoDuration.parse(text)).isEqualTo(expected);
@@ -30,7 +32,7 @@ class GoDurationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "s", "5 s", "1d", "5sx", "1h-5m", "300000h1000000000000h"})
+    @ValueSource(strings = {"", "5", "s", "5 s", "1d", "5sx", "1h-5m", "2562048h", "300000h1000000000000h"})
     void refusesWhatGoRefuses(String text) {
         assertThatThrownBy(() -> GoDuration.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)

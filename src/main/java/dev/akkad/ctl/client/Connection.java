@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.collection.IntObjectHashMap;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Written by hand because a gRPC library would slow akkadctl's start and cost the benchmark processor time per call.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
-public final class Connection extends ChannelInboundHandlerAdapter {
+public final class Connection implements ChannelInboundHandler {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
     private static final int GRPC_PREFIX_BYTES = 5;
     private static final int LAST_STREAM_ID = Integer.MAX_VALUE - 2;
@@ -327,10 +327,31 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // Only in ChannelHandler; ChannelInboundHandler declares it anew.
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         closeReason = Reasons.of(cause);
         context.close();
     }
+
+    // Not inherited from Netty's adapter: reading its annotations takes 10 ms of akkadctl's start.
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {}
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {}
+
+    @Override
+    public void channelRegistered(ChannelHandlerContext context) {}
+
+    @Override
+    public void channelUnregistered(ChannelHandlerContext context) {}
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {}
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {}
 
     private void lost() {
         if (!open) {

@@ -69,7 +69,8 @@ final class Dialer {
             }
             Attempt done = finished.poll(
                     end.atMost(begun + 1 < count ? HEAD_START.toMillis() : millis), TimeUnit.MILLISECONDS);
-            if (done != null && pending.remove(done) && adopt(done)) {
+            // Not remove(done): linking a record's equals takes 10 ms.
+            if (done != null && pending.removeIf(attempt -> attempt.index() == done.index()) && adopt(done)) {
                 return connection;
             }
         }
