@@ -4,6 +4,7 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.command.GlobalFlags;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.ctl.command.Preload;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Tree;
 import dev.akkad.input.Typed;
@@ -17,6 +18,7 @@ public final class Akkadctl {
     private Akkadctl() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        Preload.forCalls();
         // Set first: Netty's search for a logging framework would take longer than the command itself.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         Io io = Runner.standardIo();

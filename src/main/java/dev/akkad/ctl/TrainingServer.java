@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import javax.net.ServerSocketFactory;
 
 /** A minimal HTTP/2 server that answers every call with the same range response, for {@link Training}. */
 final class TrainingServer implements AutoCloseable {
@@ -31,8 +32,8 @@ final class TrainingServer implements AutoCloseable {
         this.socket = socket;
     }
 
-    static TrainingServer start() throws IOException {
-        TrainingServer server = new TrainingServer(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+    static TrainingServer start(ServerSocketFactory sockets) throws IOException {
+        TrainingServer server = new TrainingServer(sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         daemon(server::accept);
         return server;
     }

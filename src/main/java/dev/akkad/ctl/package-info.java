@@ -6,8 +6,8 @@
  * lab}, {@code sim} and {@code snapshot}, and {@link dev.akkad.ctl.GuideProgram} provides help and completion for all
  * of them.
  *
- * <p>akkadctl starts in about a third of a second because it loads little: its own flag parser and HTTP/2 client, no
- * logging framework, a short class path (set in {@code bin/akkad}), and a class-data archive recorded by {@link
+ * <p>akkadctl starts quickly because it loads little: its own flag parser and HTTP/2 client, no
+ * logging framework, a short class path ({@code akkad-ctl.jar} of {@code pom.xml}, and the libraries named in {@code bin/akkad}), and a class-data archive recorded by {@link
  * dev.akkad.ctl.Training}. A new dependency of akkadctl must be added to that class path and slows every command.
  */
 @NullMarked

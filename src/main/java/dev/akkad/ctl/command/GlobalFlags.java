@@ -113,7 +113,10 @@ public final class GlobalFlags {
     private static SSLContext tls(
             @Nullable Path authority, @Nullable Path certificate, @Nullable Path key, Values values) throws Failure {
         try {
-            return ClientTls.context(authority, certificate, key, values.isSet("insecure-skip-tls-verify"));
+            SSLContext context =
+                    ClientTls.context(authority, certificate, key, values.isSet("insecure-skip-tls-verify"));
+            Preload.forTls();
+            return context;
         } catch (TlsException e) {
             throw new Failure(Failure.BAD_CONNECTION, e.text());
         }
