@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.akkad.Eventually;
+import dev.akkad.Jdks;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
@@ -121,6 +122,17 @@ final class ImageIT {
                 .contains("\"revision\":2,");
         assertThat(Path.of("/proc/" + member.pid() + "/maps")).content().contains("/var/cache/akkad/archive/");
         assertThat(run(AKKAD, "etcd", "--version").ok()).contains("akkad-" + Build.VERSION);
+    }
+
+    @Test
+    void theRuntimeIsJava25WhereTheBuildHasOne() {
+        // A JDK that was only fetched for the tests is not shipped.
+        boolean has25 = Jdks.all().stream()
+                .filter(jdk -> jdk.startsWith("/usr/lib/jvm"))
+                .anyMatch(jdk -> Jdks.feature(jdk) == 25 && Files.exists(jdk.resolve("bin/jlink")));
+
+        assertThat(Jdks.feature(image.resolve("/usr/share/akkad/runtime")))
+                .isEqualTo(has25 ? 25 : Runtime.version().feature());
     }
 
     @Test
