@@ -1,6 +1,5 @@
 package dev.akkad;
 
-import dev.akkad.server.Preload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.ctl.BenchProgram;
@@ -12,6 +11,7 @@ import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Launcher;
+import dev.akkad.server.Preload;
 import dev.akkad.server.SmallHeap;
 import dev.akkad.server.log.Logging;
 import dev.akkad.tls.TlsContext;

@@ -1,9 +1,5 @@
 package dev.akkad.member.node;
 
-import java.util.Objects;
-import java.util.Optional;
-import dev.akkad.member.remote.DeferredTransport;
-import dev.akkad.member.remote.RemoteConfig;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import dev.akkad.machine.Machine;
@@ -17,17 +13,21 @@ import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterInfoQuery;
 import dev.akkad.member.remote.ClusterInfoResponder;
 import dev.akkad.member.remote.ClusterJoiner;
+import dev.akkad.member.remote.DeferredTransport;
 import dev.akkad.member.remote.JoinerCommand;
 import dev.akkad.member.remote.OwnAddress;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.QuarantineWatch;
+import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteListener;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.FreshThread;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -184,7 +184,9 @@ public final class Remoting {
 
     synchronized void leaderChanged(long leaderId, boolean selfLeads) {
         leader = new JoinerCommand.LeaderChanged(leaderId, selfLeads);
-        if (current != null) {current.joiner.tell(leader);}
+        if (current != null) {
+            current.joiner.tell(leader);
+        }
     }
 
     synchronized void membersChanged(List<MemberInfo> changed) {
@@ -317,14 +319,17 @@ public final class Remoting {
             }
             running.complete(null);
         } finally {
-            if (surplus != null) {terminate(surplus).join();}
+            if (surplus != null) {
+                terminate(surplus).join();
+            }
         }
     }
 
     /** Completes when no system is left. */
     public synchronized CompletableFuture<Void> stop() {
         stopped.countDown();
-        return replacements.thenCompose(done -> system().map(Remoting::terminate).orElse(CompletableFuture.completedFuture(null)));
+        return replacements.thenCompose(
+                done -> system().map(Remoting::terminate).orElse(CompletableFuture.completedFuture(null)));
     }
 
     static CompletableFuture<Void> terminate(ActorSystem<?> system) {

@@ -1,7 +1,7 @@
 package dev.akkad.member.state;
 
-import java.util.function.BooleanSupplier;
 import dev.akkad.member.remote.PeerTransport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The transport to the other members, and what is known of them. Thread-safe; outlives every actor. */
