@@ -24,7 +24,7 @@ final class KnownParts {
     static void require(InternalRaftRequest entry) {
         requireFields(entry);
         if (entry.hasTxn()) { // frequent, so avoid the slow reflective check
-            requireAll(entry.getHeader());
+            requireFields(entry.getHeader());
             require(entry.getTxn());
         } else {
             requireAll(entry);
@@ -71,6 +71,9 @@ final class KnownParts {
     }
 
     private static void requireFields(MessageOrBuilder message) {
+        if (message.getUnknownFields().isEmpty()) {
+            return; // asMap copies
+        }
         for (int field : message.getUnknownFields().asMap().keySet()) {
             if (!(message instanceof ClusterVersionSetRequest) || field != ProtocolField.NUMBER) {
                 throw new NewerProtocolException("the log holds a %s with a field %d"

@@ -43,7 +43,7 @@ final class EntryCheck {
     /** @param agreed the protocol that the log records */
     Optional<EtcdError> refusal(Request request, Bytes entry, Supplier<List<MemberRecord>> members, Protocol agreed) {
         Optional<EtcdError> tooLarge = refusalOfSize(entry.length(), members);
-        if (tooLarge.isPresent() || request instanceof Request.Put) {
+        if (tooLarge.isPresent() || isFlat(request)) {
             return tooLarge;
         }
         if (!EntryCodec.isReadable(entry, !peers.protocols.allSpeak(Protocol.SECOND, agreed))) {
@@ -55,6 +55,21 @@ final class EntryCheck {
             return Optional.of(EtcdError.INVALID_AUTH_MANAGEMENT);
         }
         return Optional.empty();
+    }
+
+    /** The frequent writes, which are not worth decoding again. */
+    private static boolean isFlat(Request request) {
+        return request instanceof Request.Put
+                || request instanceof Request.Txn txn && hasNoTxn(txn.success()) && hasNoTxn(txn.failure());
+    }
+
+    private static boolean hasNoTxn(List<? extends Request> branch) {
+        for (Request op : branch) {
+            if (op instanceof Request.Txn) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean allHaveReported(List<MemberRecord> members, Protocol protocol) {
