@@ -35,7 +35,7 @@ public final class ActorMember implements RunningMember {
     private static final long DRAIN_MILLIS_MAX = 700;
 
     /** How long a member that lost its data waits for the member list, to log its replacement commands. */
-    private static final int ADVICE_SECONDS_MAX = 5;
+    private static final int ADVICE_SECONDS_MAX = 15;
 
     private final long memberId;
     private final MemberSystem member;

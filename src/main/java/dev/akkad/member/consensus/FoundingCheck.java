@@ -104,11 +104,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
             timers.cancelAll();
             return next.get();
         }
-        if (peerState.holdsPayloads()) {
-            return this;
-        }
-        asksLeft--;
-        if (asksLeft == 0 && silent.size() > silentMax) {
+        if (!peerState.holdsPayloads() && --asksLeft == 0 && silent.size() > silentMax) {
             LOG.warn(
                     "waiting for a majority of the founding members before taking part; no answer from {}",
                     silent.stream().map(Long::toHexString).toList());

@@ -97,7 +97,7 @@ public final class Remoting {
         RemoteConfig.requireOwnFraming();
         member.peerState().holdsPayloadsWhile(transport::isHolding);
         port.advertise(settings);
-        port.onArteryMissed(this::start);
+        port.onArteryAwaited(this::start);
         var unused = needed.thenRun(this::replaceInBackground);
     }
 

@@ -15,9 +15,9 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /** Tells our connections from Artery's by their first bytes, and hands each on with those bytes unread. */
 final class FirstBytes extends ByteToMessageDecoder {
@@ -35,14 +35,14 @@ final class FirstBytes extends ByteToMessageDecoder {
     private final PortContext port;
     private final DirectTransport transport;
     private final IncomingLimits limits;
-    private final Supplier<@Nullable InetSocketAddress> artery;
-    private boolean isAwaitingEngine;
+    private final Supplier<CompletableFuture<InetSocketAddress>> artery;
+    private boolean isWaiting;
 
     FirstBytes(
             PortContext port,
             DirectTransport transport,
             IncomingLimits limits,
-            Supplier<@Nullable InetSocketAddress> artery) {
+            Supplier<CompletableFuture<InetSocketAddress>> artery) {
         this.port = port;
         this.transport = transport;
         this.limits = limits;
@@ -51,7 +51,7 @@ final class FirstBytes extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (in.readableBytes() < HEAD_BYTES || isAwaitingEngine) {
+        if (in.readableBytes() < HEAD_BYTES || isWaiting) {
             return;
         }
         TlsContext tls = port.settings().tls();
@@ -60,7 +60,7 @@ final class FirstBytes extends ByteToMessageDecoder {
         if (tls != null) {
             decodeHello(context, in, tls);
         } else if (in.getInt(start) == ARTERY_MAGIC && last >= 1 && last <= ARTERY_STREAM_MAX) {
-            relay(context, in);
+            relay(context);
         } else {
             context.pipeline().addLast(new Incoming(port, transport, limits)).remove(this);
         }
@@ -85,7 +85,7 @@ final class FirstBytes extends ByteToMessageDecoder {
                 context.channel()
                         .closeFuture()
                         .addListener(closed -> port.origins().remove(key));
-                relay(context, in);
+                relay(context);
             } else {
                 refuse(context, in, "tls: repeated ClientHello");
             }
@@ -95,7 +95,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     /** Making an engine reads the certificate files, which may be on a mount that hangs. */
     private void secure(ChannelHandlerContext context, TlsContext tls, ClientHello hello) {
         String host = origin(context.channel()).getHostAddress();
-        isAwaitingEngine = true;
+        isWaiting = true;
         context.channel().config().setAutoRead(false);
         port.offLoop(context.channel(), port.handshakes(), () -> port.accepting(tls, hello, host), handler -> {
             context.channel().config().setAutoRead(true);
@@ -108,7 +108,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     /** Without this, the decoder would ask for more bytes although reading is off. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) throws Exception {
-        if (!isAwaitingEngine) {
+        if (!isWaiting) {
             super.channelReadComplete(context);
         }
     }
@@ -119,15 +119,24 @@ final class FirstBytes extends ByteToMessageDecoder {
                 : InetAddress.getLoopbackAddress();
     }
 
-    private void relay(ChannelHandlerContext context, ByteBuf in) {
-        InetSocketAddress target = artery.get();
-        if (target == null) {
-            close(context, in);
+    /** Waits for an Artery that is still starting, within the limits of an unidentified connection. */
+    private void relay(ChannelHandlerContext context) {
+        CompletableFuture<InetSocketAddress> address = artery.get();
+        if (address.isDone()) {
+            relay(context, address.join());
             return;
         }
-        limits.identified(context.channel()); // Artery has limits of its own
-        Relay.start(port, context.channel(), target);
-        context.pipeline().remove(this);
+        isWaiting = true;
+        context.channel().config().setAutoRead(false);
+        var unused = address.thenAccept(target -> PeerPort.unlessClosed(port.loop(), () -> relay(context, target)));
+    }
+
+    private void relay(ChannelHandlerContext context, InetSocketAddress target) {
+        if (context.channel().isActive()) {
+            limits.identified(context.channel()); // Artery has limits of its own
+            Relay.start(port, context.channel(), target);
+            context.pipeline().remove(this);
+        }
     }
 
     private void refuse(ChannelHandlerContext context, ByteBuf in, String reason) {

@@ -29,13 +29,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The sockets at which a member listens for its peers, its connections to them, and the thread that Raft runs on. */
 public final class PeerPort implements AutoCloseable {
@@ -58,8 +58,8 @@ public final class PeerPort implements AutoCloseable {
     private final PortContext context;
     private final DirectTransport transport;
     private final IncomingLimits limits;
-    private volatile @Nullable InetSocketAddress artery;
-    private volatile Runnable arteryMissed = () -> {};
+    private volatile CompletableFuture<InetSocketAddress> artery = new CompletableFuture<>();
+    private volatile Runnable arteryAwaited = () -> {};
 
     private PeerPort(
             Greeting self,
@@ -167,17 +167,19 @@ public final class PeerPort implements AutoCloseable {
 
     /** From now on, connections that are not ours go to the Artery of this actor system. */
     public void relayTo(ActorSystem<?> system) {
-        artery = RemoteConfig.boundAddress(system);
+        InetSocketAddress bound = RemoteConfig.boundAddress(system);
+        artery.complete(bound);
+        artery = CompletableFuture.completedFuture(bound);
     }
 
-    /** @param task runs on the port's thread when a connection for Artery is closed, because there is none yet */
-    public void onArteryMissed(Runnable task) {
-        arteryMissed = task;
+    /** @param task runs on the port's thread when a connection waits for the first {@link #relayTo} */
+    public void onArteryAwaited(Runnable task) {
+        arteryAwaited = task;
     }
 
-    private @Nullable InetSocketAddress artery() {
-        if (artery == null) {
-            arteryMissed.run();
+    private CompletableFuture<InetSocketAddress> artery() {
+        if (!artery.isDone()) {
+            arteryAwaited.run();
         }
         return artery;
     }

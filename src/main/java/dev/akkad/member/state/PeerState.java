@@ -35,7 +35,7 @@ public final class PeerState {
         return current;
     }
 
-    /** Whether payloads for members of former releases wait for Artery to start, so that their silence means nothing. */
+    /** Whether payloads wait for Artery to start, so that the silence of a former release means nothing. */
     public boolean holdsPayloads() {
         return holdsPayloads.getAsBoolean();
     }

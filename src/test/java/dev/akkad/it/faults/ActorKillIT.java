@@ -183,6 +183,7 @@ final class ActorKillIT {
         try (MortalCluster cluster = new MortalCluster(directory, LOG_BYTES_MAX, 1);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
+            awaitAkkaCluster(cluster); // its actors start late
             load.putLarge("large", 300_000, LIMIT); // so that a snapshot has more than one chunk
             try (Chores chores = new Chores(cluster, watchers)) {
                 kills.accept(new Run(cluster, load, chores));

@@ -54,6 +54,7 @@ final class HostileTrafficIT {
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             load.awaitProgress(WRITES, PROGRESS_LIMIT);
+            cluster.awaitAllUp(PROGRESS_LIMIT); // so that the broken frames reach Artery
             for (ClusterMember member : cluster.members()) {
                 randomBytes(member.clientPort());
                 randomBytes(member.peerPort());

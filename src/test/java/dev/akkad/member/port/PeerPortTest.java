@@ -48,9 +48,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -479,6 +482,24 @@ final class PeerPortTest {
         one.transport.resolve(2, List.of((tls ? "https" : "http") + "://127.0.0.1:" + bound));
         one.transport.send(2, RAFT, HELLO);
         assertThat(next(one.leftToArtery)).isEqualTo(HELLO);
+    }
+
+    @Test
+    void aConnectionForArteryWaitsUntilItHasStarted() throws Exception {
+        useTls(true);
+        Peer one = peer(1);
+        CompletableFuture<Void> awaited = new CompletableFuture<>();
+        one.port.onArteryAwaited(() -> awaited.complete(null));
+        var sockets = settings(2).tls().serverContext().getSocketFactory();
+
+        try (SSLSocket socket = (SSLSocket)
+                sockets.createSocket("127.0.0.1", settings(1).advertise().port())) {
+            var session = CompletableFuture.supplyAsync(socket::getSession);
+            awaited.get(60, TimeUnit.SECONDS);
+            artery(one, 1, settings(1));
+
+            assertThat(session.get(60, TimeUnit.SECONDS).getPeerCertificates()).isNotEmpty();
+        }
     }
 
     /** The order of {@code Remoting}: the new system takes over, then the old one ends. */
