@@ -11,10 +11,14 @@ import dev.akkad.raft.Raft;
  *
  * <p>A log with too many entries keeps {@code catchUpEntries} of them. One with too many bytes keeps as many of those
  * as fit into half of its limit, and until memory runs short also what a recently heard follower lacks.
+ * A member without peers keeps no bytes for them: whoever joins starts from a snapshot.
  */
 final class LogTrimmer {
     /** Each compaction is a journal record, so one that a follower holds back waits for this fraction of the log. */
     private static final int WORTHWHILE_DIVISOR = 4;
+
+    /** A member without peers drops the stored entries from this size on. */
+    static final long ALONE_BYTES_MAX = 8L << 20;
 
     private final MemberSettings.Limits limits;
     private final long absenceTicks;
@@ -51,11 +55,16 @@ final class LogTrimmer {
     long compactTo(Raft raft, long neededAfter) {
         long done = Math.max(asked, raft.firstIndex() - 1);
         long upTo = durable > done ? Math.min(durable, wanted(raft, neededAfter)) : 0;
-        if (upTo <= done) {
+        if (upTo > done) {
+            Milestones.savedSnapshot(upTo);
+        } else if (durable > done
+                && raft.logBytes() > ALONE_BYTES_MAX
+                && raft.membership().all().size() == 1) {
+            upTo = durable; // many times a second under load, so not logged
+        } else {
             return 0;
         }
         asked = upTo;
-        Milestones.savedSnapshot(upTo);
         return upTo;
     }
 
