@@ -359,7 +359,7 @@
       <artifactId>jspecify</artifactId>
     </dependency>
 
-    <!-- rewrites a user's classes for simulated worlds; akkad-embed packs it, the server has no need of it -->
+    <!-- rewrites a user's classes for simulated worlds, and lambdas in the build; only akkad-embed packs it -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
@@ -596,7 +596,8 @@
             <!-- In akkad-embed. -->
             <exclude>dev/akkad/embed/**</exclude>
             <exclude>dev/akkad/engine/**</exclude>
-            <!-- A step of the build. -->
+            <!-- Steps of the build. -->
+            <exclude>dev/akkad/build/**</exclude>
             <exclude>dev/akkad/sim/patch/**</exclude>
           </excludes>
           <archive>
@@ -766,6 +767,24 @@
                 <delete>
                   <fileset dir="${project.build.directory}/lib" excludes="${libraries}" erroronmissingdir="false" />
                 </delete>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- After akkad.jar and lib are made; see PlainLambdas. NOTICE and bom.xsl name the same libraries. -->
+            <id>lambdas</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <apply executable="${java.home}/bin/java" parallel="true" failonerror="true">
+                  <arg line="-XX:TieredStopAtLevel=1 -cp" />
+                  <arg pathref="maven.compile.classpath" />
+                  <arg value="dev.akkad.build.JarRewriter" />
+                  <fileset dir="${project.build.directory}" includes="akkad.jar lib/akka-*.jar lib/scala-*.jar" />
+                </apply>
               </target>
             </configuration>
           </execution>

@@ -24,9 +24,14 @@
 
   <xsl:template match="bom:components/bom:component">
     <xsl:if test="contains($packed, concat(' ', bom:name, '-', bom:version, '.jar'))">
-      <xsl:copy-of select="." />
+      <xsl:copy>
+        <xsl:apply-templates select="@*|node()" />
+      </xsl:copy>
     </xsl:if>
   </xsl:template>
+
+  <!-- The build modifies these jars (see NOTICE), so the published hashes do not fit them. -->
+  <xsl:template match="bom:component[starts-with(bom:name, 'akka-') or starts-with(bom:name, 'scala-')]/bom:hashes" />
 
   <!-- Who asked for which library is of the server's graph, and would name jars that are not here. -->
   <xsl:template match="bom:dependencies" />
