@@ -205,7 +205,7 @@ public final class ActorMember implements RunningMember {
         }
     }
 
-    /** The Akka Cluster as this member sees it; for display only, never for decisions. */
+    @Override
     public List<ClusterNode> cluster() {
         return member.cluster();
     }

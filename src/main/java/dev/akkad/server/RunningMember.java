@@ -1,6 +1,8 @@
 package dev.akkad.server;
 
+import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.server.config.EtcdUrl;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +17,11 @@ public interface RunningMember {
     /** Completes with the URL of its page once that listens; empty if it has none, or the page cannot listen. */
     default CompletionStage<Optional<EtcdUrl>> page() {
         return CompletableFuture.completedStage(Optional.empty());
+    }
+
+    /** The Akka Cluster as this member sees it; for display only, never for decisions. */
+    default List<ClusterNode> cluster() {
+        return List.of();
     }
 
     /**

@@ -27,8 +27,8 @@ record TrainingCall(String path, String request) {
         return of("KV/Put", field(1, key) + field(2, value));
     }
 
-    static TrainingCall get(String key, boolean isSerializable) {
-        return of("KV/Range", field(1, key) + (isSerializable ? number(7, 1) : ""));
+    static TrainingCall get(String key) {
+        return of("KV/Range", field(1, key));
     }
 
     /** The first page of a list. */

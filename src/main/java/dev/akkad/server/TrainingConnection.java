@@ -12,9 +12,8 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -35,14 +34,14 @@ final class TrainingConnection implements Closeable {
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
     private static final short INITIAL_WINDOW_SIZE = 4;
-    /** Larger than all responses of a training run, so flow control can be ignored. */
+    private static final int FRAME_BYTES_MAX = 16_384;
+    /** Larger than all responses, as a member's window is than all requests, so flow control can be ignored. */
     private static final int WINDOW_BYTES = 1 << 30;
 
     private final Socket socket;
     private final EtcdUrl url;
     private final OutputStream out;
     private final DataInputStream in;
-    private final Set<Integer> awaited = new HashSet<>();
     private int nextStream = 1;
 
     TrainingConnection(SocketFactory sockets, EtcdUrl url) throws IOException {
@@ -72,13 +71,12 @@ final class TrainingConnection implements Closeable {
 
     /** Writes a call and waits for its end. */
     void call(TrainingCall call) throws IOException {
-        send(call);
-        await();
-    }
-
-    /** Writes a call without waiting for its answer. */
-    void send(TrainingCall call) throws IOException {
-        awaited.add(begin(call, END_STREAM));
+        int stream = begin(call, END_STREAM);
+        out.flush();
+        boolean hasEnded = false;
+        while (!hasEnded) {
+            hasEnded = readFrame(stream);
+        }
     }
 
     /** Begins a call that stays open and that nothing waits for; returns its stream. */
@@ -95,19 +93,16 @@ final class TrainingConnection implements Closeable {
         int stream = nextStream;
         nextStream += 2;
         out.write(frame(HEADERS, END_HEADERS, stream, headers(call.path())));
-        out.write(frame(DATA, flags, stream, message(call.bytes())));
+        byte[] message = message(call.bytes());
+        for (int from = 0; from < message.length; from += FRAME_BYTES_MAX) {
+            int to = Math.min(from + FRAME_BYTES_MAX, message.length);
+            out.write(frame(DATA, to == message.length ? flags : 0, stream, Arrays.copyOfRange(message, from, to)));
+        }
         return stream;
     }
 
-    /** Reads until every call of {@link #send} has ended. */
-    void await() throws IOException {
-        out.flush();
-        while (!awaited.isEmpty()) {
-            readFrame();
-        }
-    }
-
-    private void readFrame() throws IOException {
+    /** @return whether the frame ends the stream {@code awaited} */
+    private boolean readFrame(int awaited) throws IOException {
         int length = in.readUnsignedByte() << 16 | in.readUnsignedShort();
         int type = in.readUnsignedByte();
         int flags = in.readUnsignedByte();
@@ -117,9 +112,7 @@ final class TrainingConnection implements Closeable {
             throw new EOFException("received GOAWAY");
         }
         boolean ended = (type == HEADERS || type == DATA) && (flags & END_STREAM) != 0;
-        if (ended || type == RESET) {
-            awaited.remove(stream);
-        }
+        return stream == awaited && (ended || type == RESET);
     }
 
     private static byte[] frame(int type, int flags, int stream, byte[] payload) {
@@ -143,6 +136,8 @@ final class TrainingConnection implements Closeable {
                 url.address(),
                 "content-type",
                 "application/grpc",
+                "grpc-timeout",
+                TIMEOUT_MILLIS + "m",
                 "te",
                 "trailers");
         for (int i = 0; i < fields.size(); i++) {

@@ -21,12 +21,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import javax.net.SocketFactory;
 
-/** Takes a new cluster through what members do, for the class-data archive: requests, TLS, idling and a restart. */
+/** Takes a new cluster through what members do, for the class-data archive: requests, TLS, gossip and a restart. */
 final class TrainingRun {
     private static final long WAIT_SECONDS_MAX = 60;
     private static final String HOST = "127.0.0.1";
-    /** The first Java whose archive holds profiles (JEP 515); an older one would learn nothing from a load. */
-    private static final int JAVA_WITH_PROFILES = 25;
+    private static final long POLL_MILLIS = 50;
 
     private final Server server;
     private final Consumer<RunningMember> started;
@@ -44,21 +43,20 @@ final class TrainingRun {
      */
     void run(List<ServerSettings> all, List<RunningMember> members, Path directory) throws InterruptedException {
         try {
-            TlsFiles files = SelfSigned.files(directory, List.of(HOST), Instant.now(), 1, new SecureRandom());
+            SecureRandom random = new SecureRandom();
+            TlsFiles rsa = SelfSigned.rsaFiles(directory.resolve("rsa"), List.of(HOST), Instant.now(), random);
+            TlsFiles ec = SelfSigned.files(directory.resolve("ec"), List.of(HOST), Instant.now(), 1, random);
             // Started at once, so that both clusters wait for their first election together.
             List<ServerSettings> pair =
-                    pairWithTls(files, directory, url(all.get(all.size() - 1)).port() + LocalOptions.PORTS_APART);
+                    pairWithTls(rsa, ec, directory, url(all.get(all.size() - 1)).port() + LocalOptions.PORTS_APART);
             List<RunningMember> secure = start(pair);
             awaitReady(members);
             Training.everyKind(SocketFactory.getDefault(), url(all.get(0)));
             awaitReady(secure);
-            Training.everyKind(
-                    ClientTls.context(files.certificate(), files.certificate(), files.key(), false)
-                            .getSocketFactory(),
-                    url(pair.get(0)));
-            if (Runtime.version().feature() >= JAVA_WITH_PROFILES) {
-                Training.load(all.stream().map(TrainingRun::url).toList());
-            }
+            Training.everyKind(sockets(rsa), url(pair.get(0)));
+            Training.everyKind(sockets(ec), url(pair.get(1)));
+            awaitAkkaCluster(members);
+            awaitAkkaCluster(secure);
             members.get(0).stop();
             await(members.get(0).termination());
             awaitReady(start(all.subList(0, 1)));
@@ -67,8 +65,12 @@ final class TrainingRun {
         }
     }
 
-    /** Two members with mutual TLS on both ports. They idle beside the load, with heartbeats enough for a profile. */
-    private static List<ServerSettings> pairWithTls(TlsFiles files, Path directory, int lowestPort) {
+    /**
+     * Two members with mutual TLS and RSA, as kubeadm sets them up. But the JDK serves our client if it has to present a
+     * certificate, so the second member asks for none. BoringSSL then serves its client port, and checks certificates
+     * between the peers.
+     */
+    private static List<ServerSettings> pairWithTls(TlsFiles rsa, TlsFiles ec, Path directory, int lowestPort) {
         int first = Ports.freeRun(4, lowestPort);
         List<Integer> ports = List.of(first, first + 2);
         List<ServerSettings> pair = new ArrayList<>();
@@ -81,17 +83,45 @@ final class TrainingRun {
                     "--advertise-client-urls=" + https(port),
                     "--listen-peer-urls=" + https(port + 1),
                     "--initial-advertise-peer-urls=" + https(port + 1),
-                    "--initial-cluster=tls0=" + https(ports.get(0) + 1) + ",tls1=" + https(ports.get(1) + 1),
-                    "--heartbeat-interval=20"));
-            for (String side : List.of("--", "--peer-")) {
-                flags.add(side + "cert-file=" + files.certificate());
-                flags.add(side + "key-file=" + files.key());
-                flags.add(side + "trusted-ca-file=" + files.certificate());
-                flags.add(side + "client-cert-auth");
-            }
+                    "--initial-cluster=tls0=" + https(ports.get(0) + 1) + ",tls1=" + https(ports.get(1) + 1)));
+            flags.addAll(mutualTls("--peer-", rsa));
+            flags.addAll(
+                    i == 0
+                            ? mutualTls("--", rsa)
+                            : List.of("--cert-file=" + ec.certificate(), "--key-file=" + ec.key()));
             pair.add(ServerSettings.of(flags, Map.of()));
         }
         return pair;
+    }
+
+    private static List<String> mutualTls(String side, TlsFiles files) {
+        return List.of(
+                side + "cert-file=" + files.certificate(),
+                side + "key-file=" + files.key(),
+                side + "trusted-ca-file=" + files.authority(),
+                side + "client-cert-auth");
+    }
+
+    private static SocketFactory sockets(TlsFiles files) throws TlsException {
+        return ClientTls.context(files.certificate(), files.certificate(), files.key(), false)
+                .getSocketFactory();
+    }
+
+    /** Asks every member in each round, because asking starts its node. */
+    private static void awaitAkkaCluster(List<RunningMember> members) throws InterruptedException, TimeoutException {
+        long start = System.nanoTime();
+        while (members.stream().mapToLong(TrainingRun::nodesUp).min().orElseThrow() < members.size()) {
+            if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX)) {
+                throw new TimeoutException("the Akka Cluster did not form");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    private static long nodesUp(RunningMember member) {
+        return member.cluster().stream()
+                .filter(node -> node.status().equals("Up"))
+                .count();
     }
 
     private List<RunningMember> start(List<ServerSettings> all) {

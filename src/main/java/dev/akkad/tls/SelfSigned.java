@@ -12,13 +12,16 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.RSAKeyGenParameterSpec;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The self-signed certificate of {@code --auto-tls}. It protects against eavesdropping but authenticates nobody. */
 public final class SelfSigned {
@@ -26,15 +29,26 @@ public final class SelfSigned {
     private static final String KEY = "key.pem";
     private static final int SERIAL_BITS = 127;
     private static final int DAYS_PER_YEAR = 365;
-    private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
     private static final byte[] TRUE = {0x01, 0x01, (byte) 0xff};
 
+    private static final Scheme EC =
+            new Scheme("EC", new ECGenParameterSpec("secp256r1"), "SHA256withECDSA", "1.2.840.10045.4.3.2");
+    private static final Scheme RSA = new Scheme(
+            "RSA",
+            new RSAKeyGenParameterSpec(2048, RSAKeyGenParameterSpec.F4),
+            "SHA256withRSA",
+            "1.2.840.113549.1.1.11");
+
+    private record Scheme(String key, AlgorithmParameterSpec parameters, String signature, String signatureOid) {}
+
+    private final Scheme scheme;
     private final List<String> hosts;
     private final ZonedDateTime from;
     private final ZonedDateTime until;
     private final SecureRandom random;
 
-    private SelfSigned(List<String> hosts, Instant now, long years, SecureRandom random) {
+    private SelfSigned(Scheme scheme, List<String> hosts, Instant now, long years, SecureRandom random) {
+        this.scheme = scheme;
         this.hosts = hosts;
         this.from = now.atZone(ZoneOffset.UTC);
         this.until = from.plusDays(Math.multiplyExact(years, DAYS_PER_YEAR));
@@ -52,21 +66,35 @@ public final class SelfSigned {
         Path certificate = directory.resolve(CERTIFICATE);
         Path key = directory.resolve(KEY);
         if (!Files.exists(certificate) || !Files.exists(key)) {
-            new SelfSigned(hosts, now, years, random).write(directory);
+            new SelfSigned(EC, hosts, now, years, random).writeFiles(directory, null);
         }
         return new TlsFiles(certificate, key, null, null, null, null);
     }
 
-    private void write(Path directory) throws IOException {
+    /**
+     * Generates an RSA certificate and an authority that vouches for it, valid for a year. They share one key, so they
+     * suit only the training of the class-data archive.
+     */
+    public static TlsFiles rsaFiles(Path directory, List<String> hosts, Instant now, SecureRandom random)
+            throws IOException {
+        Path authority = directory.resolve("ca.pem");
+        new SelfSigned(RSA, hosts, now, 1, random).writeFiles(directory, authority);
+        return new TlsFiles(directory.resolve(CERTIFICATE), directory.resolve(KEY), null, null, authority, null);
+    }
+
+    private void writeFiles(Path directory, @Nullable Path authority) throws IOException {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"), random);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(scheme.key());
+            generator.initialize(scheme.parameters(), random);
             KeyPair pair = generator.generateKeyPair();
             Files.createDirectories(directory);
             write(
                     directory.resolve(KEY),
                     Pem.text("PRIVATE KEY", pair.getPrivate().getEncoded()));
-            write(directory.resolve(CERTIFICATE), Pem.text("CERTIFICATE", certificate(pair)));
+            write(directory.resolve(CERTIFICATE), Pem.text("CERTIFICATE", certificate(pair, extensions())));
+            if (authority != null) {
+                write(authority, Pem.text("CERTIFICATE", certificate(pair, Der.sequence(basicConstraints(TRUE)))));
+            }
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot make a certificate: " + e.getMessage(), e);
         }
@@ -83,21 +111,22 @@ public final class SelfSigned {
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private byte[] certificate(KeyPair pair) throws GeneralSecurityException {
+    private byte[] certificate(KeyPair pair, byte[] extensions) throws GeneralSecurityException {
         byte[] organization = Der.sequence(Der.tagged(Der.SET, Der.sequence(Der.oid("2.5.4.10"), Der.text("akkad"))));
+        byte[] algorithm = Der.sequence(Der.oid(scheme.signatureOid()));
         byte[] signed = Der.sequence(
                 Der.tagged(Der.FIELD, Der.integer(BigInteger.TWO)),
                 Der.integer(new BigInteger(SERIAL_BITS, random)),
-                ECDSA_WITH_SHA256,
+                algorithm,
                 organization,
                 Der.sequence(time(from), time(until)),
                 organization,
                 pair.getPublic().getEncoded(),
-                Der.tagged(Der.FIELD + 3, extensions()));
-        Signature signature = Signature.getInstance("SHA256withECDSA");
+                Der.tagged(Der.FIELD + 3, extensions));
+        Signature signature = Signature.getInstance(scheme.signature());
         signature.initSign(pair.getPrivate(), random);
         signature.update(signed);
-        return Der.sequence(signed, ECDSA_WITH_SHA256, Der.bits(0, signature.sign()));
+        return Der.sequence(signed, algorithm, Der.bits(0, signature.sign()));
     }
 
     private byte[] extensions() {
@@ -106,8 +135,12 @@ public final class SelfSigned {
                 // Digital signature and key encipherment.
                 Der.sequence(Der.oid("2.5.29.15"), TRUE, Der.octets(Der.bits(5, new byte[] {(byte) 0xa0}))),
                 Der.sequence(Der.oid("2.5.29.37"), Der.octets(serverAndClient)),
-                Der.sequence(Der.oid("2.5.29.19"), TRUE, Der.octets(Der.sequence())),
+                basicConstraints(),
                 Der.sequence(Der.oid("2.5.29.17"), Der.octets(names())));
+    }
+
+    private static byte[] basicConstraints(byte[]... fields) {
+        return Der.sequence(Der.oid("2.5.29.19"), TRUE, Der.octets(Der.sequence(fields)));
     }
 
     private byte[] names() {

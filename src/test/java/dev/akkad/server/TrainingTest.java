@@ -36,8 +36,8 @@ class TrainingTest {
                         .filteredOn(line -> !line.contains("\"Watch\""))
                         .isNotEmpty()
                         .allMatch(line -> line.contains("grpc_code=\"OK\""));
-                // Eight writes: the conditions of all four transactions held.
-                assertThat(metrics).contains("etcd_debugging_mvcc_current_revision 9");
+                // Eleven writes: the conditions of all five transactions held.
+                assertThat(metrics).contains("etcd_debugging_mvcc_current_revision 12");
             }
         } finally {
             member.stop();
