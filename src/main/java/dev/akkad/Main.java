@@ -13,7 +13,7 @@ import dev.akkad.server.ActorMember;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.Preload;
 import dev.akkad.server.SmallHeap;
-import dev.akkad.server.log.Logging;
+import dev.akkad.server.log.LogProvider;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
 import java.security.Security;
@@ -24,7 +24,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        System.setProperty(Logging.OWN_PROGRAM, "true");
+        LogProvider.install();
         List<String> all = Typed.arguments(arguments);
         String program = all.isEmpty() ? "" : all.get(0);
         if (program.equals("bench")) {

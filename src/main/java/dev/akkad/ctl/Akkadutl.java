@@ -4,7 +4,7 @@ import dev.akkad.ctl.command.Io;
 import dev.akkad.ctl.utl.Job;
 import dev.akkad.ctl.utl.UtlTree;
 import dev.akkad.input.Typed;
-import dev.akkad.server.log.Logging;
+import dev.akkad.server.log.LogProvider;
 import java.util.List;
 
 /** {@code akkadutl}: a replacement for {@code etcdutl}, for akkad's data directories and etcd's snapshot files. */
@@ -12,7 +12,7 @@ public final class Akkadutl {
     private Akkadutl() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        System.setProperty(Logging.OWN_PROGRAM, "true");
+        LogProvider.install();
         int exitCode = run("akkadutl", Typed.arguments(arguments), Runner.standardIo());
         System.exit(exitCode);
     }

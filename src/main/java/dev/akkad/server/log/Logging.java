@@ -3,9 +3,6 @@ package dev.akkad.server.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.Configurator;
-import ch.qos.logback.classic.spi.ConfiguratorRank;
-import ch.qos.logback.core.spi.ContextAwareBase;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.config.LogRotation;
@@ -23,17 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
-/**
- * Configures Logback in code, because parsing an XML file would slow startup.
- *
- * <p>Found by Logback as a service. It acts only in akkad's own programs: an application that has akkad on its class
- * path keeps its logging.
- */
-@ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
-public final class Logging extends ContextAwareBase implements Configurator {
-    /** The system property that akkad's main methods set. A constant, so that setting it loads no class. */
-    public static final String OWN_PROGRAM = "akkad.own-logging";
-
+/** Configures Logback in code, because parsing an XML file would slow startup. */
+public final class Logging {
     /** Libraries that are too talkative at info. */
     private static final List<String> QUIET = List.of("akka", "io.netty", "io.vertx", "org.iq80");
 
@@ -42,18 +30,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
     private static final Path JOURNAL_SOCKET = Path.of("/run/systemd/journal/stdout");
 
-    @Override
-    public ExecutionStatus configure(LoggerContext context) {
-        if (!Boolean.getBoolean(OWN_PROGRAM)) {
-            return ExecutionStatus.INVOKE_NEXT_IF_ANY;
-        }
-        try {
-            apply(context, LogSettings.DEFAULT);
-        } catch (IOException e) {
-            throw new AssertionError("standard error needs no opening", e);
-        }
-        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
-    }
+    private Logging() {}
 
     /**
      * Replaces the current configuration.
@@ -71,7 +48,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         }
     }
 
-    private static void apply(LoggerContext context, LogSettings settings) throws IOException {
+    static void apply(LoggerContext context, LogSettings settings) throws IOException {
         List<LineAppender> appenders = new ArrayList<>();
         for (String output : settings.outputs()) {
             appenders.add(appender(context, open(output, settings.rotation()), settings.console()));
