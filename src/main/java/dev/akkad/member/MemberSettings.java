@@ -53,12 +53,12 @@ public record MemberSettings(
         }
 
         public Duration electionTimeout() {
-            return tick.multipliedBy(electionTicks);
+            return Durations.times(tick, electionTicks);
         }
 
         /** 5 s + 2 × election timeout. */
         public Duration requestTimeout() {
-            return electionTimeout().multipliedBy(2).plusSeconds(5);
+            return Durations.times(electionTimeout(), 2).plusSeconds(5);
         }
 
         /** ⌈1.5 × election timeout⌉ in seconds. */

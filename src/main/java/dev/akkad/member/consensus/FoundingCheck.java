@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.member.Durations;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
@@ -81,7 +82,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
                 .forEach(silent::add);
         int founders = settings.founding().size();
         silentMax = founders - (founders / 2 + 1);
-        asksLeft = settings.timing().electionTimeout().dividedBy(REPEAT);
+        asksLeft = Durations.ratio(settings.timing().electionTimeout(), REPEAT);
         timers.startTimerWithFixedDelay(RaftMember.AskAgain.INSTANCE, REPEAT);
     }
 

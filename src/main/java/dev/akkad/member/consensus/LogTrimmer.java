@@ -1,5 +1,6 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
 import dev.akkad.raft.Raft;
@@ -30,7 +31,7 @@ final class LogTrimmer {
 
     LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing) {
         this.limits = limits;
-        this.absenceTicks = TransferTiming.of(timing).absence().dividedBy(timing.tick());
+        this.absenceTicks = Durations.ratio(TransferTiming.of(timing).absence(), timing.tick());
     }
 
     void applied(long appliedIndex, long durableIndex) {

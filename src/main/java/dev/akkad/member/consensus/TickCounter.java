@@ -1,6 +1,7 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.member.Clock;
+import dev.akkad.member.Durations;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 
@@ -58,7 +59,7 @@ final class TickCounter {
         if (ticks < left || hasFired && ticks != period) {
             left = ticks;
             period = ticks;
-            Duration sleep = tick.multipliedBy(ticks);
+            Duration sleep = Durations.times(tick, ticks);
             Duration rest = sleep.minusNanos(Math.max(0, clock.monotonicNanos() - tickedNanos));
             timer.accept(rest.isNegative() ? Duration.ZERO : rest, sleep);
         }

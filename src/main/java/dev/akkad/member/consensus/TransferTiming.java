@@ -1,5 +1,6 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import java.time.Duration;
 
@@ -19,8 +20,9 @@ record TransferTiming(Duration probe, Duration absence, Duration stall) {
     private static final int STALL_ABSENCES = 10;
 
     static TransferTiming of(MemberSettings.Timing timing) {
-        Duration elections = timing.electionTimeout().multipliedBy(ABSENCE_ELECTIONS);
+        Duration elections = Durations.times(timing.electionTimeout(), ABSENCE_ELECTIONS);
         Duration absence = elections.compareTo(ABSENCE_MIN) > 0 ? elections : ABSENCE_MIN;
-        return new TransferTiming(timing.electionTimeout().dividedBy(2), absence, absence.multipliedBy(STALL_ABSENCES));
+        return new TransferTiming(
+                Durations.half(timing.electionTimeout()), absence, Durations.times(absence, STALL_ABSENCES));
     }
 }

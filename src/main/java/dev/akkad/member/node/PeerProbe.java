@@ -4,6 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.Protocol;
+import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
@@ -61,7 +62,7 @@ final class PeerProbe {
             PeerProbe probe = new PeerProbe(env, raftState, machineState, peerState);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
             MemberSettings.Timing timing = env.settings().timing();
-            timers.startTimerWithFixedDelay(Probe.GREET, timing.tick().multipliedBy(timing.heartbeatTicks()));
+            timers.startTimerWithFixedDelay(Probe.GREET, Durations.times(timing.tick(), timing.heartbeatTicks()));
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Probe.NOW, probe::onProbe)
                     .onMessageEquals(Probe.GREET, () -> probe.onGreet(timers))
