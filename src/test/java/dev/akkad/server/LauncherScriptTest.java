@@ -115,9 +115,7 @@ class LauncherScriptTest {
     }
 
     @Test
-    void underSystemdNettyDoesNotUnpackIntoTmp() throws Exception {
-        environment.put("NOTIFY_SOCKET", directory.resolve("notify").toString());
-
+    void nettyDoesNotUnpackIntoTmp() throws Exception {
         assertThat(run(echoingLauncher(), 0)).contains("-Dio.netty.native.workdir=" + directory.toRealPath());
     }
 
