@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 final class Publisher extends AbstractBehavior<Publisher.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration QUICK_POLL_INTERVAL = Duration.ofMillis(3);
     /** The interval once the member is published and the version is set: only upgrades and downgrades remain. */
     private static final Duration SETTLED_POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -61,6 +62,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
 
     private final StartupLog startupLog;
     private final long startedAtMillis;
+    private int quickPollsLeft;
     private boolean published;
     private boolean settled;
     private long committedAtFirst = Long.MAX_VALUE;
@@ -100,7 +102,8 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         this.startupLog = new StartupLog(env.clock());
         this.startedAtMillis = env.clock().monotonicMillis();
         this.agreedAtMillis = startedAtMillis;
-        timers.startTimerWithFixedDelay(Look.INSTANCE, POLL_INTERVAL);
+        this.quickPollsLeft = context.getSystem().settings().config().getInt("akkad.quick-polls");
+        timers.startTimerWithFixedDelay(Look.INSTANCE, quickPollsLeft > 0 ? QUICK_POLL_INTERVAL : POLL_INTERVAL);
     }
 
     @Override
@@ -109,6 +112,9 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     }
 
     private Behavior<Command> onPoll() {
+        if (!settled && quickPollsLeft > 0 && --quickPollsLeft == 0) {
+            timers.startTimerWithFixedDelay(Look.INSTANCE, POLL_INTERVAL);
+        }
         startupLog.observe(node.startup());
         Machine machine = machineState.machine();
         long now = env.clock().monotonicMillis();

@@ -53,7 +53,9 @@ public final class RemoteConfig {
      */
     public static ActorSystem<Void> newSystem(RemoteSettings settings, RelayedOrigins origins) {
         requireOwnFraming();
-        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(of(settings)));
+        // This thread may have inherited the loader of the local system, which hides the defaults of remoting.
+        ActorSystemSetup setup = ActorSystemSetup.create(
+                BootstrapSetup.create(of(settings)).withClassloader(RemoteConfig.class.getClassLoader()));
         TlsContext tls = settings.tls();
         if (tls != null) {
             setup = setup.withSetup(SSLEngineProviderSetup.create(system -> new PeerTls(tls, origins, system::uptime)));

@@ -13,17 +13,27 @@ import java.util.concurrent.Executor;
  */
 public final class SystemConfig {
     private static final ClassLoader LOADER = SystemConfig.class.getClassLoader();
-    private static final Config SHARED = ConfigFactory.parseResources(LOADER, "akkad-member.conf")
-            .withFallback(ConfigFactory.defaultReference(LOADER))
-            .resolve();
+    private static final ClassLoader LOCAL_LOADER = new LocalResources(LOADER);
+    private static final Config OVERRIDES = ConfigFactory.parseResources(LOADER, "akkad-member.conf");
+    private static final Config LOCAL = withDefaultsOf(LOCAL_LOADER);
+
+    /** Parsed when Artery starts, which readiness does not wait for. */
+    private static final class Remote {
+        static final Config CONFIG = withDefaultsOf(LOADER);
+    }
 
     private SystemConfig() {}
 
-    /** Parses the files, unless that is done. */
+    private static Config withDefaultsOf(ClassLoader loader) {
+        return OVERRIDES.withFallback(ConfigFactory.defaultReference(loader)).resolve();
+    }
+
+    /** Parses the files of {@link #local}, unless that is done. */
     public static void load() {}
 
+    /** For a system with remoting. */
     public static Config with(Map<String, ?> overrides) {
-        return ConfigFactory.parseMap(overrides).withFallback(SHARED);
+        return ConfigFactory.parseMap(overrides).withFallback(Remote.CONFIG);
     }
 
     /**
@@ -32,10 +42,17 @@ public final class SystemConfig {
      * @param raftThread runs the actors of {@code akkad.raft-dispatcher}
      */
     public static ActorSystemSetup local(Executor raftThread) {
-        Config config = with(Map.of(
-                "akka.actor.provider", "local",
-                "akka.actor.internal-dispatcher", "akka.actor.default-dispatcher",
-                "akkad.raft-dispatcher.executor", BorrowedThread.class.getName()));
-        return ActorSystemSetup.create(BootstrapSetup.create(config), new BorrowedThread.Lender(raftThread));
+        Config config = ConfigFactory.parseMap(Map.of(
+                        "akkad.quick-polls",
+                        100,
+                        "akka.actor.provider",
+                        "local",
+                        "akka.actor.internal-dispatcher",
+                        "akka.actor.default-dispatcher",
+                        "akkad.raft-dispatcher.executor",
+                        BorrowedThread.class.getName()))
+                .withFallback(LOCAL);
+        return ActorSystemSetup.create(
+                BootstrapSetup.create(config).withClassloader(LOCAL_LOADER), new BorrowedThread.Lender(raftThread));
     }
 }

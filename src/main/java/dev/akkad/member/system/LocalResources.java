@@ -1,0 +1,35 @@
+package dev.akkad.member.system;
+
+import java.io.IOException;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+
+/**
+ * Hides the files that an actor system without remoting would read in vain at its start. Akka has no setting for that.
+ *
+ * <p>It reads the manifest of every jar to compare its modules' versions, which our build fixes. And it parses every
+ * {@code reference.conf}, and creates the serializers that they name.
+ */
+final class LocalResources extends ClassLoader {
+    private static final Pattern UNUSED =
+            Pattern.compile("/(akka-(cluster|coordination|distributed-data|persistence-query|remote|stream)|ssl-config)"
+                    + "[^/]*!/reference.conf$");
+
+    LocalResources(ClassLoader parent) {
+        super(parent);
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        if (name.equals(JarFile.MANIFEST_NAME)) {
+            return Collections.emptyEnumeration();
+        }
+        List<URL> found = Collections.list(super.getResources(name));
+        found.removeIf(url -> UNUSED.matcher(url.getPath()).find());
+        return Collections.enumeration(found);
+    }
+}
