@@ -103,7 +103,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         this.startedAtMillis = env.clock().monotonicMillis();
         this.agreedAtMillis = startedAtMillis;
         this.quickPollsLeft = context.getSystem().settings().config().getInt("akkad.quick-polls");
-        timers.startTimerWithFixedDelay(Look.INSTANCE, quickPollsLeft > 0 ? QUICK_POLL_INTERVAL : POLL_INTERVAL);
+        timers.startTimerWithFixedDelay(Look.INSTANCE, POLL_INTERVAL);
     }
 
     @Override
@@ -112,8 +112,9 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     }
 
     private Behavior<Command> onPoll() {
-        if (!settled && quickPollsLeft > 0 && --quickPollsLeft == 0) {
-            timers.startTimerWithFixedDelay(Look.INSTANCE, POLL_INTERVAL);
+        if (!published && quickPollsLeft > 0 && raftState.view().leader() != 0) {
+            quickPollsLeft--;
+            timers.startSingleTimer("quick", Look.INSTANCE, QUICK_POLL_INTERVAL);
         }
         startupLog.observe(node.startup());
         Machine machine = machineState.machine();
