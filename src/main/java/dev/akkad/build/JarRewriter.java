@@ -11,10 +11,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/** Applies {@link PlainLambdas} to the jars that the arguments name, in place. The same jar gives the same bytes. */
+/** Applies {@link PlainLambdas} and {@link BareConfig} to jars, in place. The same jar gives the same bytes. */
 public final class JarRewriter {
     /** The comment of a rewritten jar. The Apache licence asks for it, and a later build skips the jar by it. */
-    static final String NOTICE = "Modified for akkad: lambdas are not serializable. See akkad's NOTICE.";
+    static final String NOTICE =
+            "Modified for akkad: lambdas are not serializable, settings lack comments. See akkad's NOTICE.";
 
     private JarRewriter() {}
 
@@ -49,7 +50,12 @@ public final class JarRewriter {
         out.putNextEntry(copy);
         try (InputStream content = in.getInputStream(entry)) {
             byte[] bytes = content.readAllBytes();
-            out.write(entry.getName().endsWith(".class") ? PlainLambdas.rewrite(bytes) : bytes);
+            if (entry.getName().endsWith(".class")) {
+                bytes = PlainLambdas.rewrite(bytes);
+            } else if (entry.getName().endsWith(".conf")) {
+                bytes = BareConfig.rewrite(bytes);
+            }
+            out.write(bytes);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** A step of the build, left out of {@code akkad.jar}: rewrites lambdas so that a class-data archive can hold them. */
+/** A step of the build, left out of {@code akkad.jar}: rewrites the server's jars for a quicker start. */
 @NullMarked
 package dev.akkad.build;
 
