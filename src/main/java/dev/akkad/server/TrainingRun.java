@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.SocketFactory;
 
@@ -25,7 +26,7 @@ import javax.net.SocketFactory;
 final class TrainingRun {
     private static final long WAIT_SECONDS_MAX = 60;
     private static final String HOST = "127.0.0.1";
-    private static final long POLL_MILLIS = 50;
+    private static final long POLL_NANOS = 50_000_000;
 
     private final Server server;
     private final Consumer<RunningMember> started;
@@ -66,7 +67,7 @@ final class TrainingRun {
     }
 
     /**
-     * Two members with mutual TLS and RSA, as kubeadm sets them up. But the JDK serves our client if it has to present a
+     * Two members with mutual TLS and RSA, as kubeadm sets them up. But the JDK serves our client if it presents a
      * certificate, so the second member asks for none. BoringSSL then serves its client port, and checks certificates
      * between the peers.
      */
@@ -108,13 +109,13 @@ final class TrainingRun {
     }
 
     /** Asks every member in each round, because asking starts its node. */
-    private static void awaitAkkaCluster(List<RunningMember> members) throws InterruptedException, TimeoutException {
+    private static void awaitAkkaCluster(List<RunningMember> members) throws TimeoutException {
         long start = System.nanoTime();
         while (members.stream().mapToLong(TrainingRun::nodesUp).min().orElseThrow() < members.size()) {
             if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(WAIT_SECONDS_MAX)) {
                 throw new TimeoutException("the Akka Cluster did not form");
             }
-            Thread.sleep(POLL_MILLIS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
