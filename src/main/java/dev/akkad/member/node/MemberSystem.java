@@ -196,7 +196,10 @@ public final class MemberSystem {
         return remoting.askRoster(others);
     }
 
-    /** The Akka Cluster as this member sees it; empty until its node runs, which this starts. For display only: no decision may depend on it. */
+    /**
+     * The Akka Cluster as this member sees it; empty until its node runs, which this call starts. For display only: no
+     * decision may depend on it.
+     */
     public List<ClusterNode> cluster() {
         remoting.start();
         return remoting.system().map(ClusterNode::all).orElse(List.of());
