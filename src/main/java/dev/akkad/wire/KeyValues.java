@@ -1,12 +1,10 @@
 package dev.akkad.wire;
 
 import com.google.protobuf.CodedOutputStream;
-import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 
-/** Converts {@link KeyValue} and {@link Event} to their {@code mvccpb} messages. */
+/** Converts {@link KeyValue} to its {@code mvccpb} message. */
 public final class KeyValues {
     private static final int KEY = dev.akkad.wire.pb.mvccpb.KeyValue.KEY_FIELD_NUMBER;
     private static final int CREATE_REVISION = dev.akkad.wire.pb.mvccpb.KeyValue.CREATE_REVISION_FIELD_NUMBER;
@@ -26,19 +24,6 @@ public final class KeyValues {
                 .setValue(ByteStrings.of(kv.value()))
                 .setLease(kv.lease())
                 .build();
-    }
-
-    /** @param prevKv the version before the event's revision, when the watcher asked for it */
-    public static dev.akkad.wire.pb.mvccpb.Event proto(Event event, @Nullable KeyValue prevKv) {
-        dev.akkad.wire.pb.mvccpb.Event.Builder builder =
-                dev.akkad.wire.pb.mvccpb.Event.newBuilder().setKv(proto(event.kv()));
-        if (event.type() == Event.Type.DELETE) {
-            builder.setType(dev.akkad.wire.pb.mvccpb.Event.EventType.DELETE);
-        }
-        if (prevKv != null) {
-            builder.setPrevKv(proto(prevKv));
-        }
-        return builder.build();
     }
 
     /** Writes the same bytes as {@code KeyValueCodec.encode}, without copying the value first. */

@@ -14,16 +14,26 @@ public final class Frames {
     private Frames() {}
 
     public static ByteBuf of(MessageLite message) {
+        return Unpooled.wrappedBuffer(encode(message));
+    }
+
+    public static byte[] encode(MessageLite message) {
         int size = message.getSerializedSize();
-        byte[] frame = new byte[PREFIX_BYTES + size];
-        prefix(frame, size);
+        byte[] frame = allocate(size);
         CodedOutputStream out = CodedOutputStream.newInstance(frame, PREFIX_BYTES, size);
         try {
             message.writeTo(out);
         } catch (IOException e) {
             throw new UncheckedIOException("an array has no I/O", e);
         }
-        return Unpooled.wrappedBuffer(frame);
+        return frame;
+    }
+
+    /** A frame with its prefix, and room for a message of {@code size} bytes. */
+    public static byte[] allocate(int size) {
+        byte[] frame = new byte[PREFIX_BYTES + size];
+        prefix(frame, size);
+        return frame;
     }
 
     static void prefix(byte[] frame, int size) {

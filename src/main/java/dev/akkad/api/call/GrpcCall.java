@@ -2,6 +2,7 @@ package dev.akkad.api.call;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
@@ -417,6 +418,15 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             method.metrics().onSent();
             loop.metrics().onSentBytes(answer.getSerializedSize());
             transport.send(answer);
+        }
+    }
+
+    /** The same for a message in its {@link Frames frame}. */
+    public void send(byte[] frame, Parser<? extends MessageLite> type) {
+        if (!ended) {
+            method.metrics().onSent();
+            loop.metrics().onSentBytes(frame.length - Frames.PREFIX_BYTES);
+            transport.send(frame, type);
         }
     }
 

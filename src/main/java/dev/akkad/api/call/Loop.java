@@ -11,7 +11,6 @@ public final class Loop {
     private final Metrics metrics;
     private final AnswerLoss answerLoss;
     private final Inbox inbox;
-    private final EventProtos events = new EventProtos();
     private final LeaderGuard leaderGuard;
     private final TurnClock clock;
     private final PieceQueue pieces;
@@ -55,10 +54,6 @@ public final class Loop {
 
     AnswerLoss answerLoss() {
         return answerLoss;
-    }
-
-    public EventProtos events() {
-        return events;
     }
 
     public Inbox inbox() {

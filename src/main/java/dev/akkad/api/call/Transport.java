@@ -1,6 +1,8 @@
 package dev.akkad.api.call;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import dev.akkad.machine.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
@@ -60,6 +62,15 @@ public interface Transport {
 
     /** Sends one message of a stream. */
     void send(MessageLite message);
+
+    /** The same for a message in its {@link Frames frame}; {@code type} serves the transports that carry no frames. */
+    default void send(byte[] frame, Parser<? extends MessageLite> type) {
+        try {
+            send(type.parseFrom(frame, Frames.PREFIX_BYTES, frame.length - Frames.PREFIX_BYTES));
+        } catch (InvalidProtocolBufferException e) {
+            throw new AssertionError("the member encoded this message itself", e);
+        }
+    }
 
     /** Sends an encoded piece of a message, and releases {@code piece}. */
     void send(ByteBuf piece);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the frames written in one turn of the loop into one buffer: complete unary responses (HEADERS, DATA,
- * trailers with OK) and single stream messages (DATA).
+ * trailers with OK) and messages of streams (DATA).
  *
  * <p>The header blocks are constants of static and literal entries, so they neither depend on the HPACK table nor
  * change it (RFC 7541, 6.2.2). After the client changes the table size, the encoder must acknowledge it first, so the
@@ -38,6 +38,10 @@ final class AnswerBuffer {
     private @Nullable ByteBuf out;
     private byte[] scratch = new byte[512];
     private boolean isTableSizeAnnounced;
+    /** The stream whose DATA frame ends the buffer, 0 = none; and where that frame begins. */
+    private int openStream;
+
+    private int openIndex;
 
     AnswerBuffer(ChannelHandlerContext context) {
         this.context = context;
@@ -100,6 +104,7 @@ final class AnswerBuffer {
     }
 
     private ByteBuf beginAnswer(int streamId, int dataBytes) {
+        openStream = 0;
         ByteBuf buffer = room(3 * FRAME_HEAD_BYTES + HEAD.length + dataBytes + TAIL.length);
         frameHead(buffer, HEAD.length, HEADERS, END_HEADERS, streamId);
         return buffer.writeBytes(HEAD);
@@ -110,9 +115,18 @@ final class AnswerBuffer {
         buffer.writeBytes(TAIL);
     }
 
-    void addMessage(int streamId, MessageLite message) {
-        int size = message.getSerializedSize();
-        data(room(FRAME_HEAD_BYTES + Frames.PREFIX_BYTES + size), streamId, message, size);
+    /** Messages of one stream in a row share a DATA frame, because clients pay for each frame. */
+    void addMessage(int streamId, byte[] frame) {
+        ByteBuf buffer = room(FRAME_HEAD_BYTES + frame.length);
+        int joinedBytes = buffer.writerIndex() - openIndex - FRAME_HEAD_BYTES + frame.length;
+        if (streamId == openStream && fitsFrame(joinedBytes)) {
+            buffer.setMedium(openIndex, joinedBytes);
+        } else {
+            openStream = streamId;
+            openIndex = buffer.writerIndex();
+            frameHead(buffer, frame.length, DATA, (byte) 0, streamId);
+        }
+        buffer.writeBytes(frame);
     }
 
     private void data(ByteBuf buffer, int streamId, MessageLite message, int size) {
@@ -130,6 +144,7 @@ final class AnswerBuffer {
         if (buffer == null) {
             buffer = context.alloc().directBuffer(Math.max(ROOM_BYTES, bytes));
             out = buffer;
+            openStream = 0;
         }
         return buffer;
     }

@@ -387,8 +387,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
      *
      * @return false: nothing was done, leave it to the codec, which waits for the window
      */
-    boolean sendAtOnce(Http2Stream stream, MessageLite message) {
-        int size = Frames.PREFIX_BYTES + message.getSerializedSize();
+    boolean sendAtOnce(Http2Stream stream, byte[] frame) {
+        int size = frame.length;
         Http2Stream whole = handler.connection().connectionStream();
         Http2RemoteFlowController windows = handler.encoder().flowController();
         if (!AnswerBuffer.fitsFrame(size)
@@ -400,7 +400,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         shrink(windows, whole, size);
         shrink(windows, stream, size);
         pings.onSent();
-        answers.addMessage(stream.id(), message);
+        answers.addMessage(stream.id(), frame);
         flushSoon();
         return true;
     }

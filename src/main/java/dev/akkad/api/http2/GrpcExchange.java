@@ -1,6 +1,7 @@
 package dev.akkad.api.http2;
 
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import dev.akkad.api.call.Deframer;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GrpcCall;
@@ -230,8 +231,13 @@ final class GrpcExchange implements Transport {
 
     @Override
     public void send(MessageLite message) {
-        if (!isGone() && !(isHeadSent && connection.sendAtOnce(stream, message))) {
-            send(Frames.of(message));
+        send(Frames.encode(message), message.getParserForType());
+    }
+
+    @Override
+    public void send(byte[] frame, Parser<? extends MessageLite> type) {
+        if (!isGone() && !(isHeadSent && connection.sendAtOnce(stream, frame))) {
+            send(Unpooled.wrappedBuffer(frame));
         }
     }
 

@@ -11,6 +11,8 @@ import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 
 /**
@@ -35,6 +37,8 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final WatchSendMeter meter;
     private final String client;
     private int heldCredit;
+    /** Responses on their way to the loop, which takes them all with one task. Guarded by {@code this}. */
+    private List<WatchResponse> arrived = new ArrayList<>();
 
     public WatchCall(GrpcCall call) {
         this.call = call;
@@ -71,11 +75,30 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     @Override
     public void onResponse(WatchResponse response) {
-        long sinceNanos = System.nanoTime();
-        call.loop().inbox().execute(() -> {
-            waiting.add(new Waiting(response, System.nanoTime() - sinceNanos));
-            flush();
-        });
+        if (addArrived(response)) {
+            long sinceNanos = System.nanoTime();
+            call.loop().inbox().execute(() -> onArrived(sinceNanos));
+        }
+    }
+
+    /** Returns whether it is the first. */
+    private synchronized boolean addArrived(WatchResponse response) {
+        arrived.add(response);
+        return arrived.size() == 1;
+    }
+
+    private synchronized List<WatchResponse> takeArrived() {
+        List<WatchResponse> taken = arrived;
+        arrived = new ArrayList<>();
+        return taken;
+    }
+
+    private void onArrived(long sinceNanos) {
+        long handOverNanos = System.nanoTime() - sinceNanos;
+        for (WatchResponse response : takeArrived()) {
+            waiting.add(new Waiting(response, handOverNanos));
+        }
+        flush();
     }
 
     @Override
@@ -86,8 +109,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
     @Override
     public void onError(EtcdError error) {
         call.loop().inbox().execute(() -> {
+            WatchFrames frames = new WatchFrames(Origins.of(call));
             while (!waiting.isEmpty()) {
-                send(waiting.remove());
+                send(waiting.remove(), frames);
             }
             call.refuse(error);
         });
@@ -99,8 +123,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
             waiting.clear();
             return;
         }
+        WatchFrames frames = new WatchFrames(Origins.of(call));
         while (!waiting.isEmpty() && call.isWritable()) {
-            send(waiting.remove());
+            send(waiting.remove(), frames);
         }
         if (waiting.isEmpty() && heldCredit < CREDIT_BATCH) {
             return;
@@ -114,26 +139,11 @@ public final class WatchCall implements GrpcStream, WatchListener {
         }
     }
 
-    private void send(Waiting next) {
+    private void send(Waiting next, WatchFrames frames) {
         long beginNanos = System.nanoTime();
-        call.send(message(next.response()));
+        call.send(frames.of(next.response()), dev.akkad.wire.pb.etcdserverpb.WatchResponse.parser());
         meter.onSent(next.response(), next.handOverNanos() + System.nanoTime() - beginNanos);
         heldCredit += next.response().credit();
-    }
-
-    private dev.akkad.wire.pb.etcdserverpb.WatchResponse message(WatchResponse response) {
-        var builder = dev.akkad.wire.pb.etcdserverpb.WatchResponse.newBuilder()
-                .setHeader(Origins.of(call).header(response.revision()))
-                .setWatchId(response.watchId())
-                .setCreated(response.created())
-                .setCanceled(response.canceled())
-                .setCompactRevision(response.compactRevision())
-                .setCancelReason(response.cancelReason())
-                .setFragment(response.fragment());
-        for (WatchEvent event : response.events()) {
-            builder.addEvents(call.loop().events().of(event));
-        }
-        return builder.build();
     }
 
     /** A client that has half-closed its stream still receives events. */
