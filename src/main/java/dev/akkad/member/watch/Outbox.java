@@ -3,6 +3,7 @@ package dev.akkad.member.watch;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -14,10 +15,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Events are bounded: they are accepted only while there is {@link #room}. The response being sent is in {@code
  * parts}, already fragmented. It is sent completely whatever happens to its watcher, so that nothing comes between its
  * fragments.
+ *
+ * <p>While {@link #BEHIND_RESPONSES} wait beyond the credit, the stream is behind: a watcher's new revisions are
+ * appended to its waiting response. Batches cost both sides far less, which lets the client catch up.
  */
 final class Outbox {
     static final int EVENTS_MAX = 4096;
     static final long BYTES_MAX = 1L << 20;
+    /** As many as etcd queues for a stream before it treats its watchers as slow. */
+    static final int BEHIND_RESPONSES = 128;
+
+    /** What a shared event takes in a batch. */
+    private static final int REFERENCE_BYTES = 8;
 
     private sealed interface Entry {}
 
@@ -26,7 +35,37 @@ final class Outbox {
     /** @param watcher null = the whole stream */
     private record Progress(@Nullable Watcher watcher, long revision) implements Entry {}
 
-    private record Events(Watcher watcher, long headerRevision, List<WatchEvent> events, long bytes) implements Entry {}
+    /** A response with events, which may grow while it waits. */
+    static final class Events implements Entry {
+        private final Watcher watcher;
+        private final long progressesBefore;
+        private long headerRevision;
+        /** Shared with other watchers, until it becomes a batch. */
+        private List<WatchEvent> events;
+
+        private boolean isBatch;
+        private long responseBytes;
+        /** The room that is freed when it is sent. */
+        private int heldEvents;
+
+        private long heldBytes;
+
+        private Events(Watcher watcher, long progressesBefore, List<WatchEvent> events) {
+            this.watcher = watcher;
+            this.progressesBefore = progressesBefore;
+            this.events = events;
+        }
+
+        private void append(List<WatchEvent> more, int count) {
+            if (!isBatch) {
+                events = new ArrayList<>(events);
+                isBatch = true;
+            }
+            for (int i = 0; i < count; i++) {
+                events.add(more.get(i));
+            }
+        }
+    }
 
     private final int fragmentBytesMax;
     private final int eventsMax;
@@ -34,10 +73,16 @@ final class Outbox {
     private final Deque<WatchResponse> parts = new ArrayDeque<>();
     private long credit;
     private int queuedEvents;
-    private long queuedBytes;
+    private int heldEvents;
+    private long heldBytes;
+    private long progresses;
     private int queuedAnswers;
-    /** The events of the newest queued response. Watchers of one key share the list, so its bytes count once. */
+    /** The events queued last. Watchers of one key share the list, so its bytes count once. */
     private List<WatchEvent> latest = List.of();
+
+    private long latestBytes;
+    /** The last in the queue. It holds the room for what is appended to any, so that none is freed while it is shared. */
+    private @Nullable Events last;
 
     /** @param eventsMax limit of queued events, normally {@link #EVENTS_MAX} */
     Outbox(int fragmentBytesMax, int eventsMax) {
@@ -73,19 +118,50 @@ final class Outbox {
             }
         }
         entries.add(new Progress(watcher, revision));
+        progresses++;
     }
 
     void events(Watcher watcher, long headerRevision, List<WatchEvent> events) {
-        long bytes = events == latest ? 0 : ResponseSize.ofEvents(events);
-        latest = events;
-        entries.add(new Events(watcher, headerRevision, events, bytes));
-        queuedEvents += events.size();
-        queuedBytes += bytes;
+        boolean isShared = events == latest;
+        if (!isShared) {
+            latestBytes = ResponseSize.ofEvents(events);
+            latest = events;
+        }
+        int count = events.size();
+        Events entry = watcher.queued;
+        if (entry != null && last != null && mayAppend(entry, count)) {
+            entry.append(events, count);
+            hold(last, isShared ? 0 : count, isShared ? (long) REFERENCE_BYTES * count : latestBytes);
+        } else {
+            entry = new Events(watcher, progresses, events);
+            entries.add(entry);
+            watcher.queued = entry;
+            last = entry;
+            hold(entry, count, isShared ? 0 : latestBytes);
+        }
+        entry.headerRevision = headerRevision;
+        entry.responseBytes += latestBytes;
+        queuedEvents += count;
+    }
+
+    /** Never ahead of a progress response: the client would resume from that one, and get the events twice. */
+    private boolean mayAppend(Events entry, int count) {
+        return entries.size() - Math.max(credit, 0) >= BEHIND_RESPONSES
+                && entry.progressesBefore == progresses
+                && entry.events.size() + count <= EventFeed.HISTORY_REVISIONS_MAX
+                && entry.responseBytes + latestBytes <= EventFeed.HISTORY_BYTES_MAX;
+    }
+
+    private void hold(Events holder, int events, long bytes) {
+        holder.heldEvents += events;
+        holder.heldBytes += bytes;
+        heldEvents += events;
+        heldBytes += bytes;
     }
 
     /** How many more events fit. The limit is at least two for each of {@code watchers}, unless the bytes run out. */
     int room(int watchers) {
-        return queuedBytes < BYTES_MAX ? Math.max(0, eventsMax(watchers) - queuedEvents) : 0;
+        return heldBytes < BYTES_MAX ? Math.max(0, eventsMax(watchers) - heldEvents) : 0;
     }
 
     private int eventsMax(int watchers) {
@@ -94,7 +170,7 @@ final class Outbox {
 
     /** Whether to fetch more events: the client is reading and the queue is at most half full. */
     boolean wantsMore(int watchers) {
-        return credit > 0 && queuedEvents <= eventsMax(watchers) / 2 && queuedBytes <= BYTES_MAX / 2;
+        return credit > 0 && heldEvents <= eventsMax(watchers) / 2 && heldBytes <= BYTES_MAX / 2;
     }
 
     int queuedAnswers() {
@@ -126,13 +202,13 @@ final class Outbox {
             long id = progress.watcher() == null ? Responses.NO_WATCH_ID : progress.watcher().id;
             parts.add(Responses.progress(id, progress.revision()));
         } else if (entry instanceof Events events) {
-            WatchResponse whole = Responses.events(events.watcher().id, events.headerRevision(), events.events());
-            if (events.watcher().fragment) {
+            WatchResponse whole = Responses.events(events.watcher.id, events.headerRevision, events.events);
+            if (events.watcher.fragment) {
                 parts.addAll(Fragments.split(whole, fragmentBytesMax));
             } else {
                 parts.add(whole);
             }
-            events.watcher().hadEvents = true;
+            events.watcher.hadEvents = true;
             release(events);
         }
     }
@@ -145,23 +221,39 @@ final class Outbox {
      */
     boolean drop(Watcher watcher) {
         boolean any = false;
+        boolean isAfterBatch = false;
+        Events kept = null;
         for (Iterator<Entry> each = entries.iterator(); each.hasNext(); ) {
             Entry entry = each.next();
-            if (entry instanceof Events events && events.watcher() == watcher) {
+            if (entry instanceof Events events && events.watcher == watcher) {
+                if (kept != null && isAfterBatch) { // the room may be held for that batch
+                    hold(kept, events.heldEvents, events.heldBytes);
+                }
                 release(events);
                 each.remove();
                 any = true;
+            } else if (entry instanceof Events events) {
+                kept = events;
+                isAfterBatch |= events.isBatch;
             } else if (entry instanceof Progress progress && (any || progress.watcher() == watcher)) {
                 each.remove();
             }
         }
+        last = kept;
         return any;
     }
 
     private void release(Events entry) {
-        queuedEvents -= entry.events().size();
-        queuedBytes -= entry.bytes();
-        if (entry.events() == latest) {
+        queuedEvents -= entry.events.size();
+        heldEvents -= entry.heldEvents;
+        heldBytes -= entry.heldBytes;
+        if (entry.watcher.queued == entry) {
+            entry.watcher.queued = null;
+        }
+        if (entry == last) {
+            last = null;
+        }
+        if (entry.events == latest || entry.isBatch) {
             latest = List.of(); // or an idle stream would retain its last events
         }
     }

@@ -1,6 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.member.WatchStream;
+import org.jspecify.annotations.Nullable;
 
 /** One watcher of a stream and its position. */
 final class Watcher {
@@ -42,6 +43,8 @@ final class Watcher {
     boolean resumed;
     /** Whether it had events since the last progress tick. */
     boolean hadEvents;
+    /** Its newest response with events, while that waits in the outbox. */
+    Outbox.@Nullable Events queued;
     /** Cancelled. */
     boolean gone;
 
