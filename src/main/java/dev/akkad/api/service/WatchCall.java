@@ -36,6 +36,8 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final WatchStream session;
     private final WatchSendMeter meter;
     private final String client;
+    private final WatchPace pace = new WatchPace();
+    private boolean isPaused;
     private int heldCredit;
     /** Responses on their way to the loop, which takes them all with one task. Guarded by {@code this}. */
     private List<WatchResponse> arrived = new ArrayList<>();
@@ -127,15 +129,27 @@ public final class WatchCall implements GrpcStream, WatchListener {
         while (!waiting.isEmpty() && call.isWritable()) {
             send(waiting.remove(), frames);
         }
-        if (waiting.isEmpty() && heldCredit < CREDIT_BATCH) {
+        if (waiting.isEmpty() && (isPaused || heldCredit < CREDIT_BATCH)) {
             return;
         }
         if (waiting.isEmpty() && call.isWritable()) {
+            returnCredit();
+        } else {
+            call.onWritable(this::flush);
+        }
+    }
+
+    private void returnCredit() {
+        if (pace.takePause()) {
+            isPaused = true;
+            call.loop().after(WatchPace.PAUSE_MILLIS, () -> {
+                isPaused = false;
+                flush();
+            });
+        } else {
             int returned = heldCredit;
             heldCredit = 0;
             session.request(returned);
-        } else {
-            call.onWritable(this::flush);
         }
     }
 
@@ -143,7 +157,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
         long beginNanos = System.nanoTime();
         call.send(frames.of(next.response()), dev.akkad.wire.pb.etcdserverpb.WatchResponse.parser());
         meter.onSent(next.response(), next.handOverNanos() + System.nanoTime() - beginNanos);
-        heldCredit += next.response().credit();
+        int credit = next.response().credit();
+        heldCredit += credit;
+        pace.onSent(next.response(), credit);
     }
 
     /** A client that has half-closed its stream still receives events. */

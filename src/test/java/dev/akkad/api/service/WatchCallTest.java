@@ -151,6 +151,19 @@ final class WatchCallTest {
     }
 
     @Test
+    void creditComesBackAfterAPause() throws InterruptedException {
+        var stream = watch();
+        FakeWatch session = session();
+
+        for (int i = 0; i < 3 * WatchPace.ROUND_MIN; i++) {
+            Eventually.holds("there is credit", () -> session.credit.get() > 0);
+            session.credit.decrementAndGet();
+            session.listener.onResponse(WatchPaceTest.response(2, 3));
+            assertThat(stream.next().getEventsCount()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void anErrorOfTheSessionEndsTheStream() throws InterruptedException {
         var stream = watch();
         session().listener.onError(EtcdError.STOPPED);

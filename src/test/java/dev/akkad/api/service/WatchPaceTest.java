@@ -1,0 +1,51 @@
+package dev.akkad.api.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.Revision;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+final class WatchPaceTest {
+    private final WatchPace pace = new WatchPace();
+
+    static WatchResponse response(long... revisions) {
+        KeyValue kv = new KeyValue(Bytes.utf8("k"), 2, 2, 1, Bytes.EMPTY, 0);
+        List<WatchEvent> events = LongStream.of(revisions)
+                .mapToObj(main -> new WatchEvent(new Event(Event.Type.PUT, kv, new Revision(main, 0)), null))
+                .toList();
+        return new WatchResponse(0, 100, events.isEmpty(), false, 0, "", false, events);
+    }
+
+    private int pauses(int times, WatchResponse response, int credit) {
+        int pauses = 0;
+        for (int i = 0; i < times; i++) {
+            pace.onSent(response, credit);
+            pauses += pace.takePause() ? 1 : 0;
+        }
+        return pauses;
+    }
+
+    @Test
+    void onlyShortBatchesCauseAPause() {
+        assertThat(pauses(1_000, response(2), 1)).isZero();
+        assertThat(pauses(1_000, response(2, 2), 1)).isZero();
+        assertThat(pauses(1_000, response(2, 3), 2)).isZero();
+        assertThat(pauses(1_000, response(LongStream.range(2, 100).toArray()), 1))
+                .isZero();
+        assertThat(pauses(WatchPace.ROUND_MIN, response(2, 3), 1)).isOne();
+    }
+
+    @Test
+    void aRoundHasABatchForEachWatcher() {
+        assertThat(pauses(500, response(), 1)).isZero();
+
+        assertThat(pauses(1_000, response(2, 3), 1)).isEqualTo(2);
+    }
+}
