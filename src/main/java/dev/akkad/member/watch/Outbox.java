@@ -81,7 +81,7 @@ final class Outbox {
     private List<WatchEvent> latest = List.of();
 
     private long latestBytes;
-    /** The last in the queue. It holds the room for what is appended to any, so that none is freed while it is shared. */
+    /** The last in the queue. It holds the room of all appended events, so that none is freed while shared. */
     private @Nullable Events last;
 
     /** @param eventsMax limit of queued events, normally {@link #EVENTS_MAX} */

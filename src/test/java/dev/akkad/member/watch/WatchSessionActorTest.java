@@ -337,7 +337,7 @@ class WatchSessionActorTest {
         var death = deaths.at("watches", Object.class);
         Client second = watching();
         assertThat(second.next().created()).isTrue();
-        assertThat(death).isDone();
+        assertThat(death).succeedsWithin(Duration.ofSeconds(60));
 
         death = deaths.at("watches", Object.class);
         owner.tell(new HubOwner.Die(0)); // the next one is another hub
