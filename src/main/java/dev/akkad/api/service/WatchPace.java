@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Decides when a watch stream that is behind pauses: after a round of short batches, one for each watcher. Both sides
- * pay mostly by the response, and the pause makes the next batches longer. A stream that keeps up never pauses.
+ * pay mostly by the response, and the pause makes the next batches longer. Without batches there is no pause.
  */
 final class WatchPace {
     /** As long as etcd waits before it serves its slow watchers again. */
@@ -20,7 +20,8 @@ final class WatchPace {
 
     /** @param credit what the response cost */
     void onSent(WatchResponse response, int credit) {
-        if (response.created() != response.canceled()) {
+        // A compacted watcher counts until its client has cancelled it, which is answered too.
+        if (response.created() != response.canceled() && response.compactRevision() == 0) {
             watchers += response.created() ? 1 : -1;
         } else if (credit == 1 && isShortBatch(response.events())) {
             shortBatches++;

@@ -43,6 +43,15 @@ final class WatchPaceTest {
     }
 
     @Test
+    void aCompactedWatcherThatIsThenCancelledLeavesOnce() {
+        pauses(1_000, response(), 1);
+        pauses(500, new WatchResponse(0, 0, false, true, 50, "", false, List.of()), 1);
+        pauses(500, new WatchResponse(0, 100, false, true, 0, "", false, List.of()), 1);
+
+        assertThat(pauses(1_000, response(2, 3), 1)).isEqualTo(2);
+    }
+
+    @Test
     void aRoundHasABatchForEachWatcher() {
         assertThat(pauses(500, response(), 1)).isZero();
 
