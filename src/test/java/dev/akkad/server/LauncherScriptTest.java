@@ -115,7 +115,9 @@ class LauncherScriptTest {
     }
 
     @Test
-    void nettyDoesNotUnpackIntoTmp() throws Exception {
+    void underSystemdNettyDoesNotUnpackIntoTmp() throws Exception {
+        environment.put("NOTIFY_SOCKET", directory.resolve("notify").toString());
+
         assertThat(run(echoingLauncher(), 0)).contains("-Dio.netty.native.workdir=" + directory.toRealPath());
     }
 
