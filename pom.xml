@@ -735,6 +735,8 @@
                     output="${project.build.directory}/version" />
                 <copy file="${project.build.directory}/version" overwrite="true"
                     tofile="${project.build.outputDirectory}/dev/akkad/member/version.txt" />
+                <!-- Maven keeps this resource of an earlier build, with which Logback would fail. -->
+                <delete file="${project.build.outputDirectory}/META-INF/services/ch.qos.logback.classic.spi.Configurator" />
               </target>
             </configuration>
           </execution>
