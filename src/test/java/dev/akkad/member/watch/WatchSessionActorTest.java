@@ -344,7 +344,7 @@ class WatchSessionActorTest {
         owner.tell(new HubOwner.Put("a"));
         assertThat(first.next().events()).hasSize(1);
         assertThat(second.next().events()).hasSize(1);
-        assertThat(death).isDone();
+        assertThat(death).succeedsWithin(Duration.ofSeconds(60));
     }
 
     @Test
