@@ -3,6 +3,7 @@ package dev.akkad.member.watch;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyValueCodec;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class SharedEvent {
     /** The memory that it retains, including the previous value once that is loaded. */
     long bytes() {
         KeyValue prevKv = withPrevKv == null ? null : withPrevKv.get(0).prevKv();
-        return ResponseSize.ofKeyValue(event.kv()) + (prevKv == null ? 0 : ResponseSize.ofKeyValue(prevKv));
+        return (long) KeyValueCodec.encodedSize(event.kv()) + (prevKv == null ? 0 : KeyValueCodec.encodedSize(prevKv));
     }
 
     /** The event with as much as has been loaded; looks nothing up. */
