@@ -19,14 +19,13 @@ final class SecurityReader {
      *
      * @param plainScheme what etcd's warnings call a URL without TLS
      */
-    private record Port(String name, String flagPrefix, String allowedPrefix, String plainScheme) {
+    record Port(String name, String flagPrefix, String allowedPrefix, String plainScheme) {
         String flag(String suffix) {
             return flagPrefix + suffix;
         }
     }
 
     private static final Port CLIENT = new Port("client", "", "client-cert-allowed-", "http or unix");
-    private static final Port PEER = new Port("peer", "peer-", "peer-cert-allowed-", "HTTP");
 
     private final FlagValues values;
     private final Path dataDir;
@@ -42,7 +41,10 @@ final class SecurityReader {
     TransportSecurity read() {
         Protocols protocols = Protocols.of(
                 values.text("tls-min-version"), values.text("tls-max-version"), values.list("cipher-suites"));
-        return new TransportSecurity(client(protocols), peer(protocols), values.number("self-signed-cert-validity"));
+        return new TransportSecurity(
+                client(protocols),
+                new PeerSecurityReader(this, values, warnings).read(protocols),
+                values.number("self-signed-cert-validity"));
     }
 
     private TransportSecurity.@Nullable Side client(Protocols protocols) {
@@ -65,25 +67,8 @@ final class SecurityReader {
         return side(CLIENT, listen, isGiven("trusted-ca-file") || namesUsers, namesUsers, protocols);
     }
 
-    private TransportSecurity.@Nullable Side peer(Protocols protocols) {
-        List<EtcdUrl> listen = values.urls("listen-peer-urls");
-        checkUrls(
-                PEER,
-                listen,
-                url -> "cannot listen on TLS for " + url.address() + ": KeyFile and CertFile are not presented");
-        if (listen.stream().noneMatch(EtcdUrl::isTls)) {
-            return null;
-        }
-        boolean asks = isGiven("peer-trusted-ca-file") || hasFiles(PEER) && values.bool("peer-client-cert-auth");
-        if (!asks && values.bool("peer-client-cert-auth")) {
-            warnings.add(
-                    "ignoring --peer-client-cert-auth: the self-signed certificates of --peer-auto-tls have no CA");
-        }
-        return side(PEER, listen, asks, false, protocols);
-    }
-
     /** Refuses a TLS URL without a certificate, and warns of TLS flags that a plain URL ignores. */
-    private void checkUrls(Port port, List<EtcdUrl> listen, Function<EtcdUrl, String> noCertificate) {
+    void checkUrls(Port port, List<EtcdUrl> listen, Function<EtcdUrl, String> noCertificate) {
         for (EtcdUrl url : listen) {
             if (url.isTls() && !hasCertificate(port)) {
                 throw new IllegalArgumentException(noCertificate.apply(url));
@@ -99,11 +84,11 @@ final class SecurityReader {
         }
     }
 
-    private boolean hasFiles(Port port) {
+    boolean hasFiles(Port port) {
         return isGiven(port.flag("cert-file")) || isGiven(port.flag("key-file"));
     }
 
-    private boolean hasCertificate(Port port) {
+    boolean hasCertificate(Port port) {
         return hasFiles(port) || values.bool(port.flag("auto-tls"));
     }
 
@@ -117,7 +102,7 @@ final class SecurityReader {
         return new TlsSettings.Allowed(names, hosts);
     }
 
-    private TransportSecurity.Side side(
+    TransportSecurity.Side side(
             Port port, List<EtcdUrl> listen, boolean asksForCertificate, boolean namesUsers, Protocols protocols) {
         TlsSettings settings = new TlsSettings(
                 files(port), asksForCertificate, namesUsers, allowed(port.allowedPrefix()), protocols, !hasFiles(port));
@@ -162,7 +147,7 @@ final class SecurityReader {
                 values.path(port.name() + "-crl-file"));
     }
 
-    private boolean isGiven(String flag) {
+    boolean isGiven(String flag) {
         return !values.text(flag).isEmpty();
     }
 

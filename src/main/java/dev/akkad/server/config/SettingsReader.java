@@ -7,10 +7,6 @@ import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
-import dev.akkad.member.remote.AddressCheck;
-import dev.akkad.member.remote.PeerAddress;
-import dev.akkad.store.DataDir;
-import dev.akkad.store.EtcdDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns flag values into {@link ServerSettings} with etcd's checks, in etcd's order and words. */
 public final class SettingsReader {
-    private static final String DEFAULT_NAME = "default";
     private static final Duration WATCH_PROGRESS_MIN = Duration.ofMillis(100);
     private static final Map<String, String> DEPRECATED = Map.of(
             "max-snapshots",
@@ -41,7 +36,6 @@ public final class SettingsReader {
     private final boolean isFile;
     private final DiscoveryService service;
     private final List<String> warnings;
-    private boolean hasDiscovered;
 
     private SettingsReader(FlagValues values, boolean isFile, DiscoveryService service, List<String> warnings) {
         this.isFile = isFile;
@@ -95,7 +89,8 @@ public final class SettingsReader {
             throw StartupException.settings(
                     "--advertise-client-urls is required when --listen-client-urls is set explicitly");
         }
-        PeerSettings peer = peer(name, listenPeer, advertisePeer);
+        PeerSettings peer =
+                new PeerReader(values, dataDir(name), service, warnings).read(name, listenPeer, advertisePeer);
         Map<FeatureGate, Boolean> gates = FeatureGate.parse(values.gateAssignments());
         gates.forEach(this::warnOfGate);
         TransportSecurity security = new SecurityReader(values, dataDir(name), warnings).read();
@@ -228,95 +223,6 @@ public final class SettingsReader {
             }
         }
         return urls;
-    }
-
-    /** As in etcd, errors in the bootstrap flags are ignored once the member has data. */
-    private PeerSettings peer(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
-        if (listen.isEmpty()) {
-            throw StartupException.settings("--listen-peer-urls is empty");
-        }
-        listen.stream().filter(url -> !url.isUnix()).forEach(url -> PeerAddress.ofUrl(url.text()));
-        requireOneScheme(listen.get(0), listen);
-        try {
-            return founding(name, listen, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));
-        } catch (StartupException | IllegalArgumentException e) {
-            if (!hasData(name) || hasDiscovered) {
-                throw e;
-            }
-            warnings.add("ignored because the member already has data: " + e.getMessage());
-            List<EtcdUrl> defaults =
-                    EtcdUrl.parseList(Flags.named("initial-advertise-peer-urls").fallback());
-            return peer(listen, defaults, InitialCluster.parse(""));
-        }
-    }
-
-    private PeerSettings founding(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
-        requirePeerUrls("--initial-advertise-peer-urls", advertise);
-        InitialCluster cluster = initialCluster(name, advertise);
-        cluster.peerUrlsByName().forEach((member, urls) -> requirePeerUrls("--initial-cluster " + member, urls));
-        requireOneScheme(listen.get(0), advertise);
-        requireOneScheme(listen.get(0), cluster.peerUrls());
-        // Peers know this member by its URLs in the initial cluster, so that spelling of an address wins.
-        List<EtcdUrl> own = cluster.peerUrlsByName().getOrDefault(name, List.of());
-        List<EtcdUrl> spelled = advertise.stream()
-                .map(url -> own.contains(url)
-                        ? url
-                        : own.stream()
-                                .filter(other -> DefaultHost.isSame(other, url))
-                                .findFirst()
-                                .orElse(url))
-                .sorted()
-                .toList();
-        return peer(listen, spelled, cluster);
-    }
-
-    private PeerSettings peer(List<EtcdUrl> listen, List<EtcdUrl> advertise, InitialCluster cluster) {
-        String skip = "peer-skip-client-san-verification";
-        AddressCheck unlessSkipped = values.isSet(skip) ? AddressCheck.REFUSE : AddressCheck.LOG;
-        return new PeerSettings(
-                listen,
-                advertise,
-                cluster,
-                isExisting(),
-                values.text(values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"),
-                values.bool(skip) ? AddressCheck.SKIP : unlessSkipped);
-    }
-
-    private boolean hasData(String name) {
-        return DataDir.isFounded(dataDir(name)) || EtcdDirectory.isThere(dataDir(name));
-    }
-
-    private boolean isExisting() {
-        return values.text("initial-cluster-state").equals("existing");
-    }
-
-    /** Akka remoting uses TLS with all peers or with none. */
-    private static void requireOneScheme(EtcdUrl listenUrl, List<EtcdUrl> urls) {
-        for (EtcdUrl url : urls) {
-            if (url.isTls() != listenUrl.isTls()) {
-                throw StartupException.settings("peer URLs " + listenUrl + " and " + url
-                        + ": http and https between members of one cluster are not supported");
-            }
-        }
-    }
-
-    private InitialCluster initialCluster(String name, List<EtcdUrl> advertise) {
-        ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertise);
-        if (discovery.isAskedFor()) {
-            hasDiscovered = !(hasData(name) && DataDir.hasLog(dataDir(name)));
-            return InitialCluster.parse(hasDiscovered ? discovery.members() : "");
-        }
-        boolean onlyNamed = !values.isSet("initial-cluster") && !name.equals(DEFAULT_NAME);
-        return InitialCluster.parse(onlyNamed ? discovery.self() : values.text("initial-cluster"));
-    }
-
-    /** Requires a TCP URL among them, because the Akka Cluster identifies a node by host and port. */
-    private static void requirePeerUrls(String where, List<EtcdUrl> urls) {
-        if (urls.stream().allMatch(EtcdUrl::isUnix)) {
-            throw StartupException.settings(where + "=" + String.join(",", EtcdUrl.texts(urls))
-                    + ": a member needs at least one http or https peer URL");
-        }
-        urls.stream().filter(url -> !url.isUnix()).forEach(url -> PeerAddress.ofUrl(url.text()));
     }
 
     private @Nullable EtcdUrl pageUrl() {
