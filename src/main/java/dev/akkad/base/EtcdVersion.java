@@ -6,4 +6,14 @@ public final class EtcdVersion {
     public static final String RELEASE = MINOR + ".4";
 
     private EtcdVersion() {}
+
+    /**
+     * The body of {@code /version}.
+     *
+     * @param cluster empty while the cluster has no version
+     */
+    public static String json(String server, String cluster) {
+        return "{\"etcdserver\":\"" + server + "\",\"etcdcluster\":\"" + (cluster.isEmpty() ? "not_decided" : cluster)
+                + "\",\"storage\":\"" + (cluster.isEmpty() ? "unknown" : cluster) + "\"}";
+    }
 }

@@ -5,6 +5,7 @@ import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.metrics.HealthCheckNames;
 import dev.akkad.api.metrics.ServerVersion;
+import dev.akkad.base.EtcdVersion;
 import dev.akkad.tls.TlsContext;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
@@ -170,12 +171,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     private void version(HttpServerRequest request) {
         ServerVersion version = loop.settings().version();
         String cluster = loop.member().status().version().cluster();
-        json(
-                request,
-                OK,
-                "{\"etcdserver\":\"" + version.server() + "\",\"etcdcluster\":\""
-                        + (cluster.isEmpty() ? "not_decided" : cluster) + "\",\"storage\":\""
-                        + (cluster.isEmpty() ? "unknown" : cluster) + "\"}");
+        json(request, OK, EtcdVersion.json(version.server(), cluster));
     }
 
     private void health(HttpServerRequest request) {
