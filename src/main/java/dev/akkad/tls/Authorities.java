@@ -4,11 +4,15 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Principal;
 import java.security.cert.CertPathValidator;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
+import java.security.cert.PKIXReason;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,6 +29,7 @@ final class Authorities {
     private static final int STEPS_MAX = 100;
 
     private static final int SIGNS_CERTIFICATES = 5;
+    private static final String UNKNOWN = "x509: certificate signed by unknown authority";
 
     private final List<X509Certificate> trusted;
     private final List<TrustAnchor> anchors;
@@ -66,7 +71,7 @@ final class Authorities {
         List<TrustPath> found = new ArrayList<>();
         Deque<List<X509Certificate>> paths = new ArrayDeque<>();
         paths.add(List.of(chain[0] instanceof SubjectlessCertificate leaf ? leaf.readable() : chain[0]));
-        CertificateException refusal = new CertificateException("x509: certificate signed by unknown authority");
+        CertificateException refusal = new CertificateException(UNKNOWN);
         for (int step = 0; step < STEPS_MAX && !paths.isEmpty(); step++) {
             List<X509Certificate> path = paths.remove();
             Principal issuer = path.get(path.size() - 1).getIssuerX500Principal();
@@ -79,7 +84,7 @@ final class Authorities {
                         found.add(new TrustPath(path, anchor.getTrustedCert()));
                     }
                 } catch (GeneralSecurityException e) {
-                    refusal = new CertificateException("x509: " + e.getMessage(), e);
+                    refusal = new CertificateException(inGoWords(e, path, anchor));
                 }
             }
             Stream.of(chain)
@@ -92,6 +97,30 @@ final class Authorities {
             throw refusal;
         }
         return found;
+    }
+
+    private static String inGoWords(GeneralSecurityException failure, List<X509Certificate> path, TrustAnchor anchor) {
+        if (failure instanceof CertPathValidatorException invalid) {
+            CertPathValidatorException.Reason reason = invalid.getReason();
+            X509Certificate certificate = path.get(Math.max(0, invalid.getIndex()));
+            if (reason == BasicReason.EXPIRED) {
+                return outOfDate("after", certificate.getNotAfter().toInstant());
+            }
+            if (reason == BasicReason.NOT_YET_VALID) {
+                return outOfDate("before", certificate.getNotBefore().toInstant());
+            }
+            if (reason == BasicReason.INVALID_SIGNATURE || reason == PKIXReason.NO_TRUST_ANCHOR) {
+                return UNKNOWN + " (possibly because of \"" + failure.getMessage()
+                        + "\" while trying to verify candidate authority certificate \""
+                        + HostNames.commonName(anchor.getTrustedCert()) + "\")";
+            }
+        }
+        return "x509: " + failure.getMessage();
+    }
+
+    /** Go also prints the current time, which the log line has anyway. */
+    private static String outOfDate(String side, Instant limit) {
+        return "x509: certificate has expired or is not yet valid: current time is " + side + " " + limit;
     }
 
     private static void validate(List<X509Certificate> path, TrustAnchor anchor) throws GeneralSecurityException {

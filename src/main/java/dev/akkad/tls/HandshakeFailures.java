@@ -1,11 +1,39 @@
 package dev.akkad.tls;
 
+import java.security.cert.CertificateException;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** The reason of a failed handshake, as the client port and the peer port log it. */
+/** The reason of a failed handshake, in Go's words where it has some: people search logs for them. */
 public final class HandshakeFailures {
-    private static final int TEXT_MAX = 200;
-    private static final String ALERT = "_ALERT_";
+    public static final String NOT_TLS = "tls: first record does not look like a TLS handshake";
+
+    private static final int TEXT_MAX = 300;
+
+    /** BoringSSL writes {@code error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA}. */
+    private static final Pattern ALERT = Pattern.compile("(?:^error:.*_ALERT_|Received fatal alert: |; Alert: )(\\w+)");
+
+    /** Those that Go does not spell as their names. Members send certificate_unknown where Go sends bad_certificate. */
+    private static final Map<String, String> ALERTS = Map.of(
+            "certificate_unknown", "bad certificate",
+            "certificate_expired", "expired certificate",
+            "certificate_revoked", "revoked certificate",
+            "unknown_ca", "unknown certificate authority",
+            "bad_record_mac", "bad record MAC",
+            "decrypt_error", "error decrypting message",
+            "protocol_version", "protocol version not supported");
+
+    /** By a pattern for the texts of the JDK, Netty and BoringSSL. */
+    private static final Map<String, String> TEXTS = Map.of(
+            "Empty client certificate chain|PEER_DID_NOT_RETURN_A_CERTIFICATE",
+                    "tls: client didn't provide a certificate",
+            "not an SSL/TLS record|[Uu]nrecognized SSL message|WRONG_VERSION_NUMBER", NOT_TLS,
+            "Tag mismatch|Insufficient buffer remaining for AEAD|BAD_DECRYPT", "local error: tls: bad record MAC",
+            "no cipher suites in common", "tls: no cipher suite supported by both client and server",
+            "Client requested protocol|client supported protocol versions",
+                    "tls: client offered only unsupported versions");
 
     private HandshakeFailures() {}
 
@@ -18,22 +46,23 @@ public final class HandshakeFailures {
         while (root.getCause() != null && root.getCause() != root) {
             root = root.getCause();
         }
-        String text = root.getMessage() == null ? root.toString() : inJdkWords(root.getMessage());
+        String text = root.getMessage() == null ? root.toString() : inGoWords(root, root.getMessage());
         return text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text;
     }
 
-    /** BoringSSL writes {@code error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA}. */
-    private static String inJdkWords(String text) {
-        if (!text.startsWith("error:")) {
-            return text;
+    private static String inGoWords(Throwable root, String text) {
+        if (root instanceof CertificateException) {
+            return text.startsWith("x509: ") ? "tls: failed to verify certificate: " + text : text;
         }
-        if (text.endsWith(":PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
-            return "Empty client certificate chain";
+        Matcher alert = ALERT.matcher(text);
+        if (alert.find()) {
+            String name = alert.group(1).toLowerCase(Locale.ROOT);
+            return "remote error: tls: " + ALERTS.getOrDefault(name, name.replace('_', ' '));
         }
-        int alert = text.indexOf(ALERT);
-        return alert < 0
-                ? text
-                : "Received fatal alert: "
-                        + text.substring(alert + ALERT.length()).toLowerCase(Locale.ROOT);
+        return TEXTS.entrySet().stream()
+                .filter(known -> Pattern.compile(known.getKey()).matcher(text).find())
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(text);
     }
 }

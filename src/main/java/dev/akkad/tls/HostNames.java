@@ -43,11 +43,16 @@ final class HostNames {
                 .anyMatch(parts -> trimmed(host).matches(Pattern.quote(parts[0]) + "[^.]*" + Pattern.quote(parts[1])));
     }
 
-    /** The certificate's hosts, for error messages. */
-    static String all(X509Certificate certificate) {
-        List<String> names = new ArrayList<>(alternatives(certificate, DNS_NAME));
-        names.addAll(alternatives(certificate, IP_ADDRESS));
-        return names.isEmpty() ? "no host" : String.join(", ", names);
+    /** Go's text for a host that does not match. */
+    static String mismatch(X509Certificate certificate, String host) {
+        boolean isAddress = Addresses.isLiteral(Addresses.unbracketed(host));
+        List<String> names = alternatives(certificate, isAddress ? IP_ADDRESS : DNS_NAME);
+        if (!names.isEmpty()) {
+            return "x509: certificate is valid for " + String.join(", ", names) + ", not " + host;
+        }
+        return isAddress
+                ? "x509: cannot validate certificate for " + host + " because it doesn't contain any IP SANs"
+                : "x509: certificate is not valid for any names, but wanted to match " + host;
     }
 
     static List<String> alternatives(X509Certificate certificate, int kind) {

@@ -30,7 +30,7 @@ public final class Origins {
             return Optional.empty();
         }
         if (names.isEmpty()) {
-            return Optional.of("x509: certificate is valid for " + HostNames.all(certificate) + ", not " + address);
+            return Optional.of(HostNames.mismatch(certificate, address));
         }
         // A wildcard cannot be looked up, so the address is.
         boolean isNamed = names.stream().anyMatch(name -> !name.startsWith("*.") && isAt(name, origin))

@@ -80,7 +80,7 @@ final class PeerCheck extends X509ExtendedTrustManager {
         if (HostNames.matchesByCommonName(chain[0], host)) {
             tolerate(chain[0], "x509: certificate relies on legacy Common Name field, use SANs instead");
         } else if (!HostNames.matches(chain[0], host)) {
-            String flaw = "x509: certificate is valid for " + HostNames.all(chain[0]) + ", not " + host;
+            String flaw = HostNames.mismatch(chain[0], host);
             if (!HostNames.matchesInPart(chain[0], host)) {
                 throw new CertificateException(flaw);
             }

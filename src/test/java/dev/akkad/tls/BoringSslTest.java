@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets which implementation. {@link TlsContextTest} checks the trust rules on both. */
@@ -140,16 +141,53 @@ final class BoringSslTest {
     }
 
     @Test
-    void aRefusalHasTheJdksTextAndAlertAndKeepsBoringSsl() throws Exception {
+    void aRefusalHasGosTextAndKeepsBoringSsl() throws Exception {
         TlsContext stranger = peer(new Pki(directory, "other").issue("stranger"));
 
         assertThat(reasons(link(stranger, member)))
                 .containsExactly(
-                        "x509: certificate signed by unknown authority", "Received fatal alert: certificate_unknown");
+                        "tls: failed to verify certificate: x509: certificate signed by unknown authority",
+                        "remote error: tls: bad certificate");
         assertServed(link(member, member), true);
 
         SSLContext anonymous = ClientTls.context(authority.certificate(), null, null, false);
-        assertThat(reasons(link(ofJdk(anonymous), HOST, member))).startsWith("Empty client certificate chain");
+        assertThat(reasons(link(ofJdk(anonymous), HOST, member)))
+                .startsWith("tls: client didn't provide a certificate");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            value = {
+                "IP:127.0.0.9,DNS:a | certificate is valid for 127.0.0.9, not 127.0.0.1",
+                "DNS:a | cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs"
+            })
+    void aWrongNameHasGosText(String names, String text) throws Exception {
+        assertThat(reasons(link(member, peer(authority.issue("other", names, "serverAuth")))))
+                .contains("tls: failed to verify certificate: x509: " + text);
+    }
+
+    @Test
+    void anExpiredCertificateHasGosText() throws Exception {
+        Pki.Pair pair = authority.issue("expired");
+        Path request = directory.resolve("expired.csr");
+        Pki.openssl("req", "-new", "-subj=/CN=expired", "-key=" + pair.key(), "-out=" + request);
+        String authorityKey = authority.certificate().toString().replace(".pem", ".key");
+        Files.writeString(
+                pair.certificate(),
+                Pki.openssl(
+                        "x509",
+                        "-req",
+                        "-in=" + request,
+                        "-CA=" + authority.certificate(),
+                        "-CAkey=" + authorityKey,
+                        "-set_serial=9",
+                        "-days=0"));
+
+        assertThat(reasons(link(peer(pair), member)).get(0))
+                .matches("tls: failed to verify certificate: x509: certificate has expired or is not yet valid:"
+                        + " current time is after [-0-9T:]+Z");
     }
 
     @Test

@@ -364,8 +364,8 @@ final class TlsContextTest {
         TlsContext forged = TlsContext.open(settings(twin.issueAs(
                 "forged", subject, "sha256", "subjectAltName=IP:127.0.0.1", "authorityKeyIdentifier=none")));
         TlsContext good = TlsContext.open(settings(authority.issue("good")));
-        assertThatThrownBy(() -> shake(forged, good)).hasMessageContaining("signature");
-        assertThatThrownBy(() -> shake(good, forged)).hasMessageContaining("signature");
+        assertThatThrownBy(() -> shake(forged, good)).hasMessageContaining("unknown authority (possibly because of");
+        assertThatThrownBy(() -> shake(good, forged)).hasMessageContaining("unknown authority (possibly because of");
     }
 
     @ParameterizedTest

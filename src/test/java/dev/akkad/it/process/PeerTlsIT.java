@@ -151,7 +151,7 @@ final class PeerTlsIT {
             Eventually.holds(
                     "nobody without a certificate either",
                     LIMIT,
-                    () -> refusals(first).contains("Empty client certificate chain"));
+                    () -> refusals(first).contains("tls: client didn't provide a certificate"));
             assertThat(TlsIT.isEnded(plain)).isTrue();
             assertThat(TlsIT.isEnded(silent)).isTrue(); // after ten seconds
             assertThat(TlsIT.isEnded(unfinished)).as("passed on to Artery").isTrue();

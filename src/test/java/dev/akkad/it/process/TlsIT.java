@@ -206,7 +206,7 @@ final class TlsIT {
             assertThat(member.log().lines().filter(line -> line.contains("rejected connection on client endpoint")))
                     .anyMatch(line -> line.contains("revoked"))
                     .anyMatch(line -> line.contains("certificate signed by unknown authority"))
-                    .anyMatch(line -> line.contains("Empty client certificate chain"));
+                    .anyMatch(line -> line.contains("tls: client didn't provide a certificate"));
 
             replaced(shown, authority.issue("renewed"));
             assertThat(connect(
