@@ -7,6 +7,7 @@ import dev.akkad.member.auth.AuthSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A member's configuration; validated when the flags are parsed, and checked again here.
@@ -31,6 +32,31 @@ public record MemberSettings(
         Maintenance upkeep,
         AuthSettings auth,
         Reconfiguration reconfiguration) {
+
+    /** Founders are dialled before the store is open, and the flags may still have http where it has https. */
+    public MemberSettings withFoundersAt(Map<Long, List<String>> peerUrls) {
+        List<MemberInfo> moved = founding.stream()
+                .map(info -> new MemberInfo(
+                        info.id(),
+                        info.name(),
+                        peerUrls.getOrDefault(info.id(), info.peerUrls()),
+                        info.clientUrls(),
+                        info.learner()))
+                .toList();
+        return new MemberSettings(
+                name,
+                dataDir,
+                clusterId,
+                memberId,
+                moved,
+                clientUrls,
+                timing,
+                limits,
+                autoCompaction,
+                upkeep,
+                auth,
+                reconfiguration);
+    }
 
     /**
      * @param tick granularity of Raft's time; a heartbeat and an election timeout are whole numbers of it
